@@ -607,7 +607,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.14.1</version>
         <configuration>
-          <fork>true</fork>
+          <!-- A Maven on JDK 25 compiles in its own JVM (.mvn/jvm.config); any other starts javac, with the -J options below. -->
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
           <compilerArgs>
