@@ -79,8 +79,12 @@ spec:
                       description: "Image of a builder of Cloud Native Buildpacks, such as heroku/builder:24; only with runtime buildpacks, which needs it. Can be changed: a new build."
                       maxLength: 500
                       minLength: 1
-                      pattern: "^[a-zA-Z0-9][-a-zA-Z0-9._:/]*(@sha256:[a-f0-9]{64})?$"
                       type: string
+                      x-kubernetes-validations:
+                        - message: "build.builder must be the name of an image such as ghcr.io/example/app:1.2, without https://"
+                          rule: "self.matches(r'^[a-zA-Z0-9][-a-zA-Z0-9._:/]*(@sha256:[a-f0-9]{64})?$')"
+                        - message: "build.builder cannot be the id of an image: push it to a registry, and name it as repository:tag or repository@sha256:DIGEST"
+                          rule: "!self.matches('^(sha256:[a-f0-9]+|[a-f0-9]{64})$')"
                     command:
                       description: "Shell command that builds the program once its dependencies are installed. Absent: what the files of the source say. Can be changed: a new build."
                       maxLength: 8192
@@ -89,20 +93,26 @@ spec:
                       description: "Folder of the artifact that holds the program. Absent: its root. Can be changed: a new build."
                       maxLength: 255
                       minLength: 1
-                      pattern: "^[.]?[A-Za-z0-9_@+-][A-Za-z0-9._@+-]*(/[.]?[A-Za-z0-9_@+-][A-Za-z0-9._@+-]*)*$"
                       type: string
+                      x-kubernetes-validations:
+                        - message: "build.directory must be a path inside the source such as src/app, without spaces, .., a leading ./ or /, or a trailing /"
+                          rule: "self.matches(r'^[.]?[A-Za-z0-9_@+-][A-Za-z0-9._@+-]*(/[.]?[A-Za-z0-9_@+-][A-Za-z0-9._@+-]*)*$')"
                     dockerfile:
                       description: "Dockerfile relative to directory; only with runtime docker. Absent: Dockerfile. Can be changed: a new build."
                       maxLength: 255
                       minLength: 1
-                      pattern: "^[.]?[A-Za-z0-9_@+-][A-Za-z0-9._@+-]*(/[.]?[A-Za-z0-9_@+-][A-Za-z0-9._@+-]*)*$"
                       type: string
+                      x-kubernetes-validations:
+                        - message: "build.dockerfile must be a path inside the source such as src/app, without spaces, .., a leading ./ or /, or a trailing /"
+                          rule: "self.matches(r'^[.]?[A-Za-z0-9_@+-][A-Za-z0-9._@+-]*(/[.]?[A-Za-z0-9_@+-][A-Za-z0-9._@+-]*)*$')"
                     entry:
                       description: "File that is started, relative to directory. Absent: found by the files of the source, as mandala agent plan shows. Can be changed: a new build."
                       maxLength: 255
                       minLength: 1
-                      pattern: "^[.]?[A-Za-z0-9_@+-][A-Za-z0-9._@+-]*(/[.]?[A-Za-z0-9_@+-][A-Za-z0-9._@+-]*)*$"
                       type: string
+                      x-kubernetes-validations:
+                        - message: "build.entry must be a path inside the source such as src/app, without spaces, .., a leading ./ or /, or a trailing /"
+                          rule: "self.matches(r'^[.]?[A-Za-z0-9_@+-][A-Za-z0-9._@+-]*(/[.]?[A-Za-z0-9_@+-][A-Za-z0-9._@+-]*)*$')"
                     npmrc:
                       description: "Key of a Secret with npm settings (.npmrc) for private packages; only with runtime node. It is shown to the step that installs dependencies and to nothing else, but install scripts of packages run in that step and can read it: give it a token that may only read. Absent: none. Can be changed: a new build."
                       properties:
@@ -186,6 +196,9 @@ spec:
                                 - type: integer
                                 - type: string
                               x-kubernetes-int-or-string: true
+                              x-kubernetes-validations:
+                                - message: "databases.mongo.backup.size is in bytes, and less than 1Mi is too little: write 512Mi or 2Gi, not 512m, 512 or 2GB"
+                                  rule: isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('1Mi'))
                           type: object
                           x-kubernetes-validations:
                             - message: the size of the volume of backups can grow but not shrink
@@ -198,6 +211,9 @@ spec:
                             - type: integer
                             - type: string
                           x-kubernetes-int-or-string: true
+                          x-kubernetes-validations:
+                            - message: "databases.mongo.memory is in bytes, and less than 1Mi is too little: write 512Mi or 2Gi, not 512m, 512 or 2GB"
+                              rule: isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('1Mi'))
                         retain:
                           default: delete
                           description: "What happens to its volumes when the Agent is deleted or the database is removed. delete: they go with it; keep: the claims stay, are charged for, and a new database of the same name gets them. Default delete. Can be changed."
@@ -214,6 +230,9 @@ spec:
                             - type: integer
                             - type: string
                           x-kubernetes-int-or-string: true
+                          x-kubernetes-validations:
+                            - message: "databases.mongo.size is in bytes, and less than 1Mi is too little: write 512Mi or 2Gi, not 512m, 512 or 2GB"
+                              rule: isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('1Mi'))
                       type: object
                       x-kubernetes-validations:
                         - message: the size of a database can grow but not shrink
@@ -246,6 +265,9 @@ spec:
                                 - type: integer
                                 - type: string
                               x-kubernetes-int-or-string: true
+                              x-kubernetes-validations:
+                                - message: "databases.mysql.backup.size is in bytes, and less than 1Mi is too little: write 512Mi or 2Gi, not 512m, 512 or 2GB"
+                                  rule: isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('1Mi'))
                           type: object
                           x-kubernetes-validations:
                             - message: the size of the volume of backups can grow but not shrink
@@ -258,6 +280,9 @@ spec:
                             - type: integer
                             - type: string
                           x-kubernetes-int-or-string: true
+                          x-kubernetes-validations:
+                            - message: "databases.mysql.memory is in bytes, and less than 1Mi is too little: write 512Mi or 2Gi, not 512m, 512 or 2GB"
+                              rule: isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('1Mi'))
                         retain:
                           default: delete
                           description: "What happens to its volumes when the Agent is deleted or the database is removed. delete: they go with it; keep: the claims stay, are charged for, and a new database of the same name gets them. Default delete. Can be changed."
@@ -274,6 +299,9 @@ spec:
                             - type: integer
                             - type: string
                           x-kubernetes-int-or-string: true
+                          x-kubernetes-validations:
+                            - message: "databases.mysql.size is in bytes, and less than 1Mi is too little: write 512Mi or 2Gi, not 512m, 512 or 2GB"
+                              rule: isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('1Mi'))
                       type: object
                       x-kubernetes-validations:
                         - message: the size of a database can grow but not shrink
@@ -306,6 +334,9 @@ spec:
                                 - type: integer
                                 - type: string
                               x-kubernetes-int-or-string: true
+                              x-kubernetes-validations:
+                                - message: "databases.redis.backup.size is in bytes, and less than 1Mi is too little: write 512Mi or 2Gi, not 512m, 512 or 2GB"
+                                  rule: isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('1Mi'))
                           type: object
                           x-kubernetes-validations:
                             - message: the size of the volume of backups can grow but not shrink
@@ -318,6 +349,9 @@ spec:
                             - type: integer
                             - type: string
                           x-kubernetes-int-or-string: true
+                          x-kubernetes-validations:
+                            - message: "databases.redis.memory is in bytes, and less than 1Mi is too little: write 512Mi or 2Gi, not 512m, 512 or 2GB"
+                              rule: isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('1Mi'))
                         retain:
                           default: delete
                           description: "What happens to its volumes when the Agent is deleted or the database is removed. delete: they go with it; keep: the claims stay, are charged for, and a new database of the same name gets them. Default delete. Can be changed."
@@ -334,6 +368,9 @@ spec:
                             - type: integer
                             - type: string
                           x-kubernetes-int-or-string: true
+                          x-kubernetes-validations:
+                            - message: "databases.redis.size is in bytes, and less than 1Mi is too little: write 512Mi or 2Gi, not 512m, 512 or 2GB"
+                              rule: isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('1Mi'))
                       type: object
                       x-kubernetes-validations:
                         - message: the size of a database can grow but not shrink
@@ -346,8 +383,10 @@ spec:
                   items:
                     maxLength: 253
                     minLength: 4
-                    pattern: "^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\\.)+[a-z]([-a-z0-9]{0,61}[a-z0-9])?$"
                     type: string
+                    x-kubernetes-validations:
+                      - message: "domains[] must be a host name in lower case such as shop.example, without https://, port or /; write a name with letters beyond a-z in its xn-- form"
+                        rule: "self.matches(r'^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\\.)+[a-z]([-a-z0-9]{0,61}[a-z0-9])?$')"
                   maxItems: 20
                   type: array
                   x-kubernetes-list-type: set
@@ -400,15 +439,19 @@ spec:
                       description: "Folder of the source artifact whose files are served; it is left out of the image of the agent. Exactly one of directory and image. Can be changed: a new build."
                       maxLength: 255
                       minLength: 1
-                      pattern: "^[.]?[A-Za-z0-9_@+-][A-Za-z0-9._@+-]*(/[.]?[A-Za-z0-9_@+-][A-Za-z0-9._@+-]*)*$"
                       type: string
+                      x-kubernetes-validations:
+                        - message: "frontend.directory must be a path inside the source such as src/app, without spaces, .., a leading ./ or /, or a trailing /"
+                          rule: "self.matches(r'^[.]?[A-Za-z0-9_@+-][A-Za-z0-9._@+-]*(/[.]?[A-Za-z0-9_@+-][A-Za-z0-9._@+-]*)*$')"
                     domains:
                       description: "Further host names that lead to the frontend, in lower case; www.<name> goes with each that does not start so, by the same proof, unless it is named by itself. Each needs a DNS record that points to the node and a TXT record that proves it to be yours, which status.domains names. At most 20. Default none. Can be changed without a new release."
                       items:
                         maxLength: 253
                         minLength: 4
-                        pattern: "^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\\.)+[a-z]([-a-z0-9]{0,61}[a-z0-9])?$"
                         type: string
+                        x-kubernetes-validations:
+                          - message: "frontend.domains[] must be a host name in lower case such as shop.example, without https://, port or /; write a name with letters beyond a-z in its xn-- form"
+                            rule: "self.matches(r'^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\\.)+[a-z]([-a-z0-9]{0,61}[a-z0-9])?$')"
                       maxItems: 20
                       type: array
                       x-kubernetes-list-type: set
@@ -416,8 +459,12 @@ spec:
                       description: "Image that serves the frontend on port 8080. Exactly one of directory and image. Can be changed: pods are replaced."
                       maxLength: 500
                       minLength: 1
-                      pattern: "^[a-zA-Z0-9][-a-zA-Z0-9._:/]*(@sha256:[a-f0-9]{64})?$"
                       type: string
+                      x-kubernetes-validations:
+                        - message: "frontend.image must be the name of an image such as ghcr.io/example/app:1.2, without https://"
+                          rule: "self.matches(r'^[a-zA-Z0-9][-a-zA-Z0-9._:/]*(@sha256:[a-f0-9]{64})?$')"
+                        - message: "frontend.image cannot be the id of an image: push it to a registry, and name it as repository:tag or repository@sha256:DIGEST"
+                          rule: "!self.matches('^(sha256:[a-f0-9]+|[a-f0-9]{64})$')"
                     replicas:
                       default: 1
                       description: "Number of pods of the frontend, whatever the agent has. Default 1. Can be changed at once."
@@ -521,6 +568,9 @@ spec:
                         - type: integer
                         - type: string
                       x-kubernetes-int-or-string: true
+                      x-kubernetes-validations:
+                        - message: "resources.cpu is in cores: write 500m or 2, not 500M or 500Mi"
+                          rule: isQuantity(string(self)) && quantity(string(self)).isLessThan(quantity('1M'))
                     cpuLimit:
                       description: "Most CPU cores that a pod may use when the node has them to spare. Absent: no limit of its own. At least cpu. Can be changed: pods are replaced."
                       maxLength: 30
@@ -529,6 +579,9 @@ spec:
                         - type: integer
                         - type: string
                       x-kubernetes-int-or-string: true
+                      x-kubernetes-validations:
+                        - message: "resources.cpuLimit is in cores: write 500m or 2, not 500M or 500Mi"
+                          rule: isQuantity(string(self)) && quantity(string(self)).isLessThan(quantity('1M'))
                     gpu:
                       default: 0
                       description: "Whole GPUs (nvidia.com/gpu) for each pod. With any, the number of pods is fixed, and a new release starts after an old pod has ended and given its GPUs back. Default 0. Can be changed: pods are replaced."
@@ -544,6 +597,9 @@ spec:
                         - type: integer
                         - type: string
                       x-kubernetes-int-or-string: true
+                      x-kubernetes-validations:
+                        - message: "resources.memory is in bytes, and less than 1Mi is too little: write 512Mi or 2Gi, not 512m, 512 or 2GB"
+                          rule: isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('1Mi'))
                     memoryLimit:
                       description: "Most memory in bytes that a pod may use; above it the pod is killed and restarted. Absent: the larger of memory and 512Mi. At least memory. Can be changed: pods are replaced."
                       maxLength: 30
@@ -552,14 +608,15 @@ spec:
                         - type: integer
                         - type: string
                       x-kubernetes-int-or-string: true
+                      x-kubernetes-validations:
+                        - message: "resources.memoryLimit is in bytes, and less than 1Mi is too little: write 512Mi or 2Gi, not 512m, 512 or 2GB"
+                          rule: isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('1Mi'))
                   type: object
                   x-kubernetes-validations:
                     - message: resources.cpuLimit must be at least resources.cpu
-                      rule: '!has(self.cpuLimit) || quantity(string(self.cpuLimit)).compareTo(quantity(string(self.cpu))) >= 0'
+                      rule: '!has(self.cpuLimit) || !isQuantity(string(self.cpuLimit)) || !isQuantity(string(self.cpu)) || quantity(string(self.cpuLimit)).compareTo(quantity(string(self.cpu))) >= 0'
                     - message: resources.memoryLimit must be at least resources.memory
-                      rule: '!has(self.memoryLimit) || quantity(string(self.memoryLimit)).compareTo(quantity(string(self.memory))) >= 0'
-                    - message: "resources.memory is in bytes, and less than 1Mi is too little for any program: write 512Mi, not 512m or 512"
-                      rule: quantity(string(self.memory)).compareTo(quantity('1Mi')) >= 0
+                      rule: '!has(self.memoryLimit) || !isQuantity(string(self.memoryLimit)) || !isQuantity(string(self.memory)) || quantity(string(self.memoryLimit)).compareTo(quantity(string(self.memory))) >= 0'
                 restartedAt:
                   description: "When a restart was last asked for (RFC 3339): a new value replaces all pods, with the same image and configuration, as a roll-out does. Absent: never. Can be changed."
                   maxLength: 40
@@ -607,8 +664,14 @@ spec:
                       maximum: 100
                       minimum: 0
                       type: integer
+                    sessionAffinity:
+                      description: "Visitor: the requests of one visitor or MCP session reach the same pod while it is ready, for programs that keep sessions in memory. None: each request goes to any pod. Absent: None. Can be changed at once."
+                      enum:
+                        - None
+                        - Visitor
+                      type: string
                     sleep:
-                      description: "Lets the agent have no pods while nobody asks for it; the next request is held until one has started. Not in force while replicas is set. Absent: it never sleeps. Can be changed."
+                      description: "Lets the agent have no pods while nobody asks for it; the next request is held until one has started. Not in force while replicas is set, nor for the types openclaw and agidentity, which poll for messages. Absent: it never sleeps. Can be changed."
                       properties:
                         afterIdleSeconds:
                           default: 900
@@ -691,14 +754,20 @@ spec:
                       description: "Source to build an image from: an OCI artifact pushed by the CLI, [host/]repository@sha256:<digest>; without a host the node's registry; it must belong to the own project. Exactly one of image and artifact. Can be changed: a new build and a new release."
                       maxLength: 500
                       minLength: 1
-                      pattern: "^[a-zA-Z0-9][-a-zA-Z0-9._:/]*@sha256:[a-f0-9]{64}$"
                       type: string
+                      x-kubernetes-validations:
+                        - message: "source.artifact must be [host/]repository@sha256:DIGEST, as a push prints it"
+                          rule: "self.matches(r'^[a-zA-Z0-9][-a-zA-Z0-9._:/]*@sha256:[a-f0-9]{64}$')"
                     image:
                       description: "Image to run as it is, such as ghcr.io/example/app:1.2 or, better, with @sha256:... A tag is resolved once per release and kept as a digest. Exactly one of image and artifact. Can be changed: a new release."
                       maxLength: 500
                       minLength: 1
-                      pattern: "^[a-zA-Z0-9][-a-zA-Z0-9._:/]*(@sha256:[a-f0-9]{64})?$"
                       type: string
+                      x-kubernetes-validations:
+                        - message: "source.image must be the name of an image such as ghcr.io/example/app:1.2, without https://"
+                          rule: "self.matches(r'^[a-zA-Z0-9][-a-zA-Z0-9._:/]*(@sha256:[a-f0-9]{64})?$')"
+                        - message: "source.image cannot be the id of an image: push it to a registry, and name it as repository:tag or repository@sha256:DIGEST"
+                          rule: "!self.matches('^(sha256:[a-f0-9]+|[a-f0-9]{64})$')"
                   type: object
                   x-kubernetes-validations:
                     - message: give exactly one of source.image (run it as it is) and source.artifact (build it)
@@ -729,6 +798,9 @@ spec:
                         - type: integer
                         - type: string
                       x-kubernetes-int-or-string: true
+                      x-kubernetes-validations:
+                        - message: "storage.size is in bytes, and less than 1Mi is too little: write 512Mi or 2Gi, not 512m, 512 or 2GB"
+                          rule: isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('1Mi'))
                   type: object
                   x-kubernetes-validations:
                     - message: storage.size can grow but not shrink

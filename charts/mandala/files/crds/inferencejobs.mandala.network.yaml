@@ -219,8 +219,12 @@ spec:
                       description: "Image of the program, with a numeric user other than 0. It finds the prompt in the file that MANDALA_INPUT names, writes its answer into the file that MANDALA_OUTPUT names, and ends with 0. It reaches no network."
                       maxLength: 500
                       minLength: 1
-                      pattern: "^[a-zA-Z0-9][-a-zA-Z0-9._:/]*(@sha256:[a-f0-9]{64})?$"
                       type: string
+                      x-kubernetes-validations:
+                        - message: "program.image must be the name of an image such as ghcr.io/example/app:1.2, without https://"
+                          rule: "self.matches(r'^[a-zA-Z0-9][-a-zA-Z0-9._:/]*(@sha256:[a-f0-9]{64})?$')"
+                        - message: "program.image cannot be the id of an image: push it to a registry, and name it as repository:tag or repository@sha256:DIGEST"
+                          rule: "!self.matches('^(sha256:[a-f0-9]+|[a-f0-9]{64})$')"
                     resources:
                       default:
                         cpu: 100m
@@ -237,6 +241,9 @@ spec:
                             - type: integer
                             - type: string
                           x-kubernetes-int-or-string: true
+                          x-kubernetes-validations:
+                            - message: "program.resources.cpu is in cores: write 500m or 2, not 500M or 500Mi"
+                              rule: isQuantity(string(self)) && quantity(string(self)).isLessThan(quantity('1M'))
                         cpuLimit:
                           description: "Most CPU cores that a pod may use when the node has them to spare. Absent: no limit of its own. At least cpu. Can be changed: pods are replaced."
                           maxLength: 30
@@ -245,6 +252,9 @@ spec:
                             - type: integer
                             - type: string
                           x-kubernetes-int-or-string: true
+                          x-kubernetes-validations:
+                            - message: "program.resources.cpuLimit is in cores: write 500m or 2, not 500M or 500Mi"
+                              rule: isQuantity(string(self)) && quantity(string(self)).isLessThan(quantity('1M'))
                         gpu:
                           default: 0
                           description: "Whole GPUs (nvidia.com/gpu) for each pod. With any, the number of pods is fixed, and a new release starts after an old pod has ended and given its GPUs back. Default 0. Can be changed: pods are replaced."
@@ -260,6 +270,9 @@ spec:
                             - type: integer
                             - type: string
                           x-kubernetes-int-or-string: true
+                          x-kubernetes-validations:
+                            - message: "program.resources.memory is in bytes, and less than 1Mi is too little: write 512Mi or 2Gi, not 512m, 512 or 2GB"
+                              rule: isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('1Mi'))
                         memoryLimit:
                           description: "Most memory in bytes that a pod may use; above it the pod is killed and restarted. Absent: the larger of memory and 512Mi. At least memory. Can be changed: pods are replaced."
                           maxLength: 30
@@ -268,14 +281,15 @@ spec:
                             - type: integer
                             - type: string
                           x-kubernetes-int-or-string: true
+                          x-kubernetes-validations:
+                            - message: "program.resources.memoryLimit is in bytes, and less than 1Mi is too little: write 512Mi or 2Gi, not 512m, 512 or 2GB"
+                              rule: isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('1Mi'))
                       type: object
                       x-kubernetes-validations:
                         - message: resources.cpuLimit must be at least resources.cpu
-                          rule: '!has(self.cpuLimit) || quantity(string(self.cpuLimit)).compareTo(quantity(string(self.cpu))) >= 0'
+                          rule: '!has(self.cpuLimit) || !isQuantity(string(self.cpuLimit)) || !isQuantity(string(self.cpu)) || quantity(string(self.cpuLimit)).compareTo(quantity(string(self.cpu))) >= 0'
                         - message: resources.memoryLimit must be at least resources.memory
-                          rule: '!has(self.memoryLimit) || quantity(string(self.memoryLimit)).compareTo(quantity(string(self.memory))) >= 0'
-                        - message: "resources.memory is in bytes, and less than 1Mi is too little for any program: write 512Mi, not 512m or 512"
-                          rule: quantity(string(self.memory)).compareTo(quantity('1Mi')) >= 0
+                          rule: '!has(self.memoryLimit) || !isQuantity(string(self.memoryLimit)) || !isQuantity(string(self.memory)) || quantity(string(self.memoryLimit)).compareTo(quantity(string(self.memory))) >= 0'
                   required:
                     - image
                   type: object
@@ -357,8 +371,10 @@ spec:
                   default: 7d
                   description: How long the job and its output are kept after its end. Default 7d. Can be changed.
                   maxLength: 7
-                  pattern: "^[0-9]{1,6}(s|m|h|d)$"
                   type: string
+                  x-kubernetes-validations:
+                    - message: "ttlAfterFinished must be a whole number and one of s, m, h and d, such as 90s or 14d"
+                      rule: "self.matches(r'^[0-9]{1,6}(s|m|h|d)$')"
               required:
                 - input
               type: object

@@ -63,8 +63,10 @@ spec:
                       identityKey:
                         description: "Compressed secp256k1 public key in lower-case hex, 66 characters. It signs the requests of this person or program."
                         maxLength: 66
-                        pattern: "^0[23][0-9a-f]{64}$"
                         type: string
+                        x-kubernetes-validations:
+                          - message: "admins[].identityKey must be a compressed public key: 66 hex digits in lower case that begin with 02 or 03"
+                            rule: "self.matches(r'^0[23][0-9a-f]{64}$')"
                       role:
                         default: admin
                         description: "What the key may do. owner: everything, also delete the project and change owners; admin: deploy, configure, top up, change admins and viewers; viewer: read. Default admin. Can be changed."
@@ -165,8 +167,10 @@ spec:
                     reclaimAfter:
                       description: "How long a project may sleep for want of money before all its volumes are deleted, those of databases and those that are to be kept included, such as 30d. Events and the condition Funded say when. Absent: they are never deleted. Can be changed."
                       maxLength: 7
-                      pattern: "^[0-9]{1,6}(s|m|h|d)$"
                       type: string
+                      x-kubernetes-validations:
+                        - message: "funding.reclaimAfter must be a whole number and one of s, m, h and d, such as 90s or 14d"
+                          rule: "self.matches(r'^[0-9]{1,6}(s|m|h|d)$')"
                     suspendBelowSatoshis:
                       default: 0
                       description: "Satoshis. Below this balance all agents of the project are put to sleep: no routes, no pods, all data kept. Default 0. Can be changed."
@@ -225,6 +229,9 @@ spec:
                         - type: integer
                         - type: string
                       x-kubernetes-int-or-string: true
+                      x-kubernetes-validations:
+                        - message: "quota.cpu is in cores: write 500m or 2, not 500M or 500Mi"
+                          rule: isQuantity(string(self)) && quantity(string(self)).isLessThan(quantity('1M'))
                     gpu:
                       default: "0"
                       description: Whole GPUs that all pods together may request. Default 0. Can be changed.
@@ -234,6 +241,9 @@ spec:
                         - type: integer
                         - type: string
                       x-kubernetes-int-or-string: true
+                      x-kubernetes-validations:
+                        - message: quota.gpu is a whole number of GPUs
+                          rule: isQuantity(string(self)) && quantity(string(self)).isInteger()
                     memory:
                       default: 8Gi
                       description: "Memory in bytes that all pods together may request, builds included, such as 8Gi. Default 8Gi. Can be changed; running pods stay when it is lowered."
@@ -243,6 +253,9 @@ spec:
                         - type: integer
                         - type: string
                       x-kubernetes-int-or-string: true
+                      x-kubernetes-validations:
+                        - message: "quota.memory is in bytes, and less than 1Mi is too little: write 512Mi or 2Gi, not 512m, 512 or 2GB"
+                          rule: isQuantity(string(self)) && (quantity(string(self)).compareTo(quantity('0')) == 0 || !quantity(string(self)).isLessThan(quantity('1Mi')))
                     pods:
                       default: 20
                       description: "Pods at one time, builds included. Default 20. Can be changed."
@@ -258,6 +271,9 @@ spec:
                         - type: integer
                         - type: string
                       x-kubernetes-int-or-string: true
+                      x-kubernetes-validations:
+                        - message: "quota.storage is in bytes, and less than 1Mi is too little: write 512Mi or 2Gi, not 512m, 512 or 2GB"
+                          rule: isQuantity(string(self)) && (quantity(string(self)).compareTo(quantity('0')) == 0 || !quantity(string(self)).isLessThan(quantity('1Mi')))
                   type: object
                 trustedSigners:
                   description: "Keys whose signed bundles the spores of the project accept, at most 100. Empty: no bundle is accepted. Default empty. Can be changed."

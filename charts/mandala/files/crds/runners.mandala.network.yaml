@@ -107,8 +107,12 @@ spec:
                   description: "Image of the backend. Absent: the image of the node for the backend; for http it is required unless endpoint is given. Can be changed: pods are replaced."
                   maxLength: 500
                   minLength: 1
-                  pattern: "^[a-zA-Z0-9][-a-zA-Z0-9._:/]*(@sha256:[a-f0-9]{64})?$"
                   type: string
+                  x-kubernetes-validations:
+                    - message: "image must be the name of an image such as ghcr.io/example/app:1.2, without https://"
+                      rule: "self.matches(r'^[a-zA-Z0-9][-a-zA-Z0-9._:/]*(@sha256:[a-f0-9]{64})?$')"
+                    - message: "image cannot be the id of an image: push it to a registry, and name it as repository:tag or repository@sha256:DIGEST"
+                      rule: "!self.matches('^(sha256:[a-f0-9]+|[a-f0-9]{64})$')"
                 jobTypes:
                   description: "What requests may ask of the model; announced to routers. Empty: text only (GEN_CHUNK). Default empty. Can be changed."
                   items:
@@ -175,8 +179,10 @@ spec:
                       default: 120s
                       description: How long the model may work on one request; then it is stopped and answered with 504. Default 120s. Can be changed.
                       maxLength: 7
-                      pattern: "^[0-9]{1,6}(s|m|h|d)$"
                       type: string
+                      x-kubernetes-validations:
+                        - message: "limits.timeout must be a whole number and one of s, m, h and d, such as 90s or 14d"
+                          rule: "self.matches(r'^[0-9]{1,6}(s|m|h|d)$')"
                   type: object
                   x-kubernetes-validations:
                     - message: limits.maxPromptBytes must not exceed limits.maxRequestBytes
@@ -210,8 +216,10 @@ spec:
                       description: "SHA-256 of the file in lower-case hex; a file with another one is not loaded. Required with an https source. Can be changed: pods are replaced."
                       maxLength: 64
                       minLength: 64
-                      pattern: "^[a-f0-9]{64}$"
                       type: string
+                      x-kubernetes-validations:
+                        - message: "model.sha256 must be 64 hex digits in lower case, without sha256: before them"
+                          rule: "self.matches(r'^[a-f0-9]{64}$')"
                     source:
                       description: "Where the file comes from: oci://[host/]repository@sha256:<digest> (without a host the node's registry, written oci:///repository), https://, from where it is fetched into that registry once, or pvc://claim/path of a PersistentVolumeClaim of this namespace, where pods read it. Absent: with backend mock or with endpoint. Can be changed: pods are replaced."
                       maxLength: 1000
@@ -290,6 +298,9 @@ spec:
                         - type: integer
                         - type: string
                       x-kubernetes-int-or-string: true
+                      x-kubernetes-validations:
+                        - message: "resources.cpu is in cores: write 500m or 2, not 500M or 500Mi"
+                          rule: isQuantity(string(self)) && quantity(string(self)).isLessThan(quantity('1M'))
                     cpuLimit:
                       description: "Most CPU cores that a pod may use. Absent: no limit of its own. At least cpu. Can be changed: pods are replaced."
                       maxLength: 30
@@ -298,6 +309,9 @@ spec:
                         - type: integer
                         - type: string
                       x-kubernetes-int-or-string: true
+                      x-kubernetes-validations:
+                        - message: "resources.cpuLimit is in cores: write 500m or 2, not 500M or 500Mi"
+                          rule: isQuantity(string(self)) && quantity(string(self)).isLessThan(quantity('1M'))
                     gpu:
                       default: 0
                       description: "Whole GPUs for each pod. Default 0. Can be changed: pods are replaced."
@@ -312,6 +326,9 @@ spec:
                         - type: integer
                         - type: string
                       x-kubernetes-int-or-string: true
+                      x-kubernetes-validations:
+                        - message: "resources.gpuMemory is in bytes, and less than 1Mi is too little: write 512Mi or 2Gi, not 512m, 512 or 2GB"
+                          rule: isQuantity(string(self)) && (quantity(string(self)).compareTo(quantity('0')) == 0 || !quantity(string(self)).isLessThan(quantity('1Mi')))
                     gpuVendor:
                       default: nvidia
                       description: "Who made the GPUs: nvidia, amd or intel. Not used when gpu is 0. Default nvidia. Can be changed: pods are replaced."
@@ -329,6 +346,9 @@ spec:
                         - type: integer
                         - type: string
                       x-kubernetes-int-or-string: true
+                      x-kubernetes-validations:
+                        - message: "resources.memory is in bytes, and less than 1Mi is too little: write 512Mi or 2Gi, not 512m, 512 or 2GB"
+                          rule: isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('1Mi'))
                     memoryLimit:
                       description: "Most memory in bytes that a pod may use. Absent: the same as memory. At least memory. Can be changed: pods are replaced."
                       maxLength: 30
@@ -337,6 +357,9 @@ spec:
                         - type: integer
                         - type: string
                       x-kubernetes-int-or-string: true
+                      x-kubernetes-validations:
+                        - message: "resources.memoryLimit is in bytes, and less than 1Mi is too little: write 512Mi or 2Gi, not 512m, 512 or 2GB"
+                          rule: isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('1Mi'))
                     modelStorage:
                       default: 10Gi
                       description: Bytes of the volume that the model file is kept on. Default 10Gi. Can grow; cannot shrink.
@@ -346,6 +369,9 @@ spec:
                         - type: integer
                         - type: string
                       x-kubernetes-int-or-string: true
+                      x-kubernetes-validations:
+                        - message: "resources.modelStorage is in bytes, and less than 1Mi is too little: write 512Mi or 2Gi, not 512m, 512 or 2GB"
+                          rule: isQuantity(string(self)) && (quantity(string(self)).compareTo(quantity('0')) == 0 || !quantity(string(self)).isLessThan(quantity('1Mi')))
                   type: object
                   x-kubernetes-validations:
                     - message: resources.cpuLimit must be at least resources.cpu

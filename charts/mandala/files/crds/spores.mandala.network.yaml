@@ -101,14 +101,18 @@ spec:
                       description: "The bundle as an OCI artifact, [host/]repository@sha256:<digest>; without a host the node's registry. Exactly one of digest and artifact. Can be changed: a new roll-out."
                       maxLength: 500
                       minLength: 1
-                      pattern: "^[a-zA-Z0-9][-a-zA-Z0-9._:/]*@sha256:[a-f0-9]{64}$"
                       type: string
+                      x-kubernetes-validations:
+                        - message: "bundle.artifact must be [host/]repository@sha256:DIGEST, as a push prints it"
+                          rule: "self.matches(r'^[a-zA-Z0-9][-a-zA-Z0-9._:/]*@sha256:[a-f0-9]{64}$')"
                     digest:
                       description: "SHA-256 of the bundle file in lower-case hex, as it was published to the repository of the node. Exactly one of digest and artifact. Can be changed: a new roll-out."
                       maxLength: 64
                       minLength: 64
-                      pattern: "^[a-f0-9]{64}$"
                       type: string
+                      x-kubernetes-validations:
+                        - message: "bundle.digest must be 64 hex digits in lower case, without sha256: before them"
+                          rule: "self.matches(r'^[a-f0-9]{64}$')"
                   type: object
                   x-kubernetes-validations:
                     - message: give exactly one of bundle.digest and bundle.artifact
@@ -117,8 +121,10 @@ spec:
                   default: 30s
                   description: How long the pods of the old bundle may finish their requests after the switch. Default 30s. Can be changed.
                   maxLength: 7
-                  pattern: "^[0-9]{1,6}(s|m|h|d)$"
                   type: string
+                  x-kubernetes-validations:
+                    - message: "drain must be a whole number and one of s, m, h and d, such as 90s or 14d"
+                      rule: "self.matches(r'^[0-9]{1,6}(s|m|h|d)$')"
                 envFrom:
                   description: "Secrets and ConfigMaps whose keys become environment variables; the env of the signed manifest wins. Default none. Can be changed: a new roll-out."
                   items:
@@ -209,8 +215,10 @@ spec:
                   default: 6s
                   description: "How long the program may take from its start until GET /health answers with 200; asked every second, then it is started again. Default 6s. Can be changed: a new roll-out."
                   maxLength: 7
-                  pattern: "^[0-9]{1,6}(s|m|h|d)$"
                   type: string
+                  x-kubernetes-validations:
+                    - message: "startup must be a whole number and one of s, m, h and d, such as 90s or 14d"
+                      rule: "self.matches(r'^[0-9]{1,6}(s|m|h|d)$')"
                 suspend:
                   default: false
                   description: true takes the routes away and stops all instances. false starts the bundle again. Default false. Can be changed.
@@ -219,8 +227,10 @@ spec:
                   default: 2s
                   description: How long a healthy new bundle runs before the routes switch to it. Default 2s. Can be changed.
                   maxLength: 7
-                  pattern: "^[0-9]{1,6}(s|m|h|d)$"
                   type: string
+                  x-kubernetes-validations:
+                    - message: "warmup must be a whole number and one of s, m, h and d, such as 90s or 14d"
+                      rule: "self.matches(r'^[0-9]{1,6}(s|m|h|d)$')"
               required:
                 - bundle
               type: object

@@ -132,7 +132,7 @@
   refused: exactly one of secretRef and configMapRef
 - case: memory in thousandths of a byte
   spec: {source: {image: a}, resources: {memory: 512m}}
-  refused: write 512Mi, not 512m
+  refused: write 512Mi or 2Gi, not 512m
 - case: buildpacks without a builder
   spec: {source: {artifact: "demo/a/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"}, runtime: buildpacks}
   refused: build.builder and runtime buildpacks need each other
@@ -294,3 +294,31 @@
 - case: root is no user to name
   spec: {source: {image: app}, runAsUser: 0}
   refused: spec.runAsUser in body should be greater than or equal to 1
+- case: visitors stay with their pod
+  spec: {source: {image: "app:1"}, scaling: {max: 3, sessionAffinity: Visitor}}
+- case: a domain copied from a browser
+  spec: {source: {image: "app:1"}, domains: ["https://Blumen-Müller.example/"]}
+  refused: "without https://, port or /"
+- case: the id of an image
+  spec: {source: {image: "sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"}}
+  refused: "source.image cannot be the id of an image"
+- case: the id of an image for a frontend
+  spec: {source: {image: "app:1"}, frontend: {image: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa}}
+  refused: "frontend.image cannot be the id of an image"
+- case: a limit of half a byte
+  spec: {source: {image: "app:1"}, resources: {memoryLimit: 512m}}
+  refused: "resources.memoryLimit is in bytes"
+- case: a unit that Kubernetes does not know
+  spec: {source: {image: "app:1"}, resources: {memory: 1GB}}
+  refused: "write 512Mi or 2Gi"
+- case: cores in a unit of bytes
+  spec: {source: {image: "app:1"}, resources: {cpu: 500Mi}}
+  refused: "resources.cpu is in cores"
+- case: a volume of ten bytes
+  spec: {source: {image: "app:1"}, storage: {size: 10}}
+  refused: "storage.size is in bytes"
+- case: a database of half a byte
+  spec: {source: {image: "app:1"}, databases: {redis: {size: 500m}}}
+  refused: "databases.redis.size is in bytes"
+- case: the units of several tutorials
+  spec: {source: {image: "app:1"}, resources: {cpu: "0.25", cpuLimit: 1000m, memory: 134217728, memoryLimit: 0.5G}, storage: {size: 1000000000}}

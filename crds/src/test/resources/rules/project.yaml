@@ -114,3 +114,14 @@
     trustedSigners:
       - {name: ci, publicKey: wieB6XfiABunQhwv6ZRmAs3d2UJg0u/qP8asD7S+IIY=, notAfter: tomorrow}
   refused: must be of type date-time
+- case: a quota of eight bytes
+  spec: {quota: {memory: 8}}
+  refused: "quota.memory is in bytes"
+- case: a quota without storage
+  spec: {quota: {storage: 0}}
+- case: half a GPU
+  spec: {quota: {gpu: 500m}}
+  refused: "whole number of GPUs"
+- case: a time in words
+  spec: {funding: {reclaimAfter: 2 weeks}}
+  refused: "such as 90s or 14d"

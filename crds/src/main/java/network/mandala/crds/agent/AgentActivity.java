@@ -1,14 +1,14 @@
 package network.mandala.crds.agent;
 
 /**
- * What the operator and the activator agree on about an agent that may sleep, or whose project has
+ * What the operator and the activator agree on about an agent that may sleep, has session affinity, or whose project has
  * no money left: a Lease in its namespace. The operator writes who it is, at which hosts it
  * answers, and in {@code spec.leaseDurationSeconds} after how long without a request it sleeps; the
  * activator writes into {@code spec.renewTime} when somebody last asked.
  */
 public final class AgentActivity {
 
-  /** Label of these Leases, with the value {@link #YES}. */
+  /** Label of these Leases and of the Services of their agents, with the value {@link #YES}. */
   public static final String LABEL = "mandala.network/activity";
 
   public static final String YES = "true";
@@ -30,6 +30,15 @@ public final class AgentActivity {
 
   /** Annotation beside {@link #UNPAID}: what the provider says about topping up; may be absent. */
   public static final String TOP_UP_TEXT = "mandala.network/top-up-text";
+
+  /** Annotation, {@link #YES}: the requests of one visitor go to one pod. Absent: to any. */
+  public static final String SESSION_AFFINITY = "mandala.network/session-affinity";
+
+  /** Annotation, {@link #YES}: it keeps its pods without requests. Absent: it may sleep. */
+  public static final String STAYS_AWAKE = "mandala.network/stays-awake";
+
+  /** The name of {@link #SERVICE_PORT}. */
+  public static final String SERVICE_PORT_NAME = "http";
 
   /** The port of the agent's Service that gets its requests. */
   public static final int SERVICE_PORT = 80;

@@ -16,19 +16,16 @@ import network.mandala.crds.format.Formats;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
     value =
-        "!has(self.cpuLimit) || "
+        "!has(self.cpuLimit) || !isQuantity(string(self.cpuLimit)) || "
+ + "!isQuantity(string(self.cpu)) || "
             + "quantity(string(self.cpuLimit)).compareTo(quantity(string(self.cpu))) >= 0",
     message = "resources.cpuLimit must be at least resources.cpu")
 @ValidationRule(
     value =
-        "!has(self.memoryLimit) || "
+        "!has(self.memoryLimit) || !isQuantity(string(self.memoryLimit)) || "
+ + "!isQuantity(string(self.memory)) || "
             + "quantity(string(self.memoryLimit)).compareTo(quantity(string(self.memory))) >= 0",
     message = "resources.memoryLimit must be at least resources.memory")
-@ValidationRule(
-    value = "quantity(string(self.memory)).compareTo(quantity('1Mi')) >= 0",
-    message =
-        "resources.memory is in bytes, and less than 1Mi is too little for any program: write "
-            + "512Mi, not 512m or 512")
 public record Resources(
     @Default("100m")
         @Pattern(Formats.QUANTITY)

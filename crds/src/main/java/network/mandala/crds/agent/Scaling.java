@@ -49,13 +49,24 @@ public record Scaling(
         Integer targetMemory,
     @JsonPropertyDescription(
             "Lets the agent have no pods while nobody asks for it; the next request is held until "
-                + "one has started. Not in force while replicas is set. Absent: it never sleeps. "
+                + "one has started. Not in force while replicas is set, nor for the types openclaw "
+ + "and agidentity, which poll for messages. Absent: it never sleeps. "
                 + "Can be changed.")
-        Sleep sleep) {
+        Sleep sleep,
+    @JsonPropertyDescription(
+            "Visitor: the requests of one visitor or MCP session reach the same pod while it is "
+                + "ready, for programs that keep sessions in memory. None: each request goes to "
+                + "any pod. Absent: None. Can be changed at once.")
+        SessionAffinity sessionAffinity) {
   public Scaling {
     min = min == null ? 1 : min;
     max = max == null ? 1 : max;
     targetCPU = targetCPU == null ? 50 : targetCPU;
+  }
+
+  /** Without session affinity. */
+  public Scaling(Integer min, Integer max, Integer replicas, Integer targetCPU, Integer targetMemory, Sleep sleep) {
+    this(min, max, replicas, targetCPU, targetMemory, sleep, null);
   }
 
   /** The scaling of an agent that names none: one pod. */

@@ -48,6 +48,7 @@ final class CrdFinish {
     describe(root, kind);
     requireSpec(root);
     walk(root);
+    FormatRules.apply(crd);
   }
 
   /** The generator sorts the columns by path; people read them in the order of the annotations. */
