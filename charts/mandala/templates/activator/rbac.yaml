@@ -17,13 +17,14 @@ rules:
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
     verbs: [get, list, watch, patch]
-  {{- if .Values.edge.enabled }}
-  # Which paths there are, and which instances answer at them.
-  - apiGroups: [mandala.network]
-    resources: [spores]
-    verbs: [list, watch]
+  # Which pods of agents and spores are ready.
   - apiGroups: [discovery.k8s.io]
     resources: [endpointslices]
+    verbs: [list, watch]
+  {{- if .Values.edge.enabled }}
+  # Which paths there are.
+  - apiGroups: [mandala.network]
+    resources: [spores]
     verbs: [list, watch]
   {{- end }}
 ---

@@ -4,7 +4,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
@@ -17,8 +16,6 @@ import network.mandala.activator.http.ShortAnswer;
  * its answer.
  */
 final class Exchange {
-
-  private static final Duration LONGEST_HEAD = Duration.ofSeconds(15);
 
   private final Function<String, Optional<SleepyAgent>> directory;
   private final Activity activity;
@@ -57,8 +54,7 @@ final class Exchange {
 
   private Outcome outcome(Socket visitor) throws InterruptedException {
     try {
-      visitor.setSoTimeout((int) LONGEST_HEAD.toMillis());
-      var request = Head.read(visitor.getInputStream());
+      var request = Head.readRequest(visitor);
       return request.isEmpty() ? Outcome.UNUSED : pass(request.get(), visitor);
     } catch (Head.Malformed e) {
       return answer(visitor, "400 Bad Request", e.getMessage(), Outcome.MALFORMED);
@@ -80,32 +76,44 @@ final class Exchange {
       return Outcome.UNPAID;
     }
     try (var use = activity.begin(agent.get());
-        var pod = waiting.connect(agent.get())) {
-      return pass(request, visitor, pod);
-    } catch (Waiting.TurnedAway e) {
-      ShortAnswer.of("503 Service Unavailable", e.getMessage())
-          .with("Retry-After", "10")
-          .send(visitor, request);
-      return Outcome.TURNED_AWAY;
+        var relay = new Relay(visitor, Relay.LONGEST_SILENCE)) {
+      return pass(agent.get(), request, relay);
     }
   }
 
-  private static Outcome pass(Head request, Socket visitor, Socket pod)
-      throws InterruptedException {
+  private Outcome pass(SleepyAgent agent, Head request, Relay relay) throws InterruptedException {
     boolean answered = false;
-    try (var relay = new Relay(visitor, Relay.LONGEST_SILENCE)) {
-      try {
-        var answer = relay.ask(pod, request);
-        answered = true;
-        relay.answer(answer);
-        return Outcome.PASSED;
-      } catch (IOException e) {
-        if (!answered) {
-          relay.answer(ShortAnswer.of("502 Bad Gateway", "the agent did not answer"), request);
-        }
-        return Outcome.FAILED;
+    try {
+      var answer = ask(agent, PodChoice.of(agent, request), relay);
+      answered = true;
+      relay.answer(answer);
+      return Outcome.PASSED;
+    } catch (Waiting.TurnedAway e) {
+      relay.answer(ShortAnswer.of("503 Service Unavailable", e.getMessage()).with("Retry-After", "10"), request);
+      return Outcome.TURNED_AWAY;
+    } catch (IOException e) {
+      if (!answered) {
+        relay.answer(ShortAnswer.of("502 Bad Gateway", "the agent did not answer"), request);
       }
+      return Outcome.FAILED;
     }
+  }
+
+  /** A pod may end while it works on a request: where that does no harm, it is sent once more. */
+  private Head ask(SleepyAgent agent, PodChoice choice, Relay relay) throws IOException, Waiting.TurnedAway, InterruptedException {
+    try {
+      return askOnce(agent, choice, relay);
+    } catch (IOException e) {
+      if (e instanceof SocketTimeoutException || relay.visitorLeft() || !choice.request().isRepeatable()) {
+        throw e;
+      }
+      return askOnce(agent, choice, relay);
+    }
+  }
+
+  private Head askOnce(SleepyAgent agent, PodChoice choice, Relay relay) throws IOException, Waiting.TurnedAway, InterruptedException {
+    var connection = waiting.connect(agent, choice::order);
+    return choice.answer(relay.ask(connection.socket(), choice.request()), connection.pod());
   }
 
   private static Outcome answer(Socket visitor, String status, String words, Outcome outcome) {

@@ -6,8 +6,6 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -16,7 +14,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import network.mandala.activator.edge.Edge;
 import network.mandala.activator.http.Door;
-import network.mandala.crds.agent.AgentActivity;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,7 +22,6 @@ public final class Main {
 
   private static final Logger log = LoggerFactory.getLogger(Main.class);
   private static final int REQUEST_TIMEOUT_MILLIS = 10_000;
-  private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
   private static final Duration TO_FILL = Duration.ofSeconds(60);
 
   private Main() {}
@@ -45,7 +41,7 @@ public final class Main {
                         awaitQuietly(stopped, settings.toDrain().plusSeconds(5));
                       }));
       var edgeIsReady = new AtomicReference<BooleanSupplier>(() -> !settings.hasEdge());
-      try (var directory = new Directory(client);
+      try (var directory = new Directory(client, Clock.systemUTC());
           var health =
               new Health(
                   settings.healthPort(),
@@ -53,7 +49,7 @@ public final class Main {
                   () -> directory.isFilled() && edgeIsReady.get().getAsBoolean());
           var activity = new Activity(directory, Clock.systemUTC())) {
         directory.start(TO_FILL);
-        var waiting = new Waiting(Main::connect, settings.longestHold(), settings.mostHeld());
+        var waiting = new Waiting(directory, settings.longestHold(), settings.mostHeld());
         metrics.gauge("mandala.activator.held", waiting, Waiting::total);
         var exchange = new Exchange(directory::find, activity, waiting, metrics);
         try (var door =
@@ -93,21 +89,6 @@ public final class Main {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-    }
-  }
-
-  private static Socket connect(SleepyAgent agent) throws IOException {
-    var socket = new Socket();
-    try {
-      socket.setTcpNoDelay(true);
-      socket.setKeepAlive(true);
-      socket.connect(
-          new InetSocketAddress(agent.service(), AgentActivity.SERVICE_PORT),
-          CONNECT_TIMEOUT_MILLIS);
-      return socket;
-    } catch (IOException | RuntimeException e) {
-      socket.close();
-      throw e instanceof IOException failed ? failed : new IOException(e);
     }
   }
 

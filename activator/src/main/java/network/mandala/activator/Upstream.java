@@ -1,10 +1,14 @@
 package network.mandala.activator;
 
-import java.io.IOException;
-import java.net.Socket;
+import java.util.List;
+import network.mandala.activator.endpoint.Endpoint;
 
-/** Opens a connection to a pod of an agent; fails when none is ready. */
-@FunctionalInterface
+/** What is known of the pods of agents. */
 interface Upstream {
-  Socket connect(SleepyAgent agent) throws IOException;
+
+  /** Those that are ready and do not end. */
+  List<Endpoint> readyPods(SleepyAgent agent);
+
+  /** Whether the operator may have ended them a moment ago, and the news is on its way. */
+  boolean mayBeFallingAsleep(SleepyAgent agent);
 }

@@ -3,9 +3,13 @@ package network.mandala.activator;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
+import network.mandala.activator.endpoint.Endpoint;
 
 /**
  * Connections to agents, some of which have to start first. A request waits for so long, and so
@@ -15,11 +19,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class Waiting {
 
   private static final Duration BETWEEN_TRIES = Duration.ofMillis(150);
+  private static final int PODS_PER_TRY = 3;
+
+  /** While the API server is away no report arrives, and nobody ends pods either. */
+  private static final Duration LONGEST_DOUBT = SleepWindow.MARGIN.multipliedBy(2);
 
   private final Upstream upstream;
   private final Duration longest;
   private final int most;
-  private final Map<SleepyAgent, AtomicInteger> waiting = new ConcurrentHashMap<>();
+  private final Map<SleepyAgent, Integer> waiting = new ConcurrentHashMap<>();
   private final AtomicInteger total = new AtomicInteger();
 
   /** Nobody answers, for a reason that a visitor is told. */
@@ -42,36 +50,57 @@ final class Waiting {
     return total.get();
   }
 
-  /** Waits for the agent if it has to. */
-  Socket connect(SleepyAgent agent) throws TurnedAway, InterruptedException {
-    try {
-      return upstream.connect(agent);
-    } catch (IOException e) {
-      return await(agent);
-    }
+  /** To a pod; who gets it closes the socket. */
+  record Connection(Endpoint pod, Socket socket) {}
+
+  /**
+   * Waits for the agent if it has to.
+   *
+   * @param order in which its pods are tried
+   */
+  Connection connect(SleepyAgent agent, UnaryOperator<List<Endpoint>> order) throws TurnedAway, InterruptedException {
+    var atOnce = upstream.mayBeFallingAsleep(agent) ? Optional.<Connection>empty() : tryPods(agent, order);
+    return atOnce.isPresent() ? atOnce.get() : await(agent, order);
   }
 
-  private Socket await(SleepyAgent agent) throws TurnedAway, InterruptedException {
-    var count = waiting.computeIfAbsent(agent, key -> new AtomicInteger());
-    if (count.incrementAndGet() > most) {
-      count.decrementAndGet();
-      throw new TurnedAway("too many requests wait for the agent to start");
-    }
+  private Connection await(SleepyAgent agent, UnaryOperator<List<Endpoint>> order) throws TurnedAway, InterruptedException {
+    int place = waiting.merge(agent, 1, Integer::sum);
     total.incrementAndGet();
     try {
-      long end = System.nanoTime() + longest.toNanos();
-      while (System.nanoTime() < end) {
-        Thread.sleep(BETWEEN_TRIES);
-        try {
-          return upstream.connect(agent);
-        } catch (IOException e) {
-          // Not yet.
-        }
+      if (place > most) {
+        throw new TurnedAway("too many requests wait for the agent to start");
       }
+      long end = System.nanoTime() + longest.toNanos();
+      awaitAsleepOrAwake(agent);
+      do {
+        Thread.sleep(BETWEEN_TRIES);
+        var connection = tryPods(agent, order);
+        if (connection.isPresent()) {
+          return connection.get();
+        }
+      } while (System.nanoTime() < end);
       throw new TurnedAway("the agent did not start in %d s".formatted(longest.toSeconds()));
     } finally {
       total.decrementAndGet();
-      count.decrementAndGet();
+      waiting.computeIfPresent(agent, (key, count) -> count == 1 ? null : count - 1);
     }
+  }
+
+  private void awaitAsleepOrAwake(SleepyAgent agent) throws InterruptedException {
+    long end = System.nanoTime() + LONGEST_DOUBT.toNanos();
+    while (upstream.mayBeFallingAsleep(agent) && !upstream.readyPods(agent).isEmpty() && System.nanoTime() < end) {
+      Thread.sleep(BETWEEN_TRIES);
+    }
+  }
+
+  private Optional<Connection> tryPods(SleepyAgent agent, UnaryOperator<List<Endpoint>> order) {
+    for (var pod : order.apply(upstream.readyPods(agent)).stream().limit(PODS_PER_TRY).toList()) {
+      try {
+        return Optional.of(new Connection(pod, pod.connect()));
+      } catch (IOException e) {
+        // It was asked for nothing yet, so any other may be.
+      }
+    }
+    return Optional.empty();
   }
 }

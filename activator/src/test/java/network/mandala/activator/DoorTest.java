@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -17,26 +16,31 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import network.mandala.activator.endpoint.Endpoint;
 import network.mandala.activator.http.Door;
 import network.mandala.activator.http.Head;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The whole way of a request, over real connections. */
 @Timeout(30)
 class DoorTest {
 
   private static final SleepyAgent HELLO =
-      new SleepyAgent("ns", "hello", "hello", Duration.ofSeconds(10), null);
+      new SleepyAgent("ns", "hello", "hello", Duration.ofSeconds(10), null, false);
+  private static final SleepyAgent STICKY = new SleepyAgent("ns", "quiz", "quiz", Duration.ofSeconds(10), null, true);
   private static final SleepyAgent UNPAID =
       new SleepyAgent(
           "ns",
           "poor",
           "poor",
           Duration.ofSeconds(10),
-          new Unpaid("demo", "https://pay.example/?p=demo&x=1", "Ask <Ada>."));
+          new Unpaid("demo", "https://pay.example/?p=demo&x=1", "Ask <Ada>."), false);
   private static final String REQUEST = "GET / HTTP/1.1\r\nHost: hello.example\r\n\r\n";
   private static final Executor BACKGROUND = task -> Thread.ofVirtual().start(task);
 
@@ -45,6 +49,7 @@ class DoorTest {
       new Activity((agent, time) -> asked.add(agent.name()), Clock.systemUTC());
   private final SimpleMeterRegistry metrics = new SimpleMeterRegistry();
   private volatile ServerSocket pod;
+  private volatile BooleanSupplier fallingAsleep = () -> false;
   private Waiting waiting;
   private Door door;
 
@@ -68,7 +73,7 @@ class DoorTest {
 
     assertThat(ask(REQUEST))
         .isEqualTo("HTTP/1.1 200 OK\r\nContent-Length: 5\r\nConnection: close\r\n\r\nhello");
-    assertThat(asked).contains("hello");
+    await().until(() -> asked.contains("hello"));
   }
 
   @Test
@@ -80,6 +85,43 @@ class DoorTest {
 
     assertThat(answer.get()).endsWith("woke");
     assertThat(waiting.total()).isZero();
+  }
+
+  @Test
+  void aRequestThatComesAsTheAgentFallsAsleepGoesToTheNextPod() throws IOException {
+    start("HTTP/1.1 200 OK\r\n\r\nnext");
+    var next = pod;
+    start("HTTP/1.1 200 OK\r\n\r\nending");
+    try (var ending = pod) {
+      fallingAsleep = () -> {
+        pod = waiting.total() == 0 ? ending : next;
+        return waiting.total() == 0;
+      };
+
+      assertThat(ask(REQUEST)).endsWith("next");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"GET, 200", "POST, 502"})
+  void aRequestWhosePodEndsIsSentAgainOnlyWhereThatDoesNoHarm(String method, int status) throws Exception {
+    try (var ending = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
+      pod = ending;
+      var answer = CompletableFuture.supplyAsync(() -> ask(REQUEST.replace("GET", method)), BACKGROUND);
+      try (var socket = ending.accept()) {
+        Head.read(socket.getInputStream());
+        start("HTTP/1.1 200 OK\r\n\r\n");
+      }
+
+      assertThat(answer.get()).startsWith("HTTP/1.1 " + status);
+    }
+  }
+
+  @Test
+  void anAgentWithSessionAffinityKeepsItsOwnCookies() throws IOException {
+    start("HTTP/1.1 200 OK\r\nSet-Cookie: own=1\r\n\r\n");
+
+    assertThat(ask(REQUEST.replace("hello", "quiz"))).contains("Set-Cookie: own=1", "Set-Cookie: mandala-pod=");
   }
 
   @Test
@@ -205,7 +247,7 @@ class DoorTest {
   }
 
   private void open(Duration longestHold) throws IOException {
-    waiting = new Waiting(this::connectToPod, longestHold, 2);
+    waiting = new Waiting(new OnePod(), longestHold, 2);
     door =
         new Door(
             0,
@@ -216,7 +258,8 @@ class DoorTest {
                         switch (host) {
                           case "hello.example" -> Optional.of(HELLO);
                           case "poor.example" -> Optional.of(UNPAID);
-                          default -> Optional.empty();
+                          case "quiz.example" -> Optional.of(STICKY);
+ default -> Optional.empty();
                         },
                     activity,
                     waiting,
@@ -231,12 +274,17 @@ class DoorTest {
     open(longestHold);
   }
 
-  private Socket connectToPod(SleepyAgent agent) throws IOException {
-    var known = pod;
-    if (known == null) {
-      throw new ConnectException("no pod of " + agent.name());
+  private final class OnePod implements Upstream {
+    @Override
+    public List<Endpoint> readyPods(SleepyAgent agent) {
+      var known = pod;
+      return known == null ? List.of() : List.of(new Endpoint(known.getInetAddress().getHostAddress(), known.getLocalPort()));
     }
-    return new Socket(known.getInetAddress(), known.getLocalPort());
+
+    @Override
+    public boolean mayBeFallingAsleep(SleepyAgent agent) {
+      return fallingAsleep.getAsBoolean();
+    }
   }
 
   /** A pod that gives the same answer to everybody. */

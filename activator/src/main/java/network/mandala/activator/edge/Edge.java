@@ -3,17 +3,14 @@ package network.mandala.activator.edge;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
+import network.mandala.activator.endpoint.Endpoint;
 import network.mandala.activator.http.Door;
 
 /** Listens for requests to spores, and passes them on. */
 public final class Edge implements AutoCloseable {
-
-  private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
 
   private final Routes routes;
   private final Door door;
@@ -39,7 +36,7 @@ public final class Edge implements AutoCloseable {
   public static Edge open(
       KubernetesClient client, Settings settings, MeterRegistry registry, Duration toFill)
       throws IOException, InterruptedException, TimeoutException {
-    return open(client, settings, registry, toFill, Edge::connect);
+    return open(client, settings, registry, toFill, Endpoint::connect);
   }
 
   static Edge open(
@@ -78,20 +75,6 @@ public final class Edge implements AutoCloseable {
   /** Whether all spores are known. */
   public boolean isReady() {
     return routes.isFilled();
-  }
-
-  private static Socket connect(Endpoint endpoint) throws IOException {
-    var socket = new Socket();
-    try {
-      socket.setTcpNoDelay(true);
-      socket.setKeepAlive(true);
-      socket.connect(
-          new InetSocketAddress(endpoint.address(), endpoint.port()), CONNECT_TIMEOUT_MILLIS);
-      return socket;
-    } catch (IOException | RuntimeException e) {
-      socket.close();
-      throw e instanceof IOException failed ? failed : new IOException(e);
-    }
   }
 
   @Override

@@ -11,6 +11,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import network.mandala.activator.endpoint.Endpoint;
 import network.mandala.activator.http.Head;
 import network.mandala.activator.http.Relay;
 import network.mandala.activator.http.ShortAnswer;
@@ -21,7 +22,6 @@ import org.slf4j.LoggerFactory;
 final class EdgeExchange {
 
   private static final Logger log = LoggerFactory.getLogger(EdgeExchange.class);
-  private static final Duration LONGEST_HEAD = Duration.ofSeconds(15);
   private static final int MOST_ASKED = 2;
 
   private final Function<String, Optional<Route>> routes;
@@ -50,8 +50,7 @@ final class EdgeExchange {
   /** Serves the connection to its end, and leaves it to be closed. */
   void serve(Socket visitor) throws InterruptedException {
     try {
-      visitor.setSoTimeout((int) LONGEST_HEAD.toMillis());
-      var head = Head.read(visitor.getInputStream());
+      var head = Head.readRequest(visitor);
       if (head.isPresent()) {
         answer(head.get(), visitor);
       }

@@ -1,16 +1,12 @@
 package network.mandala.activator.edge;
 
 import java.net.InetAddress;
-import java.util.Set;
 import java.util.regex.Pattern;
 import network.mandala.activator.http.Head;
 import network.mandala.activator.http.ShortAnswer;
 
 /** What is to be done with a request. */
 sealed interface EdgeRequest {
-
-  /** Asking twice is as good as asking once: RFC 9110, 9.2.2. */
-  Set<String> IDEMPOTENT = Set.of("GET", "HEAD", "OPTIONS", "TRACE", "PUT", "DELETE");
 
   Pattern NAME = Pattern.compile("[a-z]([-a-z0-9]*[a-z0-9])?");
 
@@ -53,7 +49,7 @@ sealed interface EdgeRequest {
     return new Pass(
         app,
         forApp(head, app, target.substring(second), visitor, requestId),
-        IDEMPOTENT.contains(head.start().substring(0, method)) && !hasBody(head));
+        head.isRepeatable());
   }
 
   private static Head forApp(
@@ -82,9 +78,4 @@ sealed interface EdgeRequest {
     return head.asksForUpgrade() ? passed.with("Connection", "Upgrade") : passed;
   }
 
-  private static boolean hasBody(Head head) {
-    return head.has("transfer-encoding")
-        || head.asksForUpgrade()
-        || head.value("content-length").filter(length -> !length.equals("0")).isPresent();
-  }
 }

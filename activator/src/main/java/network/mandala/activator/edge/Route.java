@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
+import network.mandala.activator.endpoint.Endpoint;
 
 /**
  * The way to one spore: its instances take turns. One that could not be reached is asked last for a

@@ -1,8 +1,10 @@
 package network.mandala.activator.edge;
 
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.time.Duration;
@@ -16,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import network.mandala.activator.endpoint.Endpoints;
 import network.mandala.crds.spore.Spore;
 import network.mandala.crds.spore.SporeLabels;
 
@@ -26,16 +29,10 @@ import network.mandala.crds.spore.SporeLabels;
 final class Routes implements AutoCloseable {
 
   private static final String BY_APP = "app";
-  private static final String SERVICE_OF_SLICE = "kubernetes.io/service-name";
 
-  /**
-   * Only what the cluster itself found out about pods: a slice that somebody wrote could lead
-   * anywhere.
-   */
-  private static final Map<String, String> OF_PODS =
-      Map.of("endpointslice.kubernetes.io/managed-by", "endpointslice-controller.k8s.io");
+  /** Only their metadata is read: a spec or status that this version cannot parse stops nothing. */
+  private final SharedIndexInformer<GenericKubernetesResource> spores;
 
-  private final SharedIndexInformer<Spore> spores;
   private final SharedIndexInformer<EndpointSlice> slices;
   private final Map<String, Route> routes = new ConcurrentHashMap<>();
   private final BiConsumer<String, String> gone;
@@ -47,7 +44,7 @@ final class Routes implements AutoCloseable {
     this.gone = gone;
     spores =
         client
-            .resources(Spore.class)
+            .genericKubernetesResources(ResourceDefinitionContext.fromResourceType(Spore.class))
             .inAnyNamespace()
             .runnableInformer(0)
             .addIndexers(Map.of(BY_APP, spore -> List.of(spore.getMetadata().getName())));
@@ -58,11 +55,11 @@ final class Routes implements AutoCloseable {
             .endpointSlices()
             .inAnyNamespace()
             .withLabel(SporeLabels.SPORE)
-            .withLabels(OF_PODS)
+            .withLabels(Endpoints.OF_PODS)
             .runnableInformer(0)
-            .addIndexers(Map.of(BY_APP, slice -> List.of(key(slice, service(slice)))));
+            .addIndexers(Map.of(BY_APP, slice -> List.of(key(slice, Endpoints.service(slice)))));
     spores.addEventHandler(changes(spore -> spore.getMetadata().getName()));
-    slices.addEventHandler(changes(Routes::service));
+    slices.addEventHandler(changes(Endpoints::service));
   }
 
   /**
@@ -127,10 +124,6 @@ final class Routes implements AutoCloseable {
         look(app.apply(deleted));
       }
     };
-  }
-
-  private static String service(EndpointSlice slice) {
-    return slice.getMetadata().getLabels().getOrDefault(SERVICE_OF_SLICE, "");
   }
 
   private static String key(HasMetadata of, String app) {

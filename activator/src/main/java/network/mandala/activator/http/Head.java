@@ -2,7 +2,10 @@ package network.mandala.activator.http;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -24,6 +27,14 @@ public record Head(String start, List<Field> fields, byte[] rest) {
   public static final int LARGEST = 64 * 1024;
 
   private static final int FIRST_READ = 4096;
+
+  /** Longer than ingress controllers keep an unused connection: Traefik 90 s, nginx 60 s. */
+  private static final Duration LONGEST_UNUSED = Duration.ofMinutes(2);
+
+  private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+
+  /** Asking twice is as good as asking once: RFC 9110, 9.2.2. */
+  private static final Set<String> IDEMPOTENT = Set.of("GET", "HEAD", "OPTIONS", "TRACE", "PUT", "DELETE");
 
   /** Of this connection alone: RFC 9110, 7.6.1. */
   private static final Set<String> OF_THE_CONNECTION =
@@ -47,6 +58,25 @@ public record Head(String start, List<Field> fields, byte[] rest) {
     public Malformed(String message) {
       super(message);
     }
+  }
+
+  /**
+   * Waits for a request. An ingress controller may open a connection long before it uses it, and
+   * would take anything written meanwhile for the answer to the request that it sends then.
+   *
+   * @return empty when the connection was never used
+   * @throws SocketTimeoutException when a request begins and does not go on
+   */
+  public static Optional<Head> readRequest(Socket visitor) throws IOException {
+    int first;
+    try {
+      visitor.setSoTimeout((int) LONGEST_UNUSED.toMillis());
+      first = visitor.getInputStream().read();
+    } catch (SocketTimeoutException e) {
+      return Optional.empty();
+    }
+    visitor.setSoTimeout((int) LONGEST_PAUSE.toMillis());
+    return first < 0 ? Optional.empty() : read(new byte[] {(byte) first}, visitor.getInputStream());
   }
 
   /**
@@ -159,7 +189,12 @@ public record Head(String start, List<Field> fields, byte[] rest) {
 
   /** With this one line of the name, in place of all that there were. */
   public Head with(String name, String value) {
-    var others = new ArrayList<>(without(name).fields);
+    return without(name).plus(name, value);
+  }
+
+  /** With one more line, beside others of the name. */
+  public Head plus(String name, String value) {
+    var others = new ArrayList<>(fields);
     others.add(new Field(name, value));
     return new Head(start, List.copyOf(others), rest);
   }
@@ -190,6 +225,14 @@ public record Head(String start, List<Field> fields, byte[] rest) {
                 })
             .toList(),
         rest);
+  }
+
+  /** Whether a second pod may get this request after the first one did not answer. */
+  public boolean isRepeatable() {
+    return IDEMPOTENT.contains(start.substring(0, start.indexOf(' ')))
+        && !has("transfer-encoding")
+        && !asksForUpgrade()
+        && value("content-length").orElse("0").equals("0");
   }
 
   /** Whether it asks for another protocol on the same connection, such as WebSockets. */

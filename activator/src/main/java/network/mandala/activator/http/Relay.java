@@ -58,6 +58,9 @@ public final class Relay implements AutoCloseable {
       end(pod);
     }
     pod = to;
+    if (visitorLeft) {
+      throw new IOException("the visitor has left");
+    }
     upgrade = request.asksForUpgrade();
     visitor.setSoTimeout((int) LONGEST_SILENCE.toMillis());
     var out = to.getOutputStream();

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import network.mandala.activator.endpoint.Endpoint;
 import network.mandala.activator.http.Door;
 import network.mandala.activator.http.Head;
 import org.junit.jupiter.api.AfterEach;

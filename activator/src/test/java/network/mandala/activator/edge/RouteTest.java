@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import network.mandala.activator.endpoint.Endpoint;
 import org.junit.jupiter.api.Test;
 
 class RouteTest {

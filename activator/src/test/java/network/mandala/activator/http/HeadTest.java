@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,6 +15,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class HeadTest {
+
+  @Test
+  void aConnectionThatIsNeverUsedIsNoLateRequest() throws IOException {
+    try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        var unused = new Socket(server.getInetAddress(), server.getLocalPort()) {
+          @Override
+          public void setSoTimeout(int millis) throws java.net.SocketException {
+            super.setSoTimeout(1);
+          }
+        }) {
+      assertThat(Head.readRequest(unused)).isEmpty();
+    }
+  }
 
   @Test
   void aRequestIsPassedOnWithAConnectionThatEndsWithIt() throws IOException {

@@ -1,0 +1,73 @@
+package network.mandala.activator.endpoint;
+
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointConditions;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import network.mandala.crds.agent.AgentActivity;
+
+/** Reads EndpointSlices. An entry without an address or a port is left out. */
+public final class Endpoints {
+
+  /**
+   * Labels of what the cluster itself found out about pods: a slice that somebody wrote could lead
+   * anywhere.
+   */
+  public static final Map<String, String> OF_PODS =
+      Map.of("endpointslice.kubernetes.io/managed-by", "endpointslice-controller.k8s.io");
+
+  private Endpoints() {}
+
+  /** The name of the Service of a slice. */
+  public static String service(EndpointSlice slice) {
+    return slice.getMetadata().getLabels().getOrDefault("kubernetes.io/service-name", "");
+  }
+
+  /** The pods that are ready and do not end, each once, sorted. Nothing said means ready. */
+  public static List<Endpoint> ready(Collection<EndpointSlice> slices) {
+    return matching(slices, it -> it == null || !Boolean.FALSE.equals(it.getReady()));
+  }
+
+  /** The pods that answer, with those that end. */
+  public static List<Endpoint> serving(Collection<EndpointSlice> slices) {
+    return matching(slices, it -> it != null && Boolean.TRUE.equals(it.getServing()));
+  }
+
+  /** A pod with two addresses is in slices of both kinds, and counts once. */
+  private static List<Endpoint> matching(Collection<EndpointSlice> slices, Predicate<EndpointConditions> wanted) {
+    var four = matching(slices, "IPv4", wanted);
+    return four.isEmpty() ? matching(slices, "IPv6", wanted) : four;
+  }
+
+  private static List<Endpoint> matching(Collection<EndpointSlice> slices, String type, Predicate<EndpointConditions> wanted) {
+    return slices.stream()
+        .filter(slice -> type.equals(slice.getAddressType()))
+        .flatMap(slice -> port(slice).stream().flatMap(port -> addresses(slice, wanted).map(address -> new Endpoint(address, port))))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private static Stream<String> addresses(EndpointSlice slice, Predicate<EndpointConditions> wanted) {
+    return all(slice.getEndpoints())
+        .filter(endpoint -> wanted.test(endpoint.getConditions()))
+        .flatMap(endpoint -> all(endpoint.getAddresses()).limit(1));
+  }
+
+  /** The only one, or the one for requests: a slice has its ports in any order. */
+  private static Optional<Integer> port(EndpointSlice slice) {
+    return all(slice.getPorts())
+        .filter(port -> slice.getPorts().size() == 1 || AgentActivity.SERVICE_PORT_NAME.equals(port.getName()))
+        .findFirst()
+        .map(port -> port.getPort());
+  }
+
+  /** Kubernetes writes null for the lists of a Service without pods. */
+  private static <T> Stream<T> all(List<T> list) {
+    return list == null ? Stream.empty() : list.stream();
+  }
+}
