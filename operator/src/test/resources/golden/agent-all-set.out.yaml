@@ -150,7 +150,7 @@ spec:
         - secretRef:
             name: "hello-env-927ba27b"
         image: "ghcr.io/example/hello@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
-        imagePullPolicy: "IfNotPresent"
+        imagePullPolicy: "Always"
         lifecycle:
           preStop:
             sleep:

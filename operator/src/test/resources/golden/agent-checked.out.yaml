@@ -62,7 +62,7 @@ spec:
         - name: "MANDALA_PROJECT"
           value: "demo"
         image: "ghcr.io/example/bot:1.2"
-        imagePullPolicy: "IfNotPresent"
+        imagePullPolicy: "Always"
         livenessProbe:
           exec:
             command:

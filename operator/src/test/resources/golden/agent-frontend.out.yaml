@@ -75,7 +75,7 @@ spec:
         - name: "RENDER_EXTERNAL_URL"
           value: "https://hello.demo.example.org"
         image: "ghcr.io/example/hello@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
-        imagePullPolicy: "IfNotPresent"
+        imagePullPolicy: "Always"
         lifecycle:
           preStop:
             sleep:
@@ -236,7 +236,7 @@ spec:
         - name: "PORT"
           value: "8080"
         image: "ghcr.io/example/pages@sha256:bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb"
-        imagePullPolicy: "IfNotPresent"
+        imagePullPolicy: "Always"
         lifecycle:
           preStop:
             sleep:
@@ -250,7 +250,7 @@ spec:
           periodSeconds: 10
           tcpSocket:
             port: 8080
-          timeoutSeconds: 1
+          timeoutSeconds: 5
         resources:
           limits:
             memory: "256Mi"
@@ -267,7 +267,7 @@ spec:
           periodSeconds: 1
           tcpSocket:
             port: 8080
-          timeoutSeconds: 1
+          timeoutSeconds: 5
         terminationMessagePolicy: "FallbackToLogsOnError"
         volumeMounts:
         - mountPath: "/tmp"

@@ -68,7 +68,7 @@ spec:
         - name: "RENDER_EXTERNAL_URL"
           value: "https://hello.demo.example.org"
         image: "ghcr.io/example/hello:1.2"
-        imagePullPolicy: "IfNotPresent"
+        imagePullPolicy: "Always"
         lifecycle:
           preStop:
             sleep:

@@ -86,7 +86,7 @@ spec:
             - secretRef:
                 name: "hello-env-e19d72f7"
             image: "ghcr.io/example/report:1.2"
-            imagePullPolicy: "IfNotPresent"
+            imagePullPolicy: "Always"
             name: "agent"
             resources:
               limits:

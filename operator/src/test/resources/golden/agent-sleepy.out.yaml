@@ -70,7 +70,7 @@ spec:
         - name: "RENDER_EXTERNAL_URL"
           value: "https://hello.demo.example.org"
         image: "ghcr.io/example/hello:1.2"
-        imagePullPolicy: "IfNotPresent"
+        imagePullPolicy: "Always"
         lifecycle:
           preStop:
             sleep:
@@ -144,6 +144,7 @@ metadata:
     app.kubernetes.io/managed-by: "mandala"
     mandala.network/agent: "hello"
     mandala.network/project: "demo"
+    mandala.network/activity: "true"
   name: "hello"
   namespace: "mandala-project-demo"
 spec:

@@ -63,11 +63,21 @@ final class Directory implements AutoCloseable, Activity.Reports, Upstream {
             .withLabel(AgentActivity.LABEL, AgentActivity.YES)
             .runnableInformer(0)
             .addIndexers(Map.of(BY_HOST, SleepyAgent::hosts));
-    this.slices = client.discovery().v1().endpointSlices().inAnyNamespace()
+    this.slices =
+        client
+            .discovery()
+            .v1()
+            .endpointSlices()
+            .inAnyNamespace()
             .withLabel(AgentActivity.LABEL, AgentActivity.YES)
             .withLabels(Endpoints.OF_PODS)
             .runnableInformer(0)
-            .addIndexers(Map.of(BY_SERVICE, slice -> List.of(slice.getMetadata().getNamespace() + "/" + Endpoints.service(slice))));
+            .addIndexers(
+                Map.of(
+                    BY_SERVICE,
+                    slice ->
+                        List.of(
+                            slice.getMetadata().getNamespace() + "/" + Endpoints.service(slice))));
     leases.addEventHandler(new LeaseChanges());
   }
 
@@ -98,7 +108,9 @@ final class Directory implements AutoCloseable, Activity.Reports, Upstream {
    */
   void start(Duration atMost) throws InterruptedException, TimeoutException {
     try {
-      CompletableFuture.allOf(leases.start().toCompletableFuture(), slices.start().toCompletableFuture()).get(atMost.toMillis(), TimeUnit.MILLISECONDS);
+      CompletableFuture.allOf(
+              leases.start().toCompletableFuture(), slices.start().toCompletableFuture())
+          .get(atMost.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
       throw new IllegalStateException("the agents that may sleep cannot be watched", e);
     }
@@ -114,8 +126,14 @@ final class Directory implements AutoCloseable, Activity.Reports, Upstream {
    */
   Optional<SleepyAgent> find(String host) {
     List<Lease> found = leases.getIndexer().byIndex(BY_HOST, host);
-    return found.stream().findFirst().map(SleepyAgent::of)
-        .or(() -> Optional.ofNullable(former.get(host)).filter(it -> clock.instant().isBefore(it.until())).map(Former::agent));
+    return found.stream()
+        .findFirst()
+        .map(SleepyAgent::of)
+        .or(
+            () ->
+                Optional.ofNullable(former.get(host))
+                    .filter(it -> clock.instant().isBefore(it.until()))
+                    .map(Former::agent));
   }
 
   /**
@@ -125,7 +143,9 @@ final class Directory implements AutoCloseable, Activity.Reports, Upstream {
   @Override
   public List<Endpoint> readyPods(SleepyAgent agent) {
     var known = slices.getIndexer().byIndex(BY_SERVICE, agent.namespace() + "/" + agent.name());
-    return known.isEmpty() ? List.of(new Endpoint(agent.service(), AgentActivity.SERVICE_PORT)) : Endpoints.ready(known);
+    return known.isEmpty()
+        ? List.of(new Endpoint(agent.service(), AgentActivity.SERVICE_PORT))
+        : Endpoints.ready(known);
   }
 
   @Override

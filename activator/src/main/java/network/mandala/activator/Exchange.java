@@ -89,7 +89,9 @@ final class Exchange {
       relay.answer(answer);
       return Outcome.PASSED;
     } catch (Waiting.TurnedAway e) {
-      relay.answer(ShortAnswer.of("503 Service Unavailable", e.getMessage()).with("Retry-After", "10"), request);
+      relay.answer(
+          ShortAnswer.of("503 Service Unavailable", e.getMessage()).with("Retry-After", "10"),
+          request);
       return Outcome.TURNED_AWAY;
     } catch (IOException e) {
       if (!answered) {
@@ -100,18 +102,22 @@ final class Exchange {
   }
 
   /** A pod may end while it works on a request: where that does no harm, it is sent once more. */
-  private Head ask(SleepyAgent agent, PodChoice choice, Relay relay) throws IOException, Waiting.TurnedAway, InterruptedException {
+  private Head ask(SleepyAgent agent, PodChoice choice, Relay relay)
+      throws IOException, Waiting.TurnedAway, InterruptedException {
     try {
       return askOnce(agent, choice, relay);
     } catch (IOException e) {
-      if (e instanceof SocketTimeoutException || relay.visitorLeft() || !choice.request().isRepeatable()) {
+      if (e instanceof SocketTimeoutException
+          || relay.visitorLeft()
+          || !choice.request().isRepeatable()) {
         throw e;
       }
       return askOnce(agent, choice, relay);
     }
   }
 
-  private Head askOnce(SleepyAgent agent, PodChoice choice, Relay relay) throws IOException, Waiting.TurnedAway, InterruptedException {
+  private Head askOnce(SleepyAgent agent, PodChoice choice, Relay relay)
+      throws IOException, Waiting.TurnedAway, InterruptedException {
     var connection = waiting.connect(agent, choice::order);
     return choice.answer(relay.ask(connection.socket(), choice.request()), connection.pod());
   }

@@ -46,7 +46,9 @@ record Session(Head request, String tag, String address) implements PodChoice {
   @Override
   public List<Endpoint> order(List<Endpoint> pods) {
     return pods.stream()
-        .map(pod -> Map.entry(tagOf(pod).equals(tag) ? "" : hash(address + " " + pod.address()), pod))
+        .map(
+            pod ->
+                Map.entry(tagOf(pod).equals(tag) ? "" : hash(address + " " + pod.address()), pod))
         .sorted(Map.Entry.comparingByKey())
         .map(Map.Entry::getValue)
         .toList();
@@ -55,7 +57,8 @@ record Session(Head request, String tag, String address) implements PodChoice {
   @Override
   public Head answer(Head answer, Endpoint pod) {
     var chosen = tagOf(pod);
-    var tagged = answer.value(MCP).map(id -> answer.with(MCP, "pod-" + chosen + "." + id)).orElse(answer);
+    var tagged =
+        answer.value(MCP).map(id -> answer.with(MCP, "pod-" + chosen + "." + id)).orElse(answer);
     return chosen.equals(tag) ? tagged : tagged.plus("Set-Cookie", cookie(chosen));
   }
 
@@ -70,7 +73,8 @@ record Session(Head request, String tag, String address) implements PodChoice {
 
   private static String hash(String text) {
     try {
-      var digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
+      var digest =
+          MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
       return HexFormat.of().formatHex(digest, 0, TAG_BYTES);
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException(e);

@@ -8,13 +8,20 @@ import java.util.Optional;
 import network.mandala.crds.agent.AgentActivity;
 
 /**
- * An agent that may sleep, has session affinity, or that nobody pays for, as its Lease describes it.
+ * An agent that may sleep, has session affinity, or that nobody pays for, as its Lease describes
+ * it.
  *
  * @param lease name of that Lease
  * @param idle after how long without a request it sleeps
  * @param unpaid why its requests are answered with 402; null: they are let through
  */
-record SleepyAgent(String namespace, String name, String lease, Duration idle, Unpaid unpaid, boolean sessionAffinity) {
+record SleepyAgent(
+    String namespace,
+    String name,
+    String lease,
+    Duration idle,
+    Unpaid unpaid,
+    boolean sessionAffinity) {
 
   private static final Duration SHORTEST_IDLE = Duration.ofSeconds(10);
 
@@ -26,12 +33,15 @@ record SleepyAgent(String namespace, String name, String lease, Duration idle, U
         metadata.getLabels().getOrDefault(AgentActivity.AGENT, metadata.getName()),
         metadata.getName(),
         seconds == null ? SHORTEST_IDLE : Duration.ofSeconds(seconds),
-        Unpaid.of(lease), annotation(lease, AgentActivity.SESSION_AFFINITY).isPresent());
+        Unpaid.of(lease),
+        annotation(lease, AgentActivity.SESSION_AFFINITY).isPresent());
   }
 
   /** The hosts that lead to the agent of a Lease. */
   static List<String> hosts(Lease lease) {
-    return annotation(lease, AgentActivity.HOSTS).map(hosts -> List.of(hosts.split(" "))).orElse(List.of());
+    return annotation(lease, AgentActivity.HOSTS)
+        .map(hosts -> List.of(hosts.split(" ")))
+        .orElse(List.of());
   }
 
   /** The earliest time at which the operator ends its pods; empty when it stays awake. */

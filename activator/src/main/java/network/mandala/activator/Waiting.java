@@ -58,12 +58,15 @@ final class Waiting {
    *
    * @param order in which its pods are tried
    */
-  Connection connect(SleepyAgent agent, UnaryOperator<List<Endpoint>> order) throws TurnedAway, InterruptedException {
-    var atOnce = upstream.mayBeFallingAsleep(agent) ? Optional.<Connection>empty() : tryPods(agent, order);
+  Connection connect(SleepyAgent agent, UnaryOperator<List<Endpoint>> order)
+      throws TurnedAway, InterruptedException {
+    var atOnce =
+        upstream.mayBeFallingAsleep(agent) ? Optional.<Connection>empty() : tryPods(agent, order);
     return atOnce.isPresent() ? atOnce.get() : await(agent, order);
   }
 
-  private Connection await(SleepyAgent agent, UnaryOperator<List<Endpoint>> order) throws TurnedAway, InterruptedException {
+  private Connection await(SleepyAgent agent, UnaryOperator<List<Endpoint>> order)
+      throws TurnedAway, InterruptedException {
     int place = waiting.merge(agent, 1, Integer::sum);
     total.incrementAndGet();
     try {
@@ -88,7 +91,9 @@ final class Waiting {
 
   private void awaitAsleepOrAwake(SleepyAgent agent) throws InterruptedException {
     long end = System.nanoTime() + LONGEST_DOUBT.toNanos();
-    while (upstream.mayBeFallingAsleep(agent) && !upstream.readyPods(agent).isEmpty() && System.nanoTime() < end) {
+    while (upstream.mayBeFallingAsleep(agent)
+        && !upstream.readyPods(agent).isEmpty()
+        && System.nanoTime() < end) {
       Thread.sleep(BETWEEN_TRIES);
     }
   }

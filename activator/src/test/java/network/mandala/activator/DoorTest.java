@@ -33,14 +33,16 @@ class DoorTest {
 
   private static final SleepyAgent HELLO =
       new SleepyAgent("ns", "hello", "hello", Duration.ofSeconds(10), null, false);
-  private static final SleepyAgent STICKY = new SleepyAgent("ns", "quiz", "quiz", Duration.ofSeconds(10), null, true);
+  private static final SleepyAgent STICKY =
+      new SleepyAgent("ns", "quiz", "quiz", Duration.ofSeconds(10), null, true);
   private static final SleepyAgent UNPAID =
       new SleepyAgent(
           "ns",
           "poor",
           "poor",
           Duration.ofSeconds(10),
-          new Unpaid("demo", "https://pay.example/?p=demo&x=1", "Ask <Ada>."), false);
+          new Unpaid("demo", "https://pay.example/?p=demo&x=1", "Ask <Ada>."),
+          false);
   private static final String REQUEST = "GET / HTTP/1.1\r\nHost: hello.example\r\n\r\n";
   private static final Executor BACKGROUND = task -> Thread.ofVirtual().start(task);
 
@@ -93,10 +95,11 @@ class DoorTest {
     var next = pod;
     start("HTTP/1.1 200 OK\r\n\r\nending");
     try (var ending = pod) {
-      fallingAsleep = () -> {
-        pod = waiting.total() == 0 ? ending : next;
-        return waiting.total() == 0;
-      };
+      fallingAsleep =
+          () -> {
+            pod = waiting.total() == 0 ? ending : next;
+            return waiting.total() == 0;
+          };
 
       assertThat(ask(REQUEST)).endsWith("next");
     }
@@ -104,10 +107,12 @@ class DoorTest {
 
   @ParameterizedTest
   @CsvSource({"GET, 200", "POST, 502"})
-  void aRequestWhosePodEndsIsSentAgainOnlyWhereThatDoesNoHarm(String method, int status) throws Exception {
+  void aRequestWhosePodEndsIsSentAgainOnlyWhereThatDoesNoHarm(String method, int status)
+      throws Exception {
     try (var ending = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
       pod = ending;
-      var answer = CompletableFuture.supplyAsync(() -> ask(REQUEST.replace("GET", method)), BACKGROUND);
+      var answer =
+          CompletableFuture.supplyAsync(() -> ask(REQUEST.replace("GET", method)), BACKGROUND);
       try (var socket = ending.accept()) {
         Head.read(socket.getInputStream());
         start("HTTP/1.1 200 OK\r\n\r\n");
@@ -121,7 +126,8 @@ class DoorTest {
   void anAgentWithSessionAffinityKeepsItsOwnCookies() throws IOException {
     start("HTTP/1.1 200 OK\r\nSet-Cookie: own=1\r\n\r\n");
 
-    assertThat(ask(REQUEST.replace("hello", "quiz"))).contains("Set-Cookie: own=1", "Set-Cookie: mandala-pod=");
+    assertThat(ask(REQUEST.replace("hello", "quiz")))
+        .contains("Set-Cookie: own=1", "Set-Cookie: mandala-pod=");
   }
 
   @Test
@@ -259,7 +265,7 @@ class DoorTest {
                           case "hello.example" -> Optional.of(HELLO);
                           case "poor.example" -> Optional.of(UNPAID);
                           case "quiz.example" -> Optional.of(STICKY);
- default -> Optional.empty();
+                          default -> Optional.empty();
                         },
                     activity,
                     waiting,
@@ -278,7 +284,9 @@ class DoorTest {
     @Override
     public List<Endpoint> readyPods(SleepyAgent agent) {
       var known = pod;
-      return known == null ? List.of() : List.of(new Endpoint(known.getInetAddress().getHostAddress(), known.getLocalPort()));
+      return known == null
+          ? List.of()
+          : List.of(new Endpoint(known.getInetAddress().getHostAddress(), known.getLocalPort()));
     }
 
     @Override

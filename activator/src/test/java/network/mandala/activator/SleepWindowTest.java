@@ -39,7 +39,15 @@ class SleepWindowTest {
   }
 
   private static Lease asked(int secondsAgo) {
-    return new LeaseBuilder().withNewMetadata().withNamespace("ns").withName("hello").endMetadata()
-        .withNewSpec().withLeaseDurationSeconds(60).withRenewTime(NOW.minusSeconds(secondsAgo).atZone(ZoneOffset.UTC)).endSpec().build();
+    return new LeaseBuilder()
+        .withNewMetadata()
+        .withNamespace("ns")
+        .withName("hello")
+        .endMetadata()
+        .withNewSpec()
+        .withLeaseDurationSeconds(60)
+        .withRenewTime(NOW.minusSeconds(secondsAgo).atZone(ZoneOffset.UTC))
+        .endSpec()
+        .build();
   }
 }

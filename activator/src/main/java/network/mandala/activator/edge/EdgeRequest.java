@@ -47,9 +47,7 @@ sealed interface EdgeRequest {
               .with("Location", "/" + app + "/" + target.substring(path.length())));
     }
     return new Pass(
-        app,
-        forApp(head, app, target.substring(second), visitor, requestId),
-        head.isRepeatable());
+        app, forApp(head, app, target.substring(second), visitor, requestId), head.isRepeatable());
   }
 
   private static Head forApp(
@@ -77,5 +75,4 @@ sealed interface EdgeRequest {
     // It went with the other headers of its connection, and is asked for again.
     return head.asksForUpgrade() ? passed.with("Connection", "Upgrade") : passed;
   }
-
 }

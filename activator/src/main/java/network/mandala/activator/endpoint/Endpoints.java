@@ -38,21 +38,29 @@ public final class Endpoints {
   }
 
   /** A pod with two addresses is in slices of both kinds, and counts once. */
-  private static List<Endpoint> matching(Collection<EndpointSlice> slices, Predicate<EndpointConditions> wanted) {
+  private static List<Endpoint> matching(
+      Collection<EndpointSlice> slices, Predicate<EndpointConditions> wanted) {
     var four = matching(slices, "IPv4", wanted);
     return four.isEmpty() ? matching(slices, "IPv6", wanted) : four;
   }
 
-  private static List<Endpoint> matching(Collection<EndpointSlice> slices, String type, Predicate<EndpointConditions> wanted) {
+  private static List<Endpoint> matching(
+      Collection<EndpointSlice> slices, String type, Predicate<EndpointConditions> wanted) {
     return slices.stream()
         .filter(slice -> type.equals(slice.getAddressType()))
-        .flatMap(slice -> port(slice).stream().flatMap(port -> addresses(slice, wanted).map(address -> new Endpoint(address, port))))
+        .flatMap(
+            slice ->
+                port(slice).stream()
+                    .flatMap(
+                        port ->
+                            addresses(slice, wanted).map(address -> new Endpoint(address, port))))
         .distinct()
         .sorted()
         .toList();
   }
 
-  private static Stream<String> addresses(EndpointSlice slice, Predicate<EndpointConditions> wanted) {
+  private static Stream<String> addresses(
+      EndpointSlice slice, Predicate<EndpointConditions> wanted) {
     return all(slice.getEndpoints())
         .filter(endpoint -> wanted.test(endpoint.getConditions()))
         .flatMap(endpoint -> all(endpoint.getAddresses()).limit(1));
@@ -61,7 +69,10 @@ public final class Endpoints {
   /** The only one, or the one for requests: a slice has its ports in any order. */
   private static Optional<Integer> port(EndpointSlice slice) {
     return all(slice.getPorts())
-        .filter(port -> slice.getPorts().size() == 1 || AgentActivity.SERVICE_PORT_NAME.equals(port.getName()))
+        .filter(
+            port ->
+                slice.getPorts().size() == 1
+                    || AgentActivity.SERVICE_PORT_NAME.equals(port.getName()))
         .findFirst()
         .map(port -> port.getPort());
   }

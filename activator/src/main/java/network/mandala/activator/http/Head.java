@@ -34,7 +34,8 @@ public record Head(String start, List<Field> fields, byte[] rest) {
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
 
   /** Asking twice is as good as asking once: RFC 9110, 9.2.2. */
-  private static final Set<String> IDEMPOTENT = Set.of("GET", "HEAD", "OPTIONS", "TRACE", "PUT", "DELETE");
+  private static final Set<String> IDEMPOTENT =
+      Set.of("GET", "HEAD", "OPTIONS", "TRACE", "PUT", "DELETE");
 
   /** Of this connection alone: RFC 9110, 7.6.1. */
   private static final Set<String> OF_THE_CONNECTION =

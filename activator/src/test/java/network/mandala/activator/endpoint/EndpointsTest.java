@@ -11,7 +11,8 @@ class EndpointsTest {
 
   @Test
   void podsThatEndAndBadEntriesAreLeftOutAndThePortIsFoundByName() {
-    var slice = Serialization.unmarshal(
+    var slice =
+        Serialization.unmarshal(
             """
             addressType: IPv4
             ports: [{name: port-9090, port: 9090}, {name: http, port: 3000}]
@@ -19,7 +20,8 @@ class EndpointsTest {
               - {addresses: [10.0.0.1], conditions: {ready: false, serving: true, terminating: true}}
               - {addresses: null}
               - {addresses: [10.0.0.2], conditions: {ready: true}}
-            """, EndpointSlice.class);
+            """,
+            EndpointSlice.class);
 
     assertThat(Endpoints.ready(List.of(slice))).containsExactly(new Endpoint("10.0.0.2", 3000));
   }

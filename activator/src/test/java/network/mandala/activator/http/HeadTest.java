@@ -19,12 +19,13 @@ class HeadTest {
   @Test
   void aConnectionThatIsNeverUsedIsNoLateRequest() throws IOException {
     try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        var unused = new Socket(server.getInetAddress(), server.getLocalPort()) {
-          @Override
-          public void setSoTimeout(int millis) throws java.net.SocketException {
-            super.setSoTimeout(1);
-          }
-        }) {
+        var unused =
+            new Socket(server.getInetAddress(), server.getLocalPort()) {
+              @Override
+              public void setSoTimeout(int millis) throws java.net.SocketException {
+                super.setSoTimeout(1);
+              }
+            }) {
       assertThat(Head.readRequest(unused)).isEmpty();
     }
   }

@@ -1,10 +1,10 @@
 package network.mandala.crds.agent;
 
 /**
- * What the operator and the activator agree on about an agent that may sleep, has session affinity, or whose project has
- * no money left: a Lease in its namespace. The operator writes who it is, at which hosts it
- * answers, and in {@code spec.leaseDurationSeconds} after how long without a request it sleeps; the
- * activator writes into {@code spec.renewTime} when somebody last asked.
+ * What the operator and the activator agree on about an agent that may sleep, has session affinity,
+ * or whose project has no money left: a Lease in its namespace. The operator writes who it is, at
+ * which hosts it answers, and in {@code spec.leaseDurationSeconds} after how long without a request
+ * it sleeps; the activator writes into {@code spec.renewTime} when somebody last asked.
  */
 public final class AgentActivity {
 

@@ -130,10 +130,14 @@ public enum AgentReason implements ConditionReason {
       Actor.TENANT,
       "The program runs but fails its health check.",
       "Correct the program, or spec.healthCheck."),
-  LISTENS_ELSEWHERE("ListensElsewhere", Actor.TENANT,
+  LISTENS_ELSEWHERE(
+      "ListensElsewhere",
+      Actor.TENANT,
       "The program says that it listens on localhost or on another port, and accepts no connections.",
       "Let it listen on 0.0.0.0 at the port in PORT, or correct spec.ports."),
-  USER_NOT_ALLOWED("UserNotAllowed", Actor.TENANT,
+  USER_NOT_ALLOWED(
+      "UserNotAllowed",
+      Actor.TENANT,
       "The image runs as root, or as a user without a number, and the project does not allow root.",
       "Set spec.runAsUser, or give the image a numeric USER."),
   STORAGE_UNAVAILABLE(

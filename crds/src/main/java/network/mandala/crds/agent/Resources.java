@@ -17,13 +17,13 @@ import network.mandala.crds.format.Formats;
 @ValidationRule(
     value =
         "!has(self.cpuLimit) || !isQuantity(string(self.cpuLimit)) || "
- + "!isQuantity(string(self.cpu)) || "
+            + "!isQuantity(string(self.cpu)) || "
             + "quantity(string(self.cpuLimit)).compareTo(quantity(string(self.cpu))) >= 0",
     message = "resources.cpuLimit must be at least resources.cpu")
 @ValidationRule(
     value =
         "!has(self.memoryLimit) || !isQuantity(string(self.memoryLimit)) || "
- + "!isQuantity(string(self.memory)) || "
+            + "!isQuantity(string(self.memory)) || "
             + "quantity(string(self.memoryLimit)).compareTo(quantity(string(self.memory))) >= 0",
     message = "resources.memoryLimit must be at least resources.memory")
 public record Resources(

@@ -50,7 +50,7 @@ public record Scaling(
     @JsonPropertyDescription(
             "Lets the agent have no pods while nobody asks for it; the next request is held until "
                 + "one has started. Not in force while replicas is set, nor for the types openclaw "
- + "and agidentity, which poll for messages. Absent: it never sleeps. "
+                + "and agidentity, which poll for messages. Absent: it never sleeps. "
                 + "Can be changed.")
         Sleep sleep,
     @JsonPropertyDescription(
@@ -65,7 +65,13 @@ public record Scaling(
   }
 
   /** Without session affinity. */
-  public Scaling(Integer min, Integer max, Integer replicas, Integer targetCPU, Integer targetMemory, Sleep sleep) {
+  public Scaling(
+      Integer min,
+      Integer max,
+      Integer replicas,
+      Integer targetCPU,
+      Integer targetMemory,
+      Sleep sleep) {
     this(min, max, replicas, targetCPU, targetMemory, sleep, null);
   }
 

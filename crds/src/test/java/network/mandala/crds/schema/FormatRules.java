@@ -53,7 +53,8 @@ final class FormatRules {
       add(
           schema,
           "!self.matches('^(sha256:[a-f0-9]+|[a-f0-9]{64})$')",
-          field + " cannot be the id of an image: push it to a registry, and name it as repository:tag or repository@sha256:DIGEST");
+          field
+              + " cannot be the id of an image: push it to a registry, and name it as repository:tag or repository@sha256:DIGEST");
     }
     if (pattern.equals(Formats.QUANTITY)) {
       unit(field, schema);
@@ -66,12 +67,18 @@ final class FormatRules {
     var noneOrEnough = "(" + AMOUNT + ".compareTo(quantity('0')) == 0 || " + enoughBytes + ")";
     switch (field.substring(field.lastIndexOf('.') + 1)) {
       case "cpu", "cpuLimit" ->
-          amount(schema, AMOUNT + ".isLessThan(quantity('1M'))", field + " is in cores: write 500m or 2, not 500M or 500Mi");
+          amount(
+              schema,
+              AMOUNT + ".isLessThan(quantity('1M'))",
+              field + " is in cores: write 500m or 2, not 500M or 500Mi");
       case "gpu" -> amount(schema, AMOUNT + ".isInteger()", field + " is a whole number of GPUs");
       case "memory", "memoryLimit", "size" ->
-          amount(schema, field.startsWith("quota.") ? noneOrEnough : enoughBytes, field + " " + BYTES);
-      case "storage", "gpuMemory", "modelStorage" -> amount(schema, noneOrEnough, field + " " + BYTES);
-      default -> throw new IllegalStateException("which unit has " + field + "? Add it to FormatRules");
+          amount(
+              schema, field.startsWith("quota.") ? noneOrEnough : enoughBytes, field + " " + BYTES);
+      case "storage", "gpuMemory", "modelStorage" ->
+          amount(schema, noneOrEnough, field + " " + BYTES);
+      default ->
+          throw new IllegalStateException("which unit has " + field + "? Add it to FormatRules");
     }
   }
 
@@ -80,6 +87,10 @@ final class FormatRules {
   }
 
   private static void add(ObjectNode schema, String rule, String message) {
-    schema.withArrayProperty("x-kubernetes-validations").addObject().put("message", message).put("rule", rule);
+    schema
+        .withArrayProperty("x-kubernetes-validations")
+        .addObject()
+        .put("message", message)
+        .put("rule", rule);
   }
 }

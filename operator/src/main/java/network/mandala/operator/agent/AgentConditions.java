@@ -202,7 +202,7 @@ final class AgentConditions {
                             met(
                                 AgentCondition.READY,
                                 AgentReason.RUNNING,
-                                wellness(run) + fewer + sleepless())));
+                                wellness(run) + fewer + sleepless() + withoutAffinity())));
   }
 
   private String wellness(AgentPlan.Run run) {
@@ -211,7 +211,16 @@ final class AgentConditions {
         : "Answers at " + AgentHosts.url(seen) + frontend(run);
   }
 
+  private String withoutAffinity() {
+    return AgentDoor.hasAffinity(seen.spec()) && seen.activatorAddress().isEmpty()
+        ? " Requests go to any pod: this installation has no activator, which session affinity needs."
+        : "";
+  }
+
   private String sleepless() {
+    if (AgentSleep.isWanted(seen) && AgentSleep.polls(seen.spec())) {
+      return " It does not sleep: an agent of its type polls for messages, and would miss them.";
+    }
     return AgentSleep.isWanted(seen) && !AgentSleep.isOffered(seen)
         ? " It does not sleep: this node has no activator, which would wake it."
         : "";

@@ -21,6 +21,7 @@ import network.mandala.crds.reference.EnvSource;
 import network.mandala.operator.build.BuildJob;
 import network.mandala.operator.database.DatabaseEngine;
 import network.mandala.operator.database.DatabaseEnvironment;
+import network.mandala.operator.image.PullPolicy;
 import network.mandala.operator.kubernetes.ContainerResources;
 import network.mandala.operator.kubernetes.Unprivileged;
 
@@ -39,16 +40,18 @@ final class AgentContainer {
 
   private AgentContainer() {}
 
-  /**
-   * @param image of the release, with the digest that it is known to have
-   */
-  static Container desired(Seen seen, ReleaseContent content, String image) {
+  static Container desired(Seen seen, Target target) {
+    var content = target.content();
+    var image = GivenImage.forPods(seen, target);
     var probes = new AgentProbes(content, AgentHosts.url(seen), seen.node().rolloutTimeout());
     var container =
         new ContainerBuilder()
             .withName(NAME)
             .withImage(image)
-            .withImagePullPolicy("IfNotPresent")
+            .withImagePullPolicy(
+                target.source().isEmpty()
+                    ? PullPolicy.ofNamed(image, seen.node().registryHost())
+                    : PullPolicy.IF_NOT_PRESENT)
             .withCommand(content.command())
             .withArgs(content.args())
             .withPorts(content.ports().stream().map(AgentContainer::port).toList())

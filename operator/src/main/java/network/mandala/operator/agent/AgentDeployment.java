@@ -185,7 +185,7 @@ final class AgentDeployment {
             .withTerminationGracePeriodSeconds(AgentContainer.secondsToEnd(content))
             .withTopologySpreadConstraints(spread(seen, content))
             .withSecurityContext(Unprivileged.pod().withRunAsUser(content.runAsUser()).build())
-            .withContainers(AgentContainer.desired(seen, content, GivenImage.forPods(seen, target)))
+            .withContainers(AgentContainer.desired(seen, target))
             .withVolumes(volumes(seen, content));
     if (project.podSecurity() == PodSecurity.RESTRICTED) {
       pod.editSecurityContext().withRunAsNonRoot(true).endSecurityContext();

@@ -24,9 +24,22 @@ final class AgentDiagnosis {
                         .equals(pod.getMetadata().getLabels().get(AgentDeployment.RELEASE)))
             .toList();
     return PodDiagnosis.of(pods, target.content(), seen.node().rolloutTimeout(), now)
+        .map(finding -> withSymptoms(finding, seen, target, now))
         .or(() -> ofDeployment(seen, seen.deployment()))
         .or(() -> FrontendDiagnosis.of(seen, target.content(), now))
         .map(finding -> Redaction.of(seen).apply(finding));
+  }
+
+  private static Finding withSymptoms(Finding finding, Seen seen, Target target, Instant now) {
+    var symptoms = seen.symptoms();
+    return finding.reason() == AgentReason.UNHEALTHY
+            && symptoms != null
+            && symptoms.podsId().equals(target.podsId())
+        ? symptoms.explain(
+            finding,
+            new AgentProbes(target.content(), AgentHosts.url(seen), seen.node().rolloutTimeout()),
+            now)
+        : finding;
   }
 
   /**

@@ -12,12 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import network.mandala.crds.agent.AgentActivity;
+import network.mandala.crds.agent.AgentSpec;
+import network.mandala.crds.agent.SessionAffinity;
 import network.mandala.crds.agent.Sleep;
 
 /**
- * The way to an agent that may sleep, or that nobody pays for: a Service of the namespace, since a
- * route can lead to no other, behind which is the activator; and the record of when somebody asked
- * for it.
+ * The way to an agent that may sleep, has session affinity, or that nobody pays for: a Service of
+ * the namespace, since a route can lead to no other, behind which is the activator; and the record
+ * of when somebody asked for it.
  */
 final class AgentDoor {
 
@@ -39,8 +41,30 @@ final class AgentDoor {
     return AgentFunds.isUnpaid(seen) ? nameFor(seen) : FrontendHosts.nameFor(seen);
   }
 
+  /** Also while a fixed number of pods keeps it awake: scaling changes no route. */
+  static boolean isWanted(AgentSpec spec) {
+    return hasAffinity(spec) || (spec.scaling().sleep() != null && !AgentSleep.polls(spec));
+  }
+
+  static boolean hasAffinity(AgentSpec spec) {
+    return spec.scaling().sessionAffinity() == SessionAffinity.VISITOR;
+  }
+
+  /** Whether the activator passes requests on to its pods. */
+  static boolean leadsToPods(Seen seen) {
+    return !seen.activatorAddress().isEmpty() && (isWanted(seen.spec()) || isWakingForGood(seen));
+  }
+
+  /** Sleep was taken out of the spec while it slept: requests are held until a pod is ready. */
+  private static boolean isWakingForGood(Seen seen) {
+    return seen.activity() != null
+        && !seen.activity().getMetadata().getAnnotations().containsKey(AgentActivity.UNPAID)
+        && seen.deployment() != null
+        && Rollout.readyPods(seen.deployment()) == 0;
+  }
+
   private static boolean isNeeded(Seen seen) {
-    return AgentSleep.isOffered(seen) || AgentFunds.isUnpaid(seen);
+    return leadsToPods(seen) || AgentFunds.isUnpaid(seen);
   }
 
   /** Empty for an agent whose requests go straight to its pods. */
@@ -83,6 +107,12 @@ final class AgentDoor {
       if (seen.spec().frontend() != null) {
         hosts.addAll(FrontendHosts.routed(seen));
       }
+    }
+    if (hasAffinity(seen.spec())) {
+      annotations.put(AgentActivity.SESSION_AFFINITY, AgentActivity.YES);
+    }
+    if (!unpaid && !AgentSleep.isOffered(seen)) {
+      annotations.put(AgentActivity.STAYS_AWAKE, AgentActivity.YES);
     }
     annotations.put(AgentActivity.HOSTS, String.join(" ", hosts));
     return annotations;

@@ -29,7 +29,9 @@ import network.mandala.operator.project.ProjectNames;
 import network.mandala.operator.registry.TagAnswer;
 import network.mandala.operator.registry.TagDigests;
 
-/** Reads everything about one agent, out of caches only: it waits for nobody. */
+/**
+ * Reads everything about one agent, out of caches but for the symptoms of a pod that is not ready.
+ */
 final class AgentObserver {
 
   private final Node node;
@@ -40,6 +42,7 @@ final class AgentObserver {
   private final NodeCertificate certificate;
   private final Treasury treasury;
   private final AgentEventSources sources;
+  private final SymptomReader symptoms;
 
   AgentObserver(
       Node node,
@@ -49,7 +52,8 @@ final class AgentObserver {
       ActivatorAddress activator,
       NodeCertificate certificate,
       Treasury treasury,
-      AgentEventSources sources) {
+      AgentEventSources sources,
+      SymptomReader symptoms) {
     this.node = node;
     this.proofs = proofs;
     this.certificates = certificates;
@@ -58,6 +62,7 @@ final class AgentObserver {
     this.certificate = certificate;
     this.treasury = treasury;
     this.sources = sources;
+    this.symptoms = symptoms;
   }
 
   Seen observe(Agent agent, Context<Agent> context, Instant now) {
@@ -68,6 +73,7 @@ final class AgentObserver {
     var jobs = all(Job.class, context);
     var pods = all(Pod.class, context);
     var open = ProjectSeen.of(namespace, project);
+    var activity = named(agent, Lease.class, context);
     return new Seen(
         agent,
         node,
@@ -84,14 +90,15 @@ final class AgentObserver {
         pods,
         domains(agent, project, all(Secret.class, context), now),
         both(agent, sources::quotasIn),
-        named(agent, Lease.class, context),
-        needsActivator(agent, open) ? activator.address() : "",
+        activity,
+        activity != null || needsActivator(agent, open) ? activator.address() : "",
         tag(agent.getSpec().source().image()),
         certificate.names(),
         treasury.prices().orElse(null),
         lacksPods(jobs, context, deployment, frontend.deployment())
             ? both(agent, sources::podsIn)
-            : List.of());
+            : List.of(),
+        symptoms.load(pods, deployment, now));
   }
 
   private TagAnswer tag(String image) {
@@ -99,7 +106,7 @@ final class AgentObserver {
   }
 
   private static boolean needsActivator(Agent agent, ProjectSeen project) {
-    return agent.getSpec().scaling().sleep() != null
+    return AgentDoor.isWanted(agent.getSpec())
         || (project instanceof ProjectSeen.Open open && open.funds().isSuspended());
   }
 

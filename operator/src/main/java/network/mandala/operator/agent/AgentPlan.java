@@ -254,7 +254,8 @@ sealed interface AgentPlan {
     var releases = seen.status().releases();
     var before = Releases.find(releases, target.id()).map(Release::state).orElse(null);
     var rollout = Rollout.of(seen, target);
-    boolean complete = rollout == Rollout.COMPLETE;
+    boolean complete =
+        rollout == Rollout.COMPLETE && FormerPods.routedFor(seen, target, now).isEmpty();
     return switch (before) {
       case null -> Releases.record(releases, target, now, seen.pushedBy());
       case SUPERSEDED ->

@@ -20,7 +20,7 @@ record AgentProbes(ReleaseContent content, String url, Duration rolloutTimeout) 
   private static final int SECONDS_BETWEEN_CONNECTIONS = 10;
 
   /** A busy machine is slow to accept, and a pod that fails leaves its Service. */
-  private static final int SECONDS_TO_CONNECT = 5;
+  static final int SECONDS_TO_CONNECT = 5;
 
   private static final int FAILURES_TO_UNREADY = 3;
 
@@ -126,7 +126,8 @@ record AgentProbes(ReleaseContent content, String url, Duration rolloutTimeout) 
         : Math.min(FAILURES_TO_UNREADY, content.healthCheck().failureThreshold());
   }
 
-  private int port() {
+  /** The port that is asked, where no command is. */
+  int port() {
     var check = content.healthCheck();
     return check == null || check.port() == null ? content.ports().getFirst() : check.port();
   }

@@ -56,7 +56,15 @@ final class AgentReconciler implements Reconciler<Agent>, Cleaner<Agent> {
     this.eventSources = eventSources;
     this.observer =
         new AgentObserver(
-            node, proofs, certificates, tags, activator, certificate, treasury, eventSources);
+            node,
+            proofs,
+            certificates,
+            tags,
+            activator,
+            certificate,
+            treasury,
+            eventSources,
+            new SymptomReader(platform.client()));
     this.actions =
         new AgentActions(
             platform, grants, new ModelKeys(platform.client(), treasury, eventSources));

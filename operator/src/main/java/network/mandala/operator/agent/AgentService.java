@@ -6,20 +6,26 @@ import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.ServicePortBuilder;
 import java.util.ArrayList;
 import java.util.List;
+import network.mandala.crds.agent.AgentActivity;
 
 /** The Service of an agent: port 80 leads to its first port, and each port is there by itself. */
 final class AgentService {
 
   /** The name of port 80, which routes use. */
-  static final String HTTP = "http";
+  static final String HTTP = AgentActivity.SERVICE_PORT_NAME;
 
   private static final int HTTP_PORT = 80;
 
   private AgentService() {}
 
   static Service desired(Seen seen, Target target) {
+    var metadata = seen.metadata(seen.name());
+    if (AgentDoor.leadsToPods(seen)) {
+      // Its EndpointSlices get the label too, and the activator watches no others.
+      metadata.getLabels().put(AgentActivity.LABEL, AgentActivity.YES);
+    }
     return new ServiceBuilder()
-        .withMetadata(seen.metadata(seen.name()))
+        .withMetadata(metadata)
         .withNewSpec()
         .withType("ClusterIP")
         .withSelector(AgentDeployment.selector(seen))

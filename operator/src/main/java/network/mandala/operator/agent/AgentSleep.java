@@ -5,6 +5,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.Optional;
+import network.mandala.crds.agent.AgentSpec;
+import network.mandala.crds.agent.AgentType;
 import network.mandala.crds.agent.ReleaseState;
 
 /**
@@ -15,9 +17,14 @@ final class AgentSleep {
 
   private AgentSleep() {}
 
-  /** Whether requests go by way of the activator, which counts them and holds them. */
+  /** Whether it may sleep, with an activator that counts its requests and holds them. */
   static boolean isOffered(Seen seen) {
-    return isWanted(seen) && !seen.activatorAddress().isEmpty();
+    return isWanted(seen) && !polls(seen.spec()) && !seen.activatorAddress().isEmpty();
+  }
+
+  /** Whether it fetches its messages by itself: no request shows that it is in use. */
+  static boolean polls(AgentSpec spec) {
+    return spec.type() == AgentType.OPENCLAW || spec.type() == AgentType.AGIDENTITY;
   }
 
   /** Whether the tenant wants it to sleep. A number of pods that somebody has set goes before. */

@@ -6,7 +6,6 @@ import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.RequestConfigBuilder;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -33,22 +32,13 @@ final class BuildLogKeeper {
   private static final String JOB = "mandala.network/build";
 
   private static final int LINES_OF_A_STEP = 1000;
-  private static final int TIMEOUT_MILLIS = 3000;
 
   private final KubernetesClient client;
-  private final KubernetesClient logs;
+  private final PodLogs logs;
 
   BuildLogKeeper(KubernetesClient client) {
     this.client = client;
-    // Shares the connections of the other, and gives up soon.
-    this.logs =
-        client
-            .newClient(
-                new RequestConfigBuilder()
-                    .withRequestTimeout(TIMEOUT_MILLIS)
-                    .withRequestRetryBackoffLimit(0)
-                    .build())
-            .adapt(KubernetesClient.class);
+    this.logs = new PodLogs(client);
   }
 
   void keep(AgentPlan plan, Seen seen) {
@@ -124,13 +114,7 @@ final class BuildLogKeeper {
   }
 
   private String read(Pod pod, String container) {
-    var words =
-        logs.pods()
-            .inNamespace(pod.getMetadata().getNamespace())
-            .withName(pod.getMetadata().getName())
-            .inContainer(container)
-            .tailingLines(LINES_OF_A_STEP)
-            .getLog();
+    var words = logs.of(pod, container).tailingLines(LINES_OF_A_STEP).getLog();
     return words == null ? "" : words;
   }
 

@@ -19,6 +19,7 @@ import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import java.util.Map;
 import java.util.TreeMap;
 import network.mandala.crds.project.PodSecurity;
+import network.mandala.operator.image.PullPolicy;
 import network.mandala.operator.kubernetes.Labels;
 import network.mandala.operator.kubernetes.Unprivileged;
 
@@ -159,7 +160,10 @@ final class FrontendDeployment {
     return new ContainerBuilder()
         .withName(CONTAINER)
         .withImage(image)
-        .withImagePullPolicy("IfNotPresent")
+        .withImagePullPolicy(
+            isBuiltHere(seen, image)
+                ? PullPolicy.IF_NOT_PRESENT
+                : PullPolicy.ofNamed(image, seen.node().registryHost()))
         .addNewPort()
         .withContainerPort(PORT)
         .withProtocol("TCP")
@@ -201,7 +205,7 @@ final class FrontendDeployment {
 
   private static ProbeBuilder connection() {
     return new ProbeBuilder()
-        .withTimeoutSeconds(1)
+        .withTimeoutSeconds(AgentProbes.SECONDS_TO_CONNECT)
         .withNewTcpSocket()
         .withNewPort(PORT)
         .endTcpSocket();

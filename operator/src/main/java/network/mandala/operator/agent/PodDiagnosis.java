@@ -171,14 +171,14 @@ final class PodDiagnosis {
   private Finding misconfigured(String message) {
     if (message.contains("non-numeric user")) {
       return new Finding(
-          AgentReason.CLUSTER_REFUSED,
+          AgentReason.USER_NOT_ALLOWED,
           "Image %s names its user, and Kubernetes has to know the number to see that it is not root: %s Give it in spec.runAsUser: id -u in a container of the image shows it, and it is 1000 for those made from node."
               .formatted(content.image(), Conditions.sentence(message)));
     }
     if (message.contains("runAsNonRoot") || message.contains("run as root")) {
       return new Finding(
-          AgentReason.CLUSTER_REFUSED,
-          "Image %s runs as root, which this project does not allow: %s Give the image a numeric USER other than 0 (or name one without root)."
+          AgentReason.USER_NOT_ALLOWED,
+          "Image %s runs as root, which this project does not allow: %s Give the image a numeric USER other than 0, or set spec.runAsUser."
               .formatted(content.image(), Conditions.sentence(message)));
     }
     return new Finding(
@@ -206,14 +206,22 @@ final class PodDiagnosis {
                         end.getExitCode(), end.getReason() == null ? "Error" : end.getReason());
     return new Finding(
         AgentReason.CRASH_LOOPING,
-        "%s It was restarted %d times.%s"
+        "%s%s%s"
             .formatted(
                 how,
-                restarts,
+                restarted(restarts),
                 // The kubelet keeps the lines of programs that fail, and no others.
                 end.getExitCode() == 0
                     ? ""
                     : ExecError.usualCause(end.getMessage()) + LastLines.of(end.getMessage())));
+  }
+
+  private static String restarted(int times) {
+    return switch (times) {
+      case 0 -> "";
+      case 1 -> " It was restarted once.";
+      default -> " It was restarted %d times.".formatted(times);
+    };
   }
 
   /**

@@ -33,6 +33,7 @@ final class Recheck {
             ofPlan(seen, plan, now),
             untilSleep(seen, plan, now),
             untilRun(seen, plan, now),
+            untilAlone(seen, plan, now),
             ofDomains(seen))
         .min(Duration::compareTo)
         .orElseThrow();
@@ -49,6 +50,14 @@ final class Recheck {
   private static boolean hasNoPod(StatefulSet server) {
     return Rollout.orZero(server.getSpec().getReplicas()) > 0
         && (server.getStatus() == null || Rollout.orZero(server.getStatus().getReplicas()) == 0);
+  }
+
+  private static Duration untilAlone(Seen seen, AgentPlan plan, Instant now) {
+    return plan instanceof AgentPlan.Run run
+        ? FormerPods.routedFor(seen, run.target(), now)
+            .map(left -> left.plusMillis(1))
+            .orElse(seen.node().driftCheck())
+        : seen.node().driftCheck();
   }
 
   private static Duration untilSleep(Seen seen, AgentPlan plan, Instant now) {

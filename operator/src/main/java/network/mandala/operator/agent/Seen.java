@@ -44,6 +44,7 @@ import network.mandala.operator.registry.TagAnswer;
  * @param certificate what the provider's certificate for whole projects covers; null: none is given
  * @param prices of the ledger; null: no ledger is connected, or it has not told them yet
  * @param neighbours every pod of ours in these namespaces; only read to explain a quota
+ * @param symptoms of a pod that runs and is not ready; null when there is none
  */
 record Seen(
     Agent agent,
@@ -66,7 +67,8 @@ record Seen(
     TagAnswer tag,
     ProvidedNames certificate,
     PriceList prices,
-    List<Pod> neighbours) {
+    List<Pod> neighbours,
+    Symptoms symptoms) {
 
   private static final int LONGEST_NAME = 200;
   private static final String DEPLOYMENT = "[0-9a-f]{32}";

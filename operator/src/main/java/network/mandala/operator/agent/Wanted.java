@@ -12,6 +12,7 @@ import network.mandala.crds.project.PodSecurity;
 import network.mandala.operator.build.BuildInput;
 import network.mandala.operator.build.BuildRequest;
 import network.mandala.operator.build.PackageSettings;
+import network.mandala.operator.image.PullPolicy;
 import network.mandala.operator.project.ProjectNames;
 
 /** What the spec asks for. */
@@ -32,9 +33,6 @@ sealed interface Wanted {
 
   /** A person has to change the spec. */
   record Impossible(Finding why) implements Wanted {}
-
-  /** The provider's own repositories: base images, which everybody may pull. */
-  String PUBLIC = "mandala";
 
   static Wanted of(Seen seen) {
     var unsupported = unsupported(seen);
@@ -86,7 +84,7 @@ sealed interface Wanted {
     var name = ImageName.parse(image);
     return GivenImage.isOfThisNode(seen, image)
         && !name.isBelow(seen.projectName())
-        && !name.isBelow(PUBLIC);
+        && !name.isBelow(PullPolicy.PUBLIC);
   }
 
   private static Wanted forbiddenImage(Seen seen, String field, String image) {

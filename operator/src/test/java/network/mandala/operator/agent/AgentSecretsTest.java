@@ -61,8 +61,7 @@ class AgentSecretsTest {
               PORT: {name: s, key: p}
               OPENAI_API_KEY: {name: s, key: o}
             """);
-    var environment =
-        AgentContainer.desired(agent.seen(), agent.target("a").content(), "a").getEnv();
+    var environment = AgentContainer.desired(agent.seen(), agent.target("a")).getEnv();
 
     assertThat(environment).extracting(EnvVar::getName).doesNotHaveDuplicates();
     assertThat(secretsOf(agent, "a")).isEqualTo(Map.of("OPENAI_API_KEY", "s/o"));
@@ -122,7 +121,7 @@ class AgentSecretsTest {
   }
 
   private static Map<String, String> environment(AnAgent agent, Target target) {
-    return AgentContainer.desired(agent.seen(), target.content(), "a").getEnv().stream()
+    return AgentContainer.desired(agent.seen(), target).getEnv().stream()
         .filter(AgentSecrets::isReference)
         .collect(
             Collectors.toMap(

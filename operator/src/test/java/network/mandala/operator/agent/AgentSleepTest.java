@@ -37,6 +37,24 @@ class AgentSleepTest {
     assertThat(AgentSleep.isAsleep(agent.seen(), run(agent), NOW)).isEqualTo(asleep);
   }
 
+  @ParameterizedTest
+  @CsvSource({"openclaw", "agidentity"})
+  void aTypeThatPollsStaysAwakeAndSaysWhy(String type) {
+    var agent =
+        sleepy(
+            "{source: {image: a}, type: " + type + ", scaling: {sleep: {}}}",
+            1,
+            1,
+            NOW.minusSeconds(9999),
+            null);
+    agent.with(AgentIngress.desired(agent.seen()));
+
+    var status = AgentStatuses.of(agent.seen(), plan(agent), null, NOW);
+
+    assertThat(AgentSleep.isAsleep(agent.seen(), run(agent), NOW)).isFalse();
+    assertThat(status.conditions().getFirst().getMessage()).contains("polls for messages");
+  }
+
   @Test
   void aSlowStartIsNotTakenForIdleness() {
     var spec = "{source: {image: a}, scaling: {sleep: {afterIdleSeconds: 10}}}";

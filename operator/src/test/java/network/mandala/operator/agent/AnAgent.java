@@ -82,6 +82,7 @@ final class AnAgent {
   private Lease activity;
   private String activatorAddress = "";
   private PriceList prices;
+  private Symptoms symptoms;
 
   private AnAgent(AgentSpec spec) {
     agent.setMetadata(
@@ -190,6 +191,11 @@ final class AnAgent {
 
   AnAgent with(Pod pod) {
     pods.add(pod);
+    return this;
+  }
+
+  AnAgent with(Symptoms shown) {
+    symptoms = shown;
     return this;
   }
 
@@ -405,7 +411,8 @@ final class AnAgent {
         tag,
         certificate,
         prices,
-        neighbours);
+        neighbours,
+        symptoms);
   }
 
   /** What the present spec makes of an image. */

@@ -1,0 +1,26 @@
+package network.mandala.operator.image;
+
+/**
+ * When a node asks the registry for an image. A node starts any image that it has, whoever pulled
+ * it: only the registry knows whether a project may have it.
+ */
+public final class PullPolicy {
+
+  /** For an image that the installation chose or built for the project. */
+  public static final String IF_NOT_PRESENT = "IfNotPresent";
+
+  /** The provider's own repositories: base images, which everybody may pull. */
+  public static final String PUBLIC = "mandala";
+
+  private PullPolicy() {}
+
+  /**
+   * For an image that a tenant names: pulled with the project's credential at each start, unless
+   * the provider offers it to all projects.
+   *
+   * @param registryHost of the installation's registry
+   */
+  public static String ofNamed(String image, String registryHost) {
+    return image.startsWith(registryHost + "/" + PUBLIC + "/") ? IF_NOT_PRESENT : "Always";
+  }
+}
