@@ -13,7 +13,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import network.mandala.crds.agent.Agent;
+import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectSpec;
 import network.mandala.crds.testing.ApiServer;
@@ -90,6 +94,43 @@ class OperatorProcessIT {
   }
 
   @Test
+  void agentsOfOneProjectThatHangHoldUpNeitherAnotherProjectNorTheCanary() {
+    var settings =
+        Map.of(
+            "MANDALA_CONFIG_RECONCILE_THREADS", "2",
+            "MANDALA_CONFIG_CANARY_ENABLED", "true",
+            "MANDALA_CONFIG_CANARY_INTERVAL", "300ms");
+    var released = new CompletableFuture<Void>();
+    var writes =
+        Writes.heldBy(
+            path -> {
+              if (path.contains("/mandala-project-burst/agents/")) {
+                released.join();
+              }
+            });
+    try (var operator = TestOperator.start(api, folder, settings, writes)) {
+      try {
+        List.of("burst", "quiet").forEach(this::create);
+        List.of("burst", "quiet").forEach(this::awaitReady);
+        List.of("a", "b", "c").forEach(name -> createAgent("burst", name));
+
+        createAgent("quiet", "small");
+
+        var deployments = client.apps().deployments().inNamespace("mandala-project-quiet");
+        await().atMost(SOON).until(() -> deployments.withName("small").get() != null);
+        long touched = canaryGeneration();
+        await()
+            .atMost(SOON)
+            .until(() -> get("mandala-canary").getStatus().observedGeneration() > touched);
+        assertThat(operator.metric("mandala_reconcile_queued{kind=\"Agent\""))
+            .isGreaterThanOrEqualTo(2);
+      } finally {
+        released.complete(null);
+      }
+    }
+  }
+
+  @Test
   void metricsSpeakOfKindsAndNeverOfResources() throws Exception {
     try (var operator = TestOperator.start(api, folder, Map.of(), Writes.unlimited())) {
       create("secretive");
@@ -101,11 +142,15 @@ class OperatorProcessIT {
                   operator.metric("mandala_reconcile_seconds_count{kind=\"Project\",result=\"ok\"")
                       > 0);
 
-      var metrics = operator.get("/metrics").body();
+      var metrics =
+          await()
+              .atMost(SOON)
+              .until(
+                  () -> operator.get("/metrics").body(),
+                  body -> body.contains("mandala_reconcile_queued{kind=\"Project\"} 0"));
 
       assertThat(metrics)
           .contains("mandala_resources_stale{kind=\"Project\"} 0")
-          .contains("mandala_reconcile_queued{kind=\"Project\"} 0")
           .contains("mandala_child_writes_total{kind=\"Namespace\",operation=\"create\"}")
           .contains("mandala_registry_tokens_total{result=\"refused\"} 0")
           .doesNotContain("secretive");
@@ -188,6 +233,14 @@ class OperatorProcessIT {
     project.getMetadata().setName(name);
     project.setSpec(ProjectSpec.standard());
     client.resource(project).create();
+  }
+
+  private void createAgent(String project, String name) {
+    var agent = new Agent();
+    agent.getMetadata().setName(name);
+    agent.setSpec(
+        client.getKubernetesSerialization().unmarshal("source: {image: a}", AgentSpec.class));
+    client.resource(agent).inNamespace("mandala-project-" + project).create();
   }
 
   private Project get(String name) {

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Canary implements AutoCloseable {
 
-  static final String NAME = "mandala-canary";
+  public static final String NAME = "mandala-canary";
 
   private static final Logger log = LoggerFactory.getLogger(Canary.class);
 
@@ -132,6 +132,7 @@ public final class Canary implements AutoCloseable {
   }
 
   private void touch() {
+    sickness().ifPresent(why -> log.warn("The liveness probe fails: {}", why));
     try {
       var now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
       var live = client.resources(Project.class).withName(NAME).get();

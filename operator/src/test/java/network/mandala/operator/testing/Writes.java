@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.Interceptor;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 
 /**
  * Watches what a client writes, and can let it die: after so many writes nothing leaves the process
@@ -13,20 +14,27 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class Writes implements Interceptor {
 
   private final int most;
+  private final Consumer<String> listener;
   private final List<String> seen = new CopyOnWriteArrayList<>();
   private volatile boolean dead;
 
-  private Writes(int most) {
+  private Writes(int most, Consumer<String> listener) {
     this.most = most;
+    this.listener = listener;
   }
 
   public static Writes unlimited() {
-    return new Writes(Integer.MAX_VALUE);
+    return new Writes(Integer.MAX_VALUE, _ -> {});
+  }
+
+  /** Tells the path of each write before it is sent; the write waits until the listener returns. */
+  public static Writes heldBy(Consumer<String> listener) {
+    return new Writes(Integer.MAX_VALUE, listener);
   }
 
   /** Dies instead of the write that follows {@code most}. */
   public static Writes dyingAfter(int most) {
-    return new Writes(most);
+    return new Writes(most, _ -> {});
   }
 
   @Override
@@ -37,6 +45,7 @@ public final class Writes implements Interceptor {
     if (request.method().equals("GET")) {
       return;
     }
+    listener.accept(request.uri().getPath());
     synchronized (this) {
       if (seen.size() >= most) {
         dead = true;
