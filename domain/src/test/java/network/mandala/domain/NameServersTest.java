@@ -10,6 +10,9 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import network.mandala.domain.testing.TestNameServer;
 import org.junit.jupiter.api.AfterEach;
@@ -47,6 +50,20 @@ class NameServersTest {
   @Test
   void recordsAreRead() {
     assertThat(servers.txt(NAME)).isEqualTo(records(List.of("proof"), List.of("v=spf1 -all")));
+  }
+
+  /** They do not fit UDP, and the questions share one TCP connection. */
+  @Test
+  void longAnswersReachAllWhoAskAtOnce() throws Exception {
+    server.txt(NAME, "a".repeat(250), "b".repeat(250), "c".repeat(250));
+    var patient = NameServers.of(List.of(server.address()), Duration.ofSeconds(30));
+    Callable<TxtAnswer> question = () -> patient.txt(NAME);
+
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      assertThat(threads.invokeAll(Collections.nCopies(6, question)))
+          .extracting(Future::get)
+          .hasOnlyElementsOfType(TxtAnswer.Records.class);
+    }
   }
 
   @Test

@@ -226,6 +226,10 @@ class DomainsIT {
           .as("answers: %s", answers)
           .filteredOn(answer -> answer.status() == 200)
           .hasSize(1);
+      assertThat(answers)
+          .filteredOn(answer -> answer.status() != 200)
+          .allSatisfy(
+              answer -> assertThat(answer.toString()).contains("Another project has this domain"));
     }
   }
 

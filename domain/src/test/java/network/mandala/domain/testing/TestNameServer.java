@@ -1,5 +1,6 @@
 package network.mandala.domain.testing;
 
+import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.SocketException;
 import java.util.Arrays;
 import java.util.List;
@@ -161,21 +163,31 @@ public final class TestNameServer implements AutoCloseable {
 
   private void serveTcp() {
     while (!tcp.isClosed()) {
-      try (var socket = tcp.accept()) {
-        var in = new DataInputStream(socket.getInputStream());
-        var question = in.readNBytes(in.readUnsignedShort());
-        var answer = answer(question, 65_535);
-        if (answer.isPresent()) {
-          var out = new DataOutputStream(socket.getOutputStream());
-          out.writeShort(answer.get().length);
-          out.write(answer.get());
-          out.flush();
-          // Until the other side has read it.
-          in.read();
-        }
-      } catch (IOException gone) {
-        // The client left, or this ends.
+      try {
+        var socket = tcp.accept();
+        Thread.ofVirtual().start(() -> serve(socket));
+      } catch (IOException closed) {
+        return;
       }
+    }
+  }
+
+  /** A client sends many questions on one connection (RFC 7766, 6.2.1). */
+  private void serve(Socket socket) {
+    try (socket) {
+      var in = new DataInputStream(socket.getInputStream());
+      var out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
+      while (true) {
+        var answer = answer(in.readNBytes(in.readUnsignedShort()), 65_535);
+        if (answer.isEmpty() || tcp.isClosed()) {
+          return;
+        }
+        out.writeShort(answer.get().length);
+        out.write(answer.get());
+        out.flush();
+      }
+    } catch (IOException gone) {
+      // The client left.
     }
   }
 
