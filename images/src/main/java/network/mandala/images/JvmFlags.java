@@ -3,7 +3,10 @@ package network.mandala.images;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** How the virtual machines of our processes start. */
+/**
+ * How the virtual machines of our processes start. All have the optimizing compiler: only its code
+ * uses the processor's instructions for AES and SHA, without which TLS moves 25 MB/s.
+ */
 public final class JvmFlags {
   /** Of every process. The heap follows the container's limit. */
   private static final List<String> EVERY =
@@ -28,14 +31,12 @@ public final class JvmFlags {
 
   /**
    * For processes that wait for others most of the time, where a fast start and little memory
-   * count. C1 alone: at the start the optimising compiler costs more than it saves, in time and in
-   * memory.
+   * count.
    */
-  public static final List<String> WAITING = with("-XX:TieredStopAtLevel=1", "-XX:MaxNewSize=8m");
+  public static final List<String> WAITING = with("-XX:MaxNewSize=8m");
 
   /**
-   * For processes that answer thousands of requests in a second. Both compilers: the start is done
-   * by the first, and the second begins where calls are many. Young objects have room for some
+   * For processes that answer thousands of requests in a second. Young objects have room for some
    * thousand requests, so that hardly any outlives a collection.
    */
   public static final List<String> SERVING =
@@ -43,10 +44,7 @@ public final class JvmFlags {
 
   /** For a process that shares its container with a model, whose memory it must not take. */
   public static final List<String> BESIDE_A_MODEL =
-      with(
-          "-XX:TieredStopAtLevel=1",
-          "-Xmx128m",
-          "-Donnxruntime.native.path=" + NativeLibraries.FOLDER);
+      with("-Xmx128m", "-Donnxruntime.native.path=" + NativeLibraries.FOLDER);
 
   private JvmFlags() {}
 
