@@ -148,7 +148,7 @@ spec:
             path: "/health"
             port: 9000
           periodSeconds: 5
-          timeoutSeconds: 1
+          timeoutSeconds: 5
         name: "spore"
         ports:
         - containerPort: 9000
@@ -160,7 +160,7 @@ spec:
             path: "/health"
             port: 9000
           periodSeconds: 1
-          timeoutSeconds: 1
+          timeoutSeconds: 5
         resources:
           limits:
             cpu: "200m"
@@ -183,7 +183,7 @@ spec:
             path: "/health"
             port: 9000
           periodSeconds: 1
-          timeoutSeconds: 1
+          timeoutSeconds: 5
         terminationMessagePolicy: "FallbackToLogsOnError"
         volumeMounts:
         - mountPath: "/tmp"
@@ -270,7 +270,7 @@ spec:
             path: "/health"
             port: 8080
           periodSeconds: 5
-          timeoutSeconds: 1
+          timeoutSeconds: 5
         name: "spore"
         ports:
         - containerPort: 8080
@@ -282,7 +282,7 @@ spec:
             path: "/health"
             port: 8080
           periodSeconds: 1
-          timeoutSeconds: 1
+          timeoutSeconds: 5
         resources:
           limits:
             cpu: "1000m"
@@ -302,7 +302,7 @@ spec:
             path: "/health"
             port: 8080
           periodSeconds: 1
-          timeoutSeconds: 1
+          timeoutSeconds: 5
         terminationMessagePolicy: "FallbackToLogsOnError"
         volumeMounts:
         - mountPath: "/tmp"

@@ -94,7 +94,7 @@ spec:
             path: "/health"
             port: 8080
           periodSeconds: 5
-          timeoutSeconds: 1
+          timeoutSeconds: 5
         name: "spore"
         ports:
         - containerPort: 8080
@@ -106,7 +106,7 @@ spec:
             path: "/health"
             port: 8080
           periodSeconds: 1
-          timeoutSeconds: 1
+          timeoutSeconds: 5
         resources:
           limits:
             cpu: "1000m"
@@ -126,7 +126,7 @@ spec:
             path: "/health"
             port: 8080
           periodSeconds: 1
-          timeoutSeconds: 1
+          timeoutSeconds: 5
         terminationMessagePolicy: "FallbackToLogsOnError"
         volumeMounts:
         - mountPath: "/tmp"

@@ -74,6 +74,7 @@ final class BuildCommand implements Runnable {
     var draft = draft();
     var build = new SporeBuild(binary, folder);
     build.require(draft);
+    build.findWarning().ifPresent(console::progress);
     var bundle = build.run(draft, key(console));
     var view = SporeView.of(bundle);
     console.answer(view::built, view);

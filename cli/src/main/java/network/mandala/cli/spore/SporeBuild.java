@@ -6,9 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
 import network.mandala.builder.sbom.Packages;
 import network.mandala.builder.sbom.Sbom;
 import network.mandala.cli.console.Failure;
+import network.mandala.identity.spore.BinaryFormat;
 import network.mandala.identity.spore.BundleWriter;
 import network.mandala.identity.spore.InvalidSpore;
 import network.mandala.identity.spore.SporeKey;
@@ -57,6 +59,22 @@ final class SporeBuild {
     fileName(draft);
     if (!Files.isRegularFile(binary)) {
       throw new Failure("there is no program " + binary + ": check --binary");
+    }
+  }
+
+  /**
+   * Why no cluster will run the program. No refusal: a Mycelium mesh runs it where it was built.
+   */
+  Optional<String> findWarning() {
+    try (var in = Files.newInputStream(binary)) {
+      var head = in.readNBytes(BinaryFormat.MAGIC_BYTES);
+      return BinaryFormat.isElf(head)
+          ? Optional.empty()
+          : Optional.of(
+              "warning: %s is %s, not a Linux program, so `mandala spore run` will refuse this spore. %s"
+                  .formatted(binary, BinaryFormat.describe(head), BinaryFormat.REMEDY));
+    } catch (IOException e) {
+      throw new Failure("cannot read " + binary + ": check --binary", e);
     }
   }
 

@@ -12,12 +12,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HexFormat;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import network.mandala.cli.Main;
 import network.mandala.identity.Sha256;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands as they are typed, each with files of its own. */
@@ -81,6 +84,32 @@ class SporeCommandsTest {
     keygen();
 
     assertThat(build("one").path("digest")).isEqualTo(build("two").path("digest"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"cffaedfe, a macOS program", "4d5a9000, a Windows program", "23212f62, a script"})
+  void aProgramThatIsNotForLinuxIsPackedWithAWarning(String magic, String kind) throws IOException {
+    Files.write(folder.resolve("program"), HexFormat.of().parseHex(magic));
+
+    var built =
+        run("build", "-manifest", at("billing.json"), "-binary", at("program"), "-out", at("out"));
+
+    assertThat(built.exitCode()).isZero();
+    assertThat(built.err()).contains("is " + kind + ", not a Linux program", "GOOS=linux");
+  }
+
+  @Test
+  void aZipOfAnotherToolIsRefusedWithTheWayOut() throws IOException {
+    try (var zip = new ZipOutputStream(Files.newOutputStream(folder.resolve("zipped.spore")))) {
+      zip.putNextEntry(new ZipEntry("manifest.json"));
+      Files.copy(folder.resolve("billing.json"), zip);
+    }
+
+    var refused = run("verify", "-spore", at("zipped.spore"));
+
+    assertThat(refused.exitCode()).isEqualTo(1);
+    assertThat(refused.err())
+        .contains("mandala spore build --manifest manifest.json --binary binary");
   }
 
   @Test

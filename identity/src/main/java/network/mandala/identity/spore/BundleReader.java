@@ -75,8 +75,7 @@ public final class BundleReader {
             && in.u32() == directory
             && in.zeros(COMMENT_LENGTH);
     if (!good) {
-      throw new InvalidSpore(
-          BundlePart.CONTAINER,
+      throw EntryReader.container(
           "it does not end after a directory of exactly two entries: there are more, or it has a"
               + " comment");
     }

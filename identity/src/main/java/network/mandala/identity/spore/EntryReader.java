@@ -78,7 +78,7 @@ final class EntryReader {
     var name = found.name();
     require(
         in.u32() == BundleLayout.DIRECTORY, name, "is not in the directory, or is not the only");
-    require(in.u16() == BundleLayout.VERSION, name, "was made by another system");
+    require(in.u16() == BundleLayout.VERSION, name, "was packed by another ZIP tool");
     require(in.u16() == BundleLayout.VERSION, name, "asks for another version of ZIP");
     boolean same =
         in.u16() == found.flags()
@@ -193,7 +193,12 @@ final class EntryReader {
     }
   }
 
-  private static InvalidSpore container(String message) {
-    return new InvalidSpore(BundlePart.CONTAINER, message);
+  /** The ZIP is not laid out as that of a bundle. */
+  static InvalidSpore container(String message) {
+    return new InvalidSpore(
+        BundlePart.CONTAINER,
+        message
+            + ". If you packed it with another tool, unzip it and pack it again:"
+            + " `mandala spore build --manifest manifest.json --binary binary`");
   }
 }

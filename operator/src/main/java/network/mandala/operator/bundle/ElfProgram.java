@@ -3,9 +3,9 @@ package network.mandala.operator.bundle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Map;
 import network.mandala.crds.spore.SporeReason;
+import network.mandala.identity.spore.BinaryFormat;
 
 /**
  * What the header of a program says (ELF-64, System V ABI chapters 4 and 5): for which processor it
@@ -19,7 +19,6 @@ record ElfProgram(String architecture, String interpreter) {
   /** So much of a file is looked at: the header, and the list of segments right behind it. */
   static final int HEAD = 64 * 1024;
 
-  private static final byte[] MAGIC = {0x7f, 'E', 'L', 'F'};
   private static final int HEADER = 64;
   private static final int SEGMENT = 56;
   private static final int INTERPRETER = 3;
@@ -39,8 +38,12 @@ record ElfProgram(String architecture, String interpreter) {
    * @throws BundleRefused when it is no Linux program of 64 bits, saying what it is instead
    */
   static ElfProgram read(byte[] head) {
-    if (head.length < HEADER || !Arrays.equals(head, 0, MAGIC.length, MAGIC, 0, MAGIC.length)) {
-      throw unsupported("it is " + describe(head) + ", not a Linux program (ELF)");
+    if (head.length < HEADER || !BinaryFormat.isElf(head)) {
+      throw unsupported(
+          "it is "
+              + BinaryFormat.describe(head)
+              + ", not a Linux program (ELF). "
+              + BinaryFormat.REMEDY);
     }
     if (head[4] != 2) {
       throw unsupported("it is a program of 32 bits; nodes run programs of 64 bits");
@@ -87,25 +90,6 @@ record ElfProgram(String architecture, String interpreter) {
   /** Whether it needs the C library that Debian has. */
   boolean needsGlibc() {
     return interpreter.contains("ld-linux");
-  }
-
-  private static String describe(byte[] head) {
-    if (head.length >= 2 && head[0] == '#' && head[1] == '!') {
-      return "a script";
-    }
-    if (head.length >= 2 && head[0] == 'M' && head[1] == 'Z') {
-      return "a Windows program";
-    }
-    if (head.length >= 4) {
-      return switch (ByteBuffer.wrap(head).getInt()) {
-        case 0xcffaedfe, 0xcefaedfe, 0xfeedfacf, 0xfeedface -> "a macOS program";
-        case 0xcafebabe -> "a macOS program, or a Java class";
-        case 0x504b0304 -> "a ZIP, or a Java archive";
-        case 0x0061736d -> "WebAssembly";
-        default -> "something else";
-      };
-    }
-    return "too short";
   }
 
   private static BundleRefused unsupported(String what) {

@@ -39,14 +39,20 @@ record Lane(Colour colour, Deployment deployment, Release release) {
     return replicas == null ? 1 : replicas;
   }
 
+  /** Whether the Deployment's status answers its present spec. */
+  boolean isObserved() {
+    var status = deployment.getStatus();
+    return status != null
+        && status.getObservedGeneration() != null
+        && status.getObservedGeneration() >= deployment.getMetadata().getGeneration();
+  }
+
   /** Pods of this very release that are ready; 0 while the Deployment has not been looked at. */
   int ready() {
-    var status = deployment.getStatus();
-    if (status == null
-        || status.getObservedGeneration() == null
-        || status.getObservedGeneration() < deployment.getMetadata().getGeneration()) {
+    if (!isObserved()) {
       return 0;
     }
+    var status = deployment.getStatus();
     return Math.min(orZero(status.getReadyReplicas()), orZero(status.getUpdatedReplicas()));
   }
 

@@ -174,10 +174,11 @@ final class Rollout {
         List.of(serving(), Target.failed(other, failure, seen.generation(), now)),
         new Finding(
             SporeReason.ROLLOUT_FAILED,
-            "%s did not become healthy, and %s goes on serving. %s Publish a corrected bundle, or change the spec to try again."
+            "%s did not become healthy, and %s %s. %s Publish a corrected bundle, or change the spec to try again."
                 .formatted(
                     verdict.release().bundle().words(),
                     routed.release().bundle().words(),
+                    routed.ready() > 0 ? "goes on serving" : "has no ready instance either",
                     failure)));
   }
 

@@ -130,8 +130,16 @@ final class SporeConditions {
             .orElse("");
     return new Finding(
         SporeReason.LAUNCHING,
-        "%s is started beside %s, which serves until it is healthy and warm.%s"
-            .formatted(wanted.bundle().words(), run.serving().release().bundle().words(), trouble));
+        "%s is started beside %s, which %s.%s"
+            .formatted(
+                wanted.bundle().words(),
+                run.serving().release().bundle().words(),
+                isServed(run) ? "serves until it is healthy and warm" : "has no ready instance",
+                trouble));
+  }
+
+  private boolean isServed(Course.Run run) {
+    return seen.lane(run.routed()).map(Lane::ready).orElse(0) > 0;
   }
 
   private Condition routed(Course.Run run) {
@@ -143,7 +151,7 @@ final class SporeConditions {
               "An older spore of the same name, in %s, has the path /%s/. Give one of them another name; inside the cluster this one answers at its Service."
                   .formatted(seen.rival(), seen.name())));
     }
-    return seen.lane(run.routed()).map(Lane::ready).orElse(0) == 0
+    return !isServed(run)
         ? SporeReasons.pending(SporeCondition.ROUTED)
         : SporeReasons.met(
             SporeCondition.ROUTED, SporeReason.ROUTED, "%s leads to it.".formatted(seen.url()));
@@ -178,8 +186,7 @@ final class SporeConditions {
   }
 
   private Condition summed(Condition part, Course.Run run) {
-    boolean another =
-        run.verdict().objection() != null && seen.lane(run.routed()).map(Lane::ready).orElse(0) > 0;
+    boolean another = run.verdict().objection() != null && isServed(run);
     return Conditions.of(
         SporeCondition.READY.word(),
         part.getStatus(),

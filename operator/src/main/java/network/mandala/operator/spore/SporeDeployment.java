@@ -48,6 +48,9 @@ final class SporeDeployment {
 
   private static final long SECONDS_TO_END = 30;
 
+  /** A busy machine is slow to answer, and a pod that fails its probe leaves its Service. */
+  private static final int SECONDS_TO_ANSWER = 5;
+
   private SporeDeployment() {}
 
   static Deployment desired(Seen seen, SporeProject.Open project, Target target) {
@@ -181,7 +184,7 @@ final class SporeDeployment {
 
   private static ProbeBuilder probe(Release release) {
     return new ProbeBuilder()
-        .withTimeoutSeconds(1)
+        .withTimeoutSeconds(SECONDS_TO_ANSWER)
         .withNewHttpGet()
         .withPath(HEALTH)
         .withNewPort(release.port())

@@ -31,7 +31,12 @@ final class SporeDiagnosis {
     return pods(seen, lane).stream()
         .flatMap(pod -> of(pod, lane.release(), seen.spec().plan()).stream())
         .min(Comparator.comparingInt(SporeDiagnosis::vagueness))
-        .or(() -> refused(lane));
+        .or(() -> isCurrent(seen, lane) ? refused(lane) : Optional.empty());
+  }
+
+  /** Else the Deployment's status is about an earlier release, or about more instances. */
+  private static boolean isCurrent(Seen seen, Lane lane) {
+    return lane.isObserved() && lane.replicas() <= Instances.of(seen.spec()).most();
   }
 
   /** Whether nothing is to be hoped from waiting. */
@@ -159,11 +164,7 @@ final class SporeDiagnosis {
 
   /** Pods that the cluster does not even make. */
   private static Optional<Finding> refused(Lane lane) {
-    var status = lane.deployment().getStatus();
-    if (status == null) {
-      return Optional.empty();
-    }
-    return status.getConditions().stream()
+    return lane.deployment().getStatus().getConditions().stream()
         .filter(condition -> "ReplicaFailure".equals(condition.getType()))
         .filter(condition -> "True".equals(condition.getStatus()))
         .findFirst()

@@ -52,7 +52,7 @@ class ElfProgramTest {
         .isInstanceOfSatisfying(
             BundleRefused.class,
             e -> assertThat(e.reason()).isEqualTo(SporeReason.BINARY_UNSUPPORTED))
-        .hasMessage("binary: it is %s, not a Linux program (ELF).".formatted(name));
+        .hasMessageStartingWith("binary: it is %s, not a Linux program (ELF).".formatted(name));
   }
 
   /** Nothing but an answer or a refusal comes of an altered header. */

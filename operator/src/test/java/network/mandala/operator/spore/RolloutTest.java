@@ -8,6 +8,8 @@ import static org.quicktheories.generators.SourceDSL.integers;
 import static org.quicktheories.generators.SourceDSL.lists;
 
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.DeploymentConditionBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -110,6 +112,50 @@ class RolloutTest {
     assertThat(reason()).isEqualTo(SporeReason.LAUNCHING.word());
     world.ready(GREEN).after(Duration.ofSeconds(4));
     assertThat(world.serving()).isEqualTo(GREEN);
+  }
+
+  @Test
+  void aCorrectedBundleIsNotToldTheFailureOfTheOneBefore() {
+    serving(1);
+    world.wants(World.bundle(2)).step().after(Duration.ofMinutes(6));
+    assertThat(reason()).isEqualTo(SporeReason.ROLLOUT_FAILED.word());
+
+    world.wants(World.bundle(3)).answer = null;
+    world.step();
+    assertThat(reason()).isEqualTo(SporeReason.PENDING.word());
+    assertThat(conditions()).doesNotContain("v2.0.0");
+
+    world.answer = new BundleAnswer.Ready(World.bundle(3));
+    world.step();
+    assertThat(reason()).isEqualTo(SporeReason.LAUNCHING.word());
+    assertThat(conditions()).doesNotContain("v2.0.0");
+  }
+
+  @Test
+  void aBundleWithoutAReadyInstanceIsNotSaidToServe() {
+    world.wants(World.bundle(1)).step();
+
+    world.wants(World.bundle(2)).step();
+    assertThat(conditions()).doesNotContain("serves");
+
+    world.after(Duration.ofMinutes(6));
+    assertThat(conditions()).contains("RolloutFailed").doesNotContain("goes on serving");
+  }
+
+  @Test
+  void aQuotaThatRefusedMoreInstancesIsNotHeldAgainstFewer() {
+    world.wants(World.bundle(1)).step();
+    exceedQuota();
+    world.step();
+    assertThat(reason()).isEqualTo(SporeReason.QUOTA_EXCEEDED.word());
+
+    exceedQuota().getSpec().setReplicas(3);
+    world.step();
+    assertThat(reason()).as("not scaled down yet").isEqualTo(SporeReason.LAUNCHING.word());
+
+    exceedQuota().getMetadata().setGeneration(2L);
+    world.step();
+    assertThat(reason()).as("its status is behind").isEqualTo(SporeReason.LAUNCHING.word());
   }
 
   @Test
@@ -284,6 +330,24 @@ class RolloutTest {
 
   private Condition ready() {
     return world.seen().status().conditions().getFirst();
+  }
+
+  private Deployment exceedQuota() {
+    var deployment = world.find(BLUE);
+    deployment
+        .getStatus()
+        .getConditions()
+        .add(
+            new DeploymentConditionBuilder()
+                .withType("ReplicaFailure")
+                .withStatus("True")
+                .withMessage("exceeded quota")
+                .build());
+    return deployment;
+  }
+
+  private String conditions() {
+    return world.seen().status().conditions().toString();
   }
 
   private String reason() {
