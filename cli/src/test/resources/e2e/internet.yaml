@@ -31,13 +31,15 @@ spec:
         image: 10.43.0.20:5000/mandala/pebble:2
         command: [pebble-challtestsrv, -dnsserver, ":8053", -management, ":8055", -defaultIPv4, 10.40.0.2, -defaultIPv6, "",
           -http01, "", -https01, "", -tlsalpn01, "", -doh, ""]
-        readinessProbe: {tcpSocket: {port: 8055}, periodSeconds: 1}
+        startupProbe: {tcpSocket: {port: 8055}, periodSeconds: 1, failureThreshold: 300}
+        resources: {requests: {cpu: 20m}} # without a share of its own it starves beside busy pods
       - name: acme
         image: 10.43.0.20:5000/mandala/pebble:2
         command: [pebble, -config, /etc/pebble/pebble.json, -dnsserver, "127.0.0.1:8053"]
         # It refuses every fifth message, as real ones do now and then.
         env: [{name: PEBBLE_VA_NOSLEEP, value: "1"}, {name: PEBBLE_WFE_NONCEREJECT, value: "20"}]
-        readinessProbe: {tcpSocket: {port: 14000}, periodSeconds: 1}
+        startupProbe: {tcpSocket: {port: 14000}, periodSeconds: 1, failureThreshold: 300}
+        resources: {requests: {cpu: 30m}}
         volumeMounts:
         - {name: config, mountPath: /etc/pebble}
         - {name: certificate, mountPath: /etc/acme-server}

@@ -374,7 +374,8 @@ public final class OperatorProcess implements Running {
         acme.caFile(),
         acme.namespace(),
         acme.service(),
-        config.ingress().className());
+        config.ingress().className(),
+        acme.selfCheckUrl());
   }
 
   private static URI registryRoot(NodeConfig.Registry registry) {

@@ -75,6 +75,10 @@ class DomainsIT {
     assertThat(Instant.parse(domain.certificate().renewsAt()))
         .isBetween(
             Instant.now().plus(Duration.ofDays(59)), Instant.now().plus(Duration.ofDays(61)));
+    TestCluster.await().untilAsserted(DomainsIT::nothingIsLeftOfTheOrder);
+  }
+
+  private static void nothingIsLeftOfTheOrder() {
     assertThat(
             TestCluster.client()
                 .secrets()

@@ -64,7 +64,7 @@ final class Internet implements BeforeAllCallback, AutoCloseable {
                 deployment != null
                     && deployment.getStatus() != null
                     && Integer.valueOf(1).equals(deployment.getStatus().getReadyReplicas()),
-            60,
+            300,
             java.util.concurrent.TimeUnit.SECONDS);
   }
 

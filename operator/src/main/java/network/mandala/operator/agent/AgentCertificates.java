@@ -38,11 +38,7 @@ final class AgentCertificates {
   /** Those that are missing, or are to be renewed. */
   static List<CertificateRequest> due(Seen seen, Instant now) {
     return routed(seen)
-        .filter(
-            host ->
-                CertificateSecret.find(seen.secrets(), host)
-                    .filter(facts -> now.isBefore(facts.renewAt()))
-                    .isEmpty())
+        .filter(host -> CertificateSecret.isDue(seen.secrets(), host, now))
         .map(host -> request(seen, host))
         .toList();
   }

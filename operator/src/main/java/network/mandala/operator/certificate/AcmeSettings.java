@@ -12,6 +12,7 @@ import java.nio.file.Path;
  * @param namespace of the operator
  * @param service that leads to the operator's replicas
  * @param ingressClassName empty: the cluster's default
+ * @param selfCheckUrl of the ingress controller; null: the address in the status of an Ingress
  */
 public record AcmeSettings(
     URI server,
@@ -19,4 +20,5 @@ public record AcmeSettings(
     Path caFile,
     String namespace,
     String service,
-    String ingressClassName) {}
+    String ingressClassName,
+    URI selfCheckUrl) {}

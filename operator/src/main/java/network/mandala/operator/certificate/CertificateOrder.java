@@ -5,8 +5,6 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.shredzone.acme4j.Authorization;
 import org.shredzone.acme4j.Login;
@@ -23,18 +21,15 @@ final class CertificateOrder {
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  /** An ingress controller needs a moment to learn of a route, and no authority asks twice. */
-  private static final long ROUTE_SECONDS = 6;
+  /** Let's Encrypt sends long links. With our own words it must fit the 1000 of the status. */
+  private static final int MOST_CHARACTERS = 800;
 
   private final Login login;
-  private final CountDownLatch closed;
+  private final ChallengeSolver solver;
 
-  /**
-   * @param closed when this process ends
-   */
-  CertificateOrder(Login login, CountDownLatch closed) {
+  CertificateOrder(Login login, ChallengeSolver solver) {
     this.login = login;
-    this.closed = closed;
+    this.solver = solver;
   }
 
   /** The authority says no: to be asked again only after a while. */
@@ -48,14 +43,13 @@ final class CertificateOrder {
 
   /**
    * @param remember is told where a new order is, before anything is done with it
-   * @param route makes the authority's way to us
    * @return the certificate first
    */
-  List<X509Certificate> complete(OrderRecord record, Consumer<String> remember, Runnable route)
+  List<X509Certificate> complete(OrderRecord record, Consumer<String> remember)
       throws AcmeException, RefusedByAuthority, InterruptedException {
     var order = findOrMake(record, remember);
     if (order.getStatus() == Status.PENDING) {
-      authorize(order, route);
+      authorize(order, record.host());
       order.waitUntilReady(PATIENCE);
     }
     if (order.getStatus() == Status.READY) {
@@ -87,26 +81,23 @@ final class CertificateOrder {
     return order;
   }
 
-  private void authorize(Order order, Runnable route)
+  private void authorize(Order order, String host)
       throws AcmeException, RefusedByAuthority, InterruptedException {
     for (var authorization : order.getAuthorizations()) {
       if (authorization.getStatus() == Status.PENDING) {
-        authorize(authorization, route);
+        authorize(authorization, host);
       }
     }
   }
 
-  private void authorize(Authorization authorization, Runnable route)
+  private void authorize(Authorization authorization, String host)
       throws AcmeException, RefusedByAuthority, InterruptedException {
     var challenge =
         authorization
             .findChallenge(Http01Challenge.class)
             .orElseThrow(() -> new RefusedByAuthority("the authority offers no HTTP-01 challenge"));
     if (challenge.getStatus() == Status.PENDING) {
-      route.run();
-      if (closed.await(ROUTE_SECONDS, TimeUnit.SECONDS)) {
-        throw new InterruptedException("this process ends");
-      }
+      solver.present(host, challenge);
       challenge.trigger();
     }
     if (authorization.waitForCompletion(PATIENCE) != Status.VALID) {
@@ -132,6 +123,6 @@ final class CertificateOrder {
 
   static String plain(String text) {
     var plain = text.replaceAll("[\\p{Cntrl}\\s]+", " ").strip();
-    return plain.length() > 300 ? plain.substring(0, 299) + "…" : plain;
+    return plain.length() > MOST_CHARACTERS ? plain.substring(0, MOST_CHARACTERS - 1) + "…" : plain;
   }
 }

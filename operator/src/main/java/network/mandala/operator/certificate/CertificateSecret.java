@@ -78,6 +78,11 @@ public final class CertificateSecret {
         .max(Comparator.comparing(Facts::expiresAt).thenComparing(Facts::secret));
   }
 
+  /** Whether a host has no certificate among Secrets, or one that is to be renewed. */
+  public static boolean isDue(Collection<Secret> secrets, String host, Instant now) {
+    return find(secrets, host).filter(facts -> now.isBefore(facts.renewAt())).isEmpty();
+  }
+
   private static Optional<Facts> facts(Secret secret) {
     var annotations = secret.getMetadata().getAnnotations();
     return annotations == null || !annotations.containsKey(HOST)

@@ -43,6 +43,7 @@ public final class Certificates implements AutoCloseable {
   private final KubernetesClient client;
   private final AcmeSettings settings;
   private final AcmeAccount account;
+  private final ChallengeSolver solver;
   private final Clock clock;
   private final ExecutorService threads =
       Executors.newFixedThreadPool(AT_A_TIME, Thread.ofVirtual().name("acme-", 0).factory());
@@ -60,6 +61,7 @@ public final class Certificates implements AutoCloseable {
     this.client = client;
     this.settings = settings;
     this.account = new AcmeAccount(client, settings.namespace(), settings.email(), clock);
+    this.solver = new ChallengeSolver(client, settings, clock, closed);
     this.clock = clock;
   }
 
@@ -123,6 +125,9 @@ public final class Certificates implements AutoCloseable {
   private void run(CertificateRequest request) {
     var host = request.host();
     try {
+      if (isIssued(request)) {
+        return;
+      }
       obtain(request);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -144,6 +149,23 @@ public final class Certificates implements AutoCloseable {
     listener.accept(host);
   }
 
+  /**
+   * Who asks reads a cache, which may lack the Secret of a moment ago. Duplicates are rate limited.
+   */
+  private boolean isIssued(CertificateRequest request) {
+    var secrets =
+        client
+            .secrets()
+            .inNamespace(request.namespace())
+            .withLabels(request.labels())
+            .list()
+            .getItems()
+            .stream()
+            .filter(secret -> secret.hasOwnerReferenceFor(request.owner().getUid()))
+            .toList();
+    return !CertificateSecret.isDue(secrets, request.host(), clock.instant());
+  }
+
   private void obtain(CertificateRequest request) throws InterruptedException {
     var record = load(request.host());
     if (clock.instant().isBefore(record.retryAt())) {
@@ -151,13 +173,9 @@ public final class Certificates implements AutoCloseable {
       return;
     }
     try {
-      var order = new CertificateOrder(account.login(Authority.session(settings)), closed);
+      var order = new CertificateOrder(account.login(Authority.session(settings)), solver);
       var latest = new OrderRecord[] {record};
-      var chain =
-          order.complete(
-              record,
-              location -> save(latest[0] = latest[0].at(location)),
-              () -> apply(ChallengeRoute.desired(settings, record.host())));
+      var chain = order.complete(record, location -> save(latest[0] = latest[0].at(location)));
       if (!record.location().isEmpty() && CertificateSecret.isOld(chain, clock.instant())) {
         // Left by a process that was killed after it had fetched this very one.
         forget(record.host());
@@ -235,12 +253,8 @@ public final class Certificates implements AutoCloseable {
   }
 
   private void forget(String host) {
-    delete(ChallengeRoute.name(host));
+    solver.cleanUp(host);
     client.secrets().inNamespace(settings.namespace()).withName(OrderRecord.name(host)).delete();
-  }
-
-  private void delete(String route) {
-    client.network().v1().ingresses().inNamespace(settings.namespace()).withName(route).delete();
   }
 
   private void removeUnwanted() {

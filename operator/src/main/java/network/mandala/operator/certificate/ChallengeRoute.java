@@ -2,6 +2,10 @@ package network.mandala.operator.certificate;
 
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressBuilder;
+import io.fabric8.kubernetes.api.model.networking.v1.IngressStatus;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.Optional;
 import network.mandala.operator.kubernetes.Hashes;
 
 /**
@@ -11,11 +15,26 @@ import network.mandala.operator.kubernetes.Hashes;
 final class ChallengeRoute {
 
   private static final String HTTP = "http";
+  private static final int HTTP_PORT = 80;
 
   private ChallengeRoute() {}
 
   static String name(String host) {
     return "mandala-acme-" + Hashes.hex(host, 16);
+  }
+
+  /** Where the ingress controller says that it serves a route; empty until it does. */
+  static Optional<InetSocketAddress> findAddress(Ingress route) {
+    return Optional.ofNullable(route.getStatus())
+        .map(IngressStatus::getLoadBalancer)
+        .flatMap(balancer -> balancer.getIngress().stream().findFirst())
+        .map(point -> point.getIp() == null ? point.getHostname() : point.getIp())
+        .map(host -> InetSocketAddress.createUnresolved(host, HTTP_PORT));
+  }
+
+  static InetSocketAddress addressOf(URI url) {
+    return InetSocketAddress.createUnresolved(
+        url.getHost(), url.getPort() < 0 ? HTTP_PORT : url.getPort());
   }
 
   static Ingress desired(AcmeSettings settings, String host) {

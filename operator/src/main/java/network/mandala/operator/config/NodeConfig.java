@@ -100,9 +100,16 @@ public record NodeConfig(
    * @param caFile certificates by which the server is believed; null: the usual ones
    * @param namespace of the operator, and of its part of the orders
    * @param service that leads from an Ingress to the operator
+   * @param selfCheckUrl of the ingress controller; null: the address in the status of an Ingress
    */
   public record Acme(
-      boolean enabled, URI server, String email, Path caFile, String namespace, String service) {}
+      boolean enabled,
+      URI server,
+      String email,
+      Path caFile,
+      String namespace,
+      String service,
+      URI selfCheckUrl) {}
 
   /**
    * A certificate of the provider for the agents of whole projects.
@@ -477,7 +484,10 @@ public record NodeConfig(
         in.text(
             "tls.acme.service",
             "mandala-acme",
-            "Service in that namespace that leads to the operator, port http"));
+            "Service in that namespace that leads to the operator, port http"),
+        in.uriOrNull(
+            "tls.acme.selfCheckUrl",
+            "where the operator reaches the ingress controller by HTTP, if not at the address in the status of an Ingress"));
   }
 
   private static Registry readRegistry(ConfigReader in) {

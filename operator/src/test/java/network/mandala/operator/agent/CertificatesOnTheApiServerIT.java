@@ -34,7 +34,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Certificates from a real authority (Pebble), which really asks the operator for its answers. */
+/**
+ * Certificates from a real authority (Pebble), which really asks the operator for its answers,
+ * through an ingress controller that is late.
+ */
 class CertificatesOnTheApiServerIT {
 
   @RegisterExtension static final ApiServer api = ApiServer.sharedWithControllers();
@@ -46,6 +49,7 @@ class CertificatesOnTheApiServerIT {
   private static RunningProgram authority;
   private static int authorityPort;
   private static int challengePort;
+  private static PlayedIngress ingress;
   private static Tenant tenant;
 
   @BeforeAll
@@ -54,6 +58,7 @@ class CertificatesOnTheApiServerIT {
     dns = TestNameServer.start();
     authorityPort = freePort();
     challengePort = freePort();
+    ingress = new PlayedIngress(challengePort);
     var config = folder.resolve("pebble.json");
     Files.writeString(
         config,
@@ -68,7 +73,7 @@ class CertificatesOnTheApiServerIT {
                 freePort(),
                 folder.resolve("tls.crt"),
                 folder.resolve("tls.key"),
-                challengePort));
+                ingress.port()));
     authority =
         RunningProgram.start(
             folder,
@@ -87,6 +92,7 @@ class CertificatesOnTheApiServerIT {
   static void stop() {
     tenant.leave();
     authority.close();
+    ingress.close();
     dns.close();
   }
 
@@ -222,6 +228,7 @@ class CertificatesOnTheApiServerIT {
         "MANDALA_CONFIG_TLS_ACME_ENABLED", "true",
         "MANDALA_CONFIG_TLS_ACME_SERVER", "https://localhost:%d/dir".formatted(authorityPort),
         "MANDALA_CONFIG_TLS_ACME_CA_FILE", folder.resolve("tls.crt").toString(),
+        "MANDALA_CONFIG_TLS_ACME_SELF_CHECK_URL", "http://127.0.0.1:" + ingress.port(),
         "MANDALA_CONFIG_HTTP_TOKEN_PORT", String.valueOf(challengePort));
   }
 

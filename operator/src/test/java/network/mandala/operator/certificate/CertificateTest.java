@@ -32,7 +32,8 @@ class CertificateTest {
           null,
           "mandala-system",
           "mandala-acme",
-          "nginx");
+          "nginx",
+          null);
 
   @ParameterizedTest
   @CsvSource({
@@ -117,9 +118,9 @@ class CertificateTest {
 
   @Test
   void wordsOfAnAuthorityAreCutAndCleaned() {
-    assertThat(CertificateOrder.plain("a\u0000\u001b[31m\n b" + "c".repeat(500)))
+    assertThat(CertificateOrder.plain("a\u0000\u001b[31m\n b" + "c".repeat(5000)))
         .startsWith("a [31m b")
-        .hasSize(300);
+        .hasSize(800);
   }
 
   private static CertificateRequest request() {

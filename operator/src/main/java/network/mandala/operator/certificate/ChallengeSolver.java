@@ -1,0 +1,77 @@
+package network.mandala.operator.certificate;
+
+import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import java.net.InetSocketAddress;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import network.mandala.operator.kubernetes.Labels;
+import org.shredzone.acme4j.challenge.Http01Challenge;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Makes the route of a challenge, and waits until it works. Safe to use from many threads. */
+final class ChallengeSolver {
+
+  private static final Logger log = LoggerFactory.getLogger(ChallengeSolver.class);
+
+  private final KubernetesClient client;
+  private final AcmeSettings settings;
+  private final Clock clock;
+  private final CountDownLatch closed;
+
+  /**
+   * @param closed when this process ends
+   */
+  ChallengeSolver(
+      KubernetesClient client, AcmeSettings settings, Clock clock, CountDownLatch closed) {
+    this.client = client;
+    this.settings = settings;
+    this.clock = clock;
+    this.closed = closed;
+  }
+
+  /** Returns when the authority may be told to validate. */
+  void present(String host, Http01Challenge challenge) throws InterruptedException {
+    route(host).fieldManager(Labels.FIELD_MANAGER).forceConflicts().serverSideApply();
+    var begun = clock.instant();
+    var check = SelfCheck.BEGUN;
+    while (!check.isOver(Duration.between(begun, clock.instant()))) {
+      if (closed.await(SelfCheck.INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+        throw new InterruptedException("this process ends");
+      }
+      var controller = findController(host);
+      if (controller.isPresent()) {
+        check =
+            check.after(
+                SelfCheck.ask(
+                    controller.get(), host, challenge.getToken(), challenge.getAuthorization()));
+      }
+    }
+    if (!check.hasPassed()) {
+      log.warn(
+          "The ingress controller ({}) did not answer the challenge of {}; the authority is asked"
+              + " anyway. Set tls.acme.selfCheckUrl to where the operator reaches it by HTTP.",
+          findController(host).map(InetSocketAddress::getHostString).orElse("address unknown"),
+          host);
+    }
+  }
+
+  void cleanUp(String host) {
+    route(host).delete();
+  }
+
+  private Optional<InetSocketAddress> findController(String host) {
+    return Optional.ofNullable(settings.selfCheckUrl())
+        .map(ChallengeRoute::addressOf)
+        .or(() -> Optional.ofNullable(route(host).get()).flatMap(ChallengeRoute::findAddress));
+  }
+
+  private Resource<Ingress> route(String host) {
+    return client.resource(ChallengeRoute.desired(settings, host));
+  }
+}
