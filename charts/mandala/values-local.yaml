@@ -1,6 +1,8 @@
 # The local cluster: addresses that its parts agree on (local-cluster/), no TLS, everything on one node.
 # `./mandala up` adds the references of the images that it built, the host's trust bundle and its package mirrors.
 domain: localhost
+# The one node is often full, and ours request less here than by default.
+preemptionPolicy: Never
 url:
   scheme: http
   port: 8080
@@ -70,11 +72,14 @@ tls:
     enabled: true
     server: https://pebble.mandala-acme.svc:14000/dir
     caFile: /var/run/secrets/kubernetes.io/serviceaccount/ca.crt
+    selfCheckUrl: http://10.40.0.2:8080
 registry:
   host: 10.43.0.20:5000
   insecure: true
   realm: http://10.43.0.21:8082/token
   clusterIP: 10.43.0.20
+  resources:
+    requests: {cpu: 50m}
   storage:
     size: 20Gi
   ingress:
@@ -119,6 +124,8 @@ inference:
 gateway:
   enabled: true
   replicas: 1
+  resources:
+    requests: {cpu: 50m}
   router:
     anybody: true
   ingress:

@@ -101,6 +101,11 @@ crds:
   # false where somebody else applies charts/mandala/files/crds.
   install: true
 
+# The PriorityClass of all pods of this chart. Empty means one that the chart makes, above tenants' pods.
+priorityClassName: ""
+# Of the class that the chart makes. PreemptLowerPriority: on a full cluster, tenants' pods make room for ours. Never: ours wait.
+preemptionPolicy: PreemptLowerPriority
+
 operator:
   # One leads, all answer registry token requests.
   replicas: 2
@@ -208,6 +213,9 @@ tls:
     caBundle: ""
     # A file in the operator's pod instead of caBundle.
     caFile: ""
+    # Where the operator reaches the ingress controller, to try a challenge before the authority does: http://traefik.kube-system.svc,
+    # for example. Empty means port 80 of the address in the status of the challenge's Ingress.
+    selfCheckUrl: ""
   # One certificate of yours for the agents of whole projects (docs/how-to/domains.md says with which ingress controllers it works).
   wildcard:
     # A Secret of type kubernetes.io/tls in the release's namespace. Empty: none.
@@ -244,7 +252,7 @@ registry:
   # The port of the registry's Service.
   port: 5000
   resources:
-    requests: {cpu: 50m, memory: 64Mi}
+    requests: {cpu: 100m, memory: 64Mi}
     limits: {memory: 512Mi}
   storage:
     # Of the volume; it must hold every agent's images and sources.
@@ -334,8 +342,8 @@ activator:
   # Requests of all agents at a time, for each replica.
   mostConnections: 4000
   resources:
-    requests: {cpu: 50m, memory: 96Mi}
-    limits: {memory: 256Mi}
+    requests: {cpu: 100m, memory: 96Mi}
+    limits: {memory: 320Mi}
   nodeSelector: {}
   tolerations: []
   affinity: {}
@@ -405,7 +413,7 @@ ledger:
     # Memory for the pages of tables; the server needs about 250 MiB more.
     cacheBytes: 134217728
     resources:
-      requests: {cpu: 50m, memory: 256Mi}
+      requests: {cpu: 100m, memory: 256Mi}
       limits: {memory: 512Mi}
     storage:
       # Of the volume: about 1 KB for each project and window.
@@ -773,7 +781,7 @@ gateway:
     # For example cert-manager.io/cluster-issuer.
     annotations: {}
   resources:
-    requests: {cpu: 50m, memory: 128Mi}
+    requests: {cpu: 100m, memory: 128Mi}
     limits: {memory: 384Mi}
   nodeSelector: {}
   tolerations: []

@@ -77,3 +77,30 @@ allowPrivilegeEscalation: false
 readOnlyRootFilesystem: true
 capabilities: {drop: [ALL]}
 {{- end }}
+
+{{/* A PriorityClass cannot change its policy, so each policy has a name of its own. */}}
+{{- define "mandala.priorityClass" -}}
+{{- .Values.priorityClassName | default (ternary "mandala-system-nonpreempting" "mandala-system" (eq (toString .Values.preemptionPolicy) "Never")) -}}
+{{- end }}
+
+{{/*
+The probes of one of our processes: (dict "port" "health"), with "started" where another path than /healthz tells that it has started.
+A busy machine is slow to answer and to start, and a restart only adds to its load.
+*/}}
+{{- define "mandala.probes" -}}
+startupProbe:
+  httpGet: {path: {{ .started | default "/healthz" }}, port: {{ .port }}}
+  periodSeconds: 1
+  timeoutSeconds: 10
+  failureThreshold: 300
+readinessProbe:
+  httpGet: {path: /readyz, port: {{ .port }}}
+  periodSeconds: 2
+  timeoutSeconds: 10
+  failureThreshold: 6
+livenessProbe:
+  httpGet: {path: /healthz, port: {{ .port }}}
+  periodSeconds: 10
+  timeoutSeconds: 10
+  failureThreshold: 6
+{{- end }}

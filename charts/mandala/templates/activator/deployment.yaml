@@ -29,6 +29,7 @@ spec:
       # Five seconds until no new requests come, thirty for those that are served.
       terminationGracePeriodSeconds: 45
       {{- include "mandala.pullSecrets" . | nindent 6 }}
+      priorityClassName: {{ include "mandala.priorityClass" . }}
       {{- with .Values.activator.nodeSelector }}
       nodeSelector: {{- toYaml . | nindent 8 }}
       {{- end }}
@@ -66,17 +67,7 @@ spec:
             - {name: edge, containerPort: 8084}
             {{- end }}
             - {name: health, containerPort: 8081}
-          startupProbe:
-            httpGet: {path: /readyz, port: health}
-            periodSeconds: 1
-            failureThreshold: 60
-          readinessProbe:
-            httpGet: {path: /readyz, port: health}
-            periodSeconds: 5
-          livenessProbe:
-            httpGet: {path: /healthz, port: health}
-            periodSeconds: 10
-            timeoutSeconds: 5
+          {{- include "mandala.probes" (dict "port" "health" "started" "/readyz") | nindent 10 }}
           lifecycle:
             preStop: {sleep: {seconds: 5}}
           resources: {{- toYaml .Values.activator.resources | nindent 12 }}

@@ -39,6 +39,7 @@ spec:
       enableServiceLinks: false
       terminationGracePeriodSeconds: 30
       {{- include "mandala.pullSecrets" . | nindent 6 }}
+      priorityClassName: {{ include "mandala.priorityClass" . }}
       {{- with .Values.billing.nodeSelector }}
       nodeSelector: {{- toYaml . | nindent 8 }}
       {{- end }}
@@ -55,17 +56,7 @@ spec:
           imagePullPolicy: {{ .Values.images.pullPolicy }}
           ports:
             - {name: http, containerPort: 8081}
-          startupProbe:
-            httpGet: {path: /healthz, port: http}
-            periodSeconds: 1
-            failureThreshold: 60
-          readinessProbe:
-            httpGet: {path: /readyz, port: http}
-            periodSeconds: 5
-          livenessProbe:
-            httpGet: {path: /healthz, port: http}
-            periodSeconds: 10
-            timeoutSeconds: 5
+          {{- include "mandala.probes" (dict "port" "http") | nindent 10 }}
           resources: {{- toYaml .Values.billing.resources | nindent 12 }}
           securityContext: {{- include "mandala.containerSecurityContext" . | nindent 12 }}
           volumeMounts:

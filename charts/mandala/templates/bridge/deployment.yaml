@@ -39,6 +39,7 @@ spec:
       # More than bridge.http.drain and grace together, as they are by default.
       terminationGracePeriodSeconds: 45
       {{- include "mandala.pullSecrets" . | nindent 6 }}
+      priorityClassName: {{ include "mandala.priorityClass" . }}
       {{- with .Values.bridge.nodeSelector }}
       nodeSelector: {{- toYaml . | nindent 8 }}
       {{- end }}
@@ -63,17 +64,7 @@ spec:
           ports:
             - {name: http, containerPort: 7777}
             - {name: health, containerPort: 8081}
-          startupProbe:
-            httpGet: {path: /healthz, port: health}
-            periodSeconds: 1
-            failureThreshold: 60
-          readinessProbe:
-            httpGet: {path: /readyz, port: health}
-            periodSeconds: 2
-          livenessProbe:
-            httpGet: {path: /healthz, port: health}
-            periodSeconds: 10
-            timeoutSeconds: 5
+          {{- include "mandala.probes" (dict "port" "health") | nindent 10 }}
           resources: {{- toYaml .Values.bridge.resources | nindent 12 }}
           securityContext: {{- include "mandala.containerSecurityContext" . | nindent 12 }}
           volumeMounts:

@@ -43,6 +43,7 @@ spec:
       # More than gateway.http.drain and grace together, as they are by default.
       terminationGracePeriodSeconds: 45
       {{- include "mandala.pullSecrets" . | nindent 6 }}
+      priorityClassName: {{ include "mandala.priorityClass" . }}
       {{- with .Values.gateway.nodeSelector }}
       nodeSelector: {{- toYaml . | nindent 8 }}
       {{- end }}
@@ -76,18 +77,7 @@ spec:
             - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             - {name: OTEL_RESOURCE_ATTRIBUTES, value: {{ printf "k8s.namespace.name=%s,k8s.pod.name=$(POD_NAME)" .Release.Namespace | quote }}}
           {{- end }}
-          startupProbe:
-            httpGet: {path: /healthz, port: health}
-            periodSeconds: 1
-            failureThreshold: 60
-          readinessProbe:
-            httpGet: {path: /readyz, port: health}
-            periodSeconds: 5
-            timeoutSeconds: 6
-          livenessProbe:
-            httpGet: {path: /healthz, port: health}
-            periodSeconds: 10
-            timeoutSeconds: 5
+          {{- include "mandala.probes" (dict "port" "health") | nindent 10 }}
           resources: {{- toYaml .Values.gateway.resources | nindent 12 }}
           securityContext: {{- include "mandala.containerSecurityContext" . | nindent 12 }}
           volumeMounts:

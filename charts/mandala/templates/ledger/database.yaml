@@ -36,6 +36,7 @@ spec:
       enableServiceLinks: false
       terminationGracePeriodSeconds: 60
       {{- include "mandala.pullSecrets" . | nindent 6 }}
+      priorityClassName: {{ include "mandala.priorityClass" . }}
       {{- with .Values.ledger.database.nodeSelector }}
       nodeSelector: {{- toYaml . | nindent 8 }}
       {{- end }}
@@ -63,13 +64,13 @@ spec:
           startupProbe:
             exec: {command: [/bin/sh, /etc/mandala-ledger/probe.sh]}
             periodSeconds: 2
-            timeoutSeconds: 5
+            timeoutSeconds: 10
             failureThreshold: 900
+          # Only the port from then on: a server that is busy is neither killed nor taken out of its Service, and no client is started.
           readinessProbe:
-            exec: {command: [/bin/sh, /etc/mandala-ledger/probe.sh]}
+            tcpSocket: {port: mysql}
             periodSeconds: 10
             timeoutSeconds: 5
-          # Only the port: a server that is busy is not to be killed.
           livenessProbe:
             tcpSocket: {port: mysql}
             periodSeconds: 20

@@ -39,6 +39,9 @@ tls:
     {{- end }}
     namespace: {{ .Release.Namespace }}
     service: mandala-acme
+    {{- with .Values.tls.acme.selfCheckUrl }}
+    selfCheckUrl: {{ . | quote }}
+    {{- end }}
   {{- with .Values.tls.wildcard.secretName }}
   wildcard:
     secretName: {{ . }}

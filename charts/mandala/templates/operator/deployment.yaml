@@ -44,6 +44,8 @@ spec:
       {{- include "mandala.pullSecrets" . | nindent 6 }}
       {{- with .Values.operator.priorityClassName }}
       priorityClassName: {{ . }}
+      {{- else }}
+      priorityClassName: {{ include "mandala.priorityClass" . }}
       {{- end }}
       {{- with .Values.operator.nodeSelector }}
       nodeSelector: {{- toYaml . | nindent 8 }}
@@ -78,18 +80,7 @@ spec:
           ports:
             - {name: http, containerPort: 8081}
             - {name: token, containerPort: 8082}
-          startupProbe:
-            httpGet: {path: /healthz, port: http}
-            periodSeconds: 1
-            failureThreshold: 60
-          readinessProbe:
-            httpGet: {path: /readyz, port: http}
-            periodSeconds: 5
-          livenessProbe:
-            httpGet: {path: /healthz, port: http}
-            periodSeconds: 10
-            timeoutSeconds: 5
-            failureThreshold: 3
+          {{- include "mandala.probes" (dict "port" "http") | nindent 10 }}
           resources: {{- toYaml .Values.operator.resources | nindent 12 }}
           securityContext: {{- include "mandala.containerSecurityContext" . | nindent 12 }}
           volumeMounts:

@@ -79,6 +79,13 @@ rules:
   - apiGroups: [""]
     resources: [pods]
     verbs: [get, list, watch]
+  # Pods of a deleted agent or project end without the time to drain.
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [delete]
+  - apiGroups: [apps]
+    resources: [replicasets]
+    verbs: [list, delete]
   # What a build has written, kept for its owner when the pod is gone.
   - apiGroups: [""]
     resources: [pods/log]

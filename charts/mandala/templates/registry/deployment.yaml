@@ -27,6 +27,7 @@ spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
       {{- include "mandala.pullSecrets" . | nindent 6 }}
+      priorityClassName: {{ include "mandala.priorityClass" . }}
       {{- with .Values.registry.nodeSelector }}
       nodeSelector: {{- toYaml . | nindent 8 }}
       {{- end }}
@@ -54,14 +55,17 @@ spec:
           startupProbe:
             httpGet: {path: /, port: registry}
             periodSeconds: 1
-            failureThreshold: 60
+            timeoutSeconds: 10
+            failureThreshold: 300
           readinessProbe:
             httpGet: {path: /debug/health, port: debug}
             periodSeconds: 5
+            timeoutSeconds: 10
           livenessProbe:
             httpGet: {path: /, port: registry}
             periodSeconds: 10
-            timeoutSeconds: 5
+            timeoutSeconds: 10
+            failureThreshold: 6
           resources: {{- toYaml .Values.registry.resources | nindent 12 }}
           securityContext: {{- include "mandala.containerSecurityContext" . | nindent 12 }}
           volumeMounts:

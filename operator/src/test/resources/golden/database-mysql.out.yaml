@@ -166,14 +166,10 @@ spec:
         - containerPort: 3306
           protocol: "TCP"
         readinessProbe:
-          exec:
-            command:
-            - "/bin/sh"
-            - "-c"
-            - |
-              exec mysql --defaults-file=/tmp/client.cnf --connect-timeout=3 --batch --execute='SELECT 1' "$DATABASE_NAME" >/dev/null
           failureThreshold: 3
           periodSeconds: 10
+          tcpSocket:
+            port: 3306
           timeoutSeconds: 5
         resources:
           limits:

@@ -154,15 +154,10 @@ spec:
         - containerPort: 6379
           protocol: "TCP"
         readinessProbe:
-          exec:
-            command:
-            - "/bin/sh"
-            - "-c"
-            - |
-              export REDISCLI_AUTH="$DATABASE_PASSWORD"
-              redis-cli -h 127.0.0.1 ping | grep -q PONG
           failureThreshold: 3
           periodSeconds: 10
+          tcpSocket:
+            port: 6379
           timeoutSeconds: 5
         resources:
           limits:

@@ -2,7 +2,6 @@ package network.mandala.operator.database;
 
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PodSpec;
-import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
@@ -83,8 +82,8 @@ final class DatabaseStatefulSet {
             .withStartupProbe(
                 answers(input).withPeriodSeconds(2).withFailureThreshold(STARTUP_PROBES).build())
             .withReadinessProbe(
-                answers(input).withPeriodSeconds(10).withFailureThreshold(3).build())
-            .withLivenessProbe(isAlive(input))
+                listens(input).withPeriodSeconds(10).withFailureThreshold(3).build())
+            .withLivenessProbe(listens(input).withPeriodSeconds(20).withFailureThreshold(6).build())
             .addToVolumeMounts(DatabasePod.mount("data", "/data"))
             .build();
     return DatabasePod.pod(input)
@@ -102,15 +101,15 @@ final class DatabaseStatefulSet {
         .withTimeoutSeconds(SECONDS_TO_PROBE);
   }
 
-  /** Only the port: a server that is busy is not to be killed. */
-  private static Probe isAlive(DatabaseInput input) {
+  /**
+   * Only the port: a server that is busy is neither killed nor taken out of its Service, and no
+   * client is started.
+   */
+  private static ProbeBuilder listens(DatabaseInput input) {
     return new ProbeBuilder()
         .withNewTcpSocket()
         .withNewPort(input.engine().port())
         .endTcpSocket()
-        .withTimeoutSeconds(SECONDS_TO_PROBE)
-        .withPeriodSeconds(20)
-        .withFailureThreshold(6)
-        .build();
+        .withTimeoutSeconds(SECONDS_TO_PROBE);
   }
 }

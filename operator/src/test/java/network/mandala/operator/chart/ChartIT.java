@@ -13,11 +13,15 @@ import network.mandala.configuration.ConfigKey;
 import network.mandala.configuration.ConfigReader;
 import network.mandala.operator.config.NodeConfig;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ChartIT {
+
+  private static final Path OLDEST_VALUES = Path.of("src/test/resources/compatibility/values.yaml");
 
   /** A provider's least, the local cluster's, and everything that can be switched on. */
   enum Installation {
@@ -120,6 +124,58 @@ class ChartIT {
 
     assertThat(config.leaderElection().enabled()).isTrue();
     assertThat(config.registry().namespace()).isEqualTo("mandala-system");
+  }
+
+  @Test
+  void everyPodGoesBeforeThoseOfTenantsAndBearsABusyMachine() throws Exception {
+    var arguments = Installation.LOCAL_CLUSTER.arguments;
+    var priorityClass = find("PriorityClass", "mandala-system-nonpreempting", arguments);
+
+    assertThat(priorityClass.path("value").asInt()).isPositive();
+    for (var workload : workloads(arguments)) {
+      var pod = workload.at("/spec/template/spec");
+      assertThat(pod.path("priorityClassName")).isEqualTo(priorityClass.at("/metadata/name"));
+      for (var name : List.of("startupProbe", "readinessProbe", "livenessProbe")) {
+        var probe = pod.at("/containers/0/" + name);
+        var which = name + " of " + workload.at("/metadata/name");
+        assertThat(probe.path("timeoutSeconds").asInt()).as(which).isGreaterThanOrEqualTo(5);
+        assertThat(name.equals("startupProbe") || !probe.has("exec")).as(which).isTrue();
+      }
+    }
+  }
+
+  /** With {@code --reuse-values} Helm puts the installed chart's defaults in place of today's. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "domain=a.example",
+        "domain=a.example,gateway.enabled=true,gateway.router.anybody=true,tls.acme.enabled=true,"
+            + "billing.prometheus.url=http://p.example,build.dockerfile.enabled=true,"
+            + "metrics.serviceMonitor.enabled=true"
+      })
+  void isUpgradedWithTheReusedValuesOfTheOldestChart(String set, @TempDir Path folder)
+      throws Exception {
+    var chart = folder.resolve("mandala");
+    try (var files = Files.walk(Helm.CHART)) {
+      for (var file : files.toList()) {
+        var source = file.endsWith("values.yaml") ? OLDEST_VALUES : file;
+        Files.copy(source, chart.resolve(Helm.CHART.relativize(file)));
+      }
+    }
+
+    var objects = Helm.objects(chart, "--set", set);
+
+    assertThat(objects)
+        .allSatisfy(object -> assertThat(object.toString()).doesNotContain("<nil>", "%!"));
+    var configuration =
+        objects.stream()
+            .filter(object -> object.path("kind").asText().equals("ConfigMap"))
+            .filter(object -> object.at("/metadata/name").asText().equals("mandala-operator"))
+            .findFirst()
+            .orElseThrow();
+    var in = new ConfigReader(configuration.at("/data/config.yaml").asText(), Map.of());
+    NodeConfig.read(in);
+    in.failIfAnyProblem();
   }
 
   @Test

@@ -48,9 +48,14 @@ public final class Helm {
 
   /** What {@code helm template} says, good or bad. */
   static Outcome template(String... arguments) throws IOException, InterruptedException {
+    return template(CHART, arguments);
+  }
+
+  private static Outcome template(Path chart, String... arguments)
+      throws IOException, InterruptedException {
     var all =
         new ArrayList<>(
-            List.of("template", "mandala", CHART.toString(), "--namespace", "mandala-system"));
+            List.of("template", "mandala", chart.toString(), "--namespace", "mandala-system"));
     all.addAll(List.of("--kube-version", KUBERNETES));
     all.addAll(List.of(arguments));
     return run(all);
@@ -59,7 +64,12 @@ public final class Helm {
   /** The objects of a rendering that must succeed. */
   public static List<JsonNode> objects(String... arguments)
       throws IOException, InterruptedException {
-    var outcome = template(arguments);
+    return objects(CHART, arguments);
+  }
+
+  static List<JsonNode> objects(Path chart, String... arguments)
+      throws IOException, InterruptedException {
+    var outcome = template(chart, arguments);
     if (outcome.code() != 0) {
       throw new AssertionError(outcome.output());
     }
