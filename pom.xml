@@ -37,6 +37,8 @@
     <!-- The time stamp of every archive entry: the same sources give the same jars. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
+    <!-- Tests run each line a few times: the optimizing compiler and the verification of classes cost more than they give. -->
+    <test.jvm.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.options>
 
     <acme4j.version>4.0.0</acme4j.version>
     <angus-mail.version>2.0.5</angus-mail.version>
@@ -522,8 +524,7 @@
           <version>3.5.4</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
-            <!-- Tests run each line a few times: on two cores the optimising compiler costs more than it gives. -->
-            <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+            <argLine>${test.jvm.options}</argLine>
             <properties>
               <!-- A test that hangs fails alone, and its log says where. -->
               <configurationParameters>
@@ -541,8 +542,7 @@
           <version>3.5.4</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
-            <!-- Tests run each line a few times: on two cores the optimising compiler costs more than it gives. -->
-            <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+            <argLine>${test.jvm.options}</argLine>
             <properties>
               <!-- A test that hangs fails alone, and its log says where. -->
               <configurationParameters>

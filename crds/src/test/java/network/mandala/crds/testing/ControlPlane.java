@@ -96,6 +96,8 @@ final class ControlPlane implements AutoCloseable {
                 "--token-auth-file=" + folder.resolve("tokens.csv"),
                 "--authorization-mode=RBAC",
                 "--allow-privileged=true",
+                // Both ask etcd for what this version of it does not know, over and over.
+                "--feature-gates=SizeBasedListCostEstimate=false,DetectCacheInconsistency=false",
                 "--service-cluster-ip-range=10.0.0.0/16",
                 "--service-account-issuer=https://test.mandala.network",
                 "--service-account-key-file=" + folder.resolve("service-account.pub"),
@@ -126,6 +128,8 @@ final class ControlPlane implements AutoCloseable {
                   "--service-account-private-key-file=" + folder.resolve("service-account.key"),
                   "--bind-address=127.0.0.1",
                   "--secure-port=0",
+                  "--kube-api-qps=200",
+                  "--kube-api-burst=400",
                   "--concurrent-gc-syncs=4"));
     }
   }

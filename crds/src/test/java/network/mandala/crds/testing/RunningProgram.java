@@ -32,8 +32,11 @@ public final class RunningProgram implements AutoCloseable {
     command.addAll(arguments);
     Path log = folder.resolve(name + ".log");
     try {
+      var builder = new ProcessBuilder(command);
+      // These programs are written in Go. They collect garbage less often so.
+      builder.environment().put("GOGC", "300");
       Process process =
-          new ProcessBuilder(command)
+          builder
               .directory(folder.toFile())
               .redirectErrorStream(true)
               .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
