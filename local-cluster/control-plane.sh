@@ -29,7 +29,7 @@ start_controller_manager() {
   launch kube-controller-manager "${IN_NODE[@]}" "$BIN/kube-controller-manager" --kubeconfig="$pki/controller-manager.kubeconfig" \
     --service-account-private-key-file="$pki/sa.key" --root-ca-file="$pki/ca.crt" --use-service-account-credentials \
     --allocate-node-cidrs=true --cluster-cidr="$POD_CIDR" --cluster-signing-cert-file="$pki/ca.crt" \
-    --cluster-signing-key-file="$pki/ca.key" --leader-elect=false --bind-address=127.0.0.1
+    --cluster-signing-key-file="$pki/ca.key" --leader-elect=false --bind-address=127.0.0.1 --kube-api-qps=100 --kube-api-burst=200
 }
 
 start_scheduler() {

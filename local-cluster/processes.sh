@@ -15,7 +15,8 @@ started_at() { # pid: its start in clock ticks since boot, which is field 22 of 
 launch() { # name, command...: in the background, detached from the terminal and from our lock
   local name=$1; shift
   mkdir -p "$RUN/pids" "$STATE/logs"
-  setsid "$@" </dev/null >>"$STATE/logs/$name.log" 2>&1 9>&- &
+  # Programs in Go collect garbage half as often so: a small machine lacks cores sooner than memory.
+  GOGC=200 setsid "$@" </dev/null >>"$STATE/logs/$name.log" 2>&1 9>&- &
   echo "$! $(started_at $!)" >"$RUN/pids/$name"
 }
 

@@ -48,6 +48,7 @@ spec:
     metadata: {labels: {k8s-app: kube-dns}}
     spec:
       serviceAccountName: coredns
+      priorityClassName: system-cluster-critical
       dnsPolicy: Default
       containers:
       - name: coredns
@@ -56,7 +57,7 @@ spec:
         resources: {requests: {cpu: 50m}} # without a share of its own it starves beside busy pods
         args: [-conf, /etc/coredns/Corefile]
         volumeMounts: [{name: config, mountPath: /etc/coredns}]
-        readinessProbe: {httpGet: {path: /ready, port: 8181}, periodSeconds: 1}
+        readinessProbe: {httpGet: {path: /ready, port: 8181}, periodSeconds: 1, timeoutSeconds: 10}
       volumes: [{name: config, configMap: {name: coredns}}]
 ---
 apiVersion: v1

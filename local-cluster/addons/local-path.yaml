@@ -66,6 +66,7 @@ data:
       - name: helper-pod
         image: @REGISTRY@/mandala/debian:1
         imagePullPolicy: Never
+        resources: {requests: {cpu: 10m}}
         securityContext: {runAsUser: 0}
 ---
 apiVersion: apps/v1
@@ -78,10 +79,12 @@ spec:
     metadata: {labels: {app: local-path-provisioner}}
     spec:
       serviceAccountName: local-path-provisioner
+      priorityClassName: system-cluster-critical
       containers:
       - name: local-path-provisioner
         image: mandala.local/local-path-provisioner:1
         imagePullPolicy: Never
+        resources: {requests: {cpu: 20m}} # without a share of its own it starves beside busy pods
         args: [start, --config, /etc/config/config.json, --service-account-name, local-path-provisioner]
         env:
         - {name: POD_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}

@@ -37,12 +37,14 @@ spec:
     metadata: {labels: {k8s-app: metrics-server}}
     spec:
       serviceAccountName: metrics-server
+      priorityClassName: system-cluster-critical
       containers:
       - name: metrics-server
         image: mandala.local/metrics-server:1
         imagePullPolicy: Never
-        args: [--cert-dir=/tmp, --secure-port=10250, --kubelet-insecure-tls, --kubelet-preferred-address-types=InternalIP, --metric-resolution=15s, --kubelet-request-timeout=5s]
-        readinessProbe: {httpGet: {path: /readyz, port: 10250, scheme: HTTPS}, periodSeconds: 2}
+        resources: {requests: {cpu: 20m}} # without a share of its own it starves beside busy pods
+        args: [--cert-dir=/tmp, --secure-port=10250, --kubelet-insecure-tls, --kubelet-preferred-address-types=InternalIP, --metric-resolution=15s, --kubelet-request-timeout=10s]
+        readinessProbe: {httpGet: {path: /readyz, port: 10250, scheme: HTTPS}, periodSeconds: 2, timeoutSeconds: 10}
         volumeMounts: [{name: tmp, mountPath: /tmp}]
       volumes: [{name: tmp, emptyDir: {}}]
 ---

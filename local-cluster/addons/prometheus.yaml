@@ -26,7 +26,7 @@ kind: ConfigMap
 metadata: {name: prometheus, namespace: monitoring}
 data:
   prometheus.yml: |
-    global: {scrape_interval: 10s, scrape_timeout: 5s}
+    global: {scrape_interval: 10s, scrape_timeout: 10s}
     scrape_configs:
     - job_name: kubelet
       scheme: https
@@ -63,10 +63,12 @@ spec:
     metadata: {labels: {app: prometheus}}
     spec:
       serviceAccountName: prometheus
+      priorityClassName: system-cluster-critical
       containers:
       - name: prometheus
         image: mandala.local/prometheus:1
         imagePullPolicy: Never
+        resources: {requests: {cpu: 25m}} # without a share of its own it starves beside busy pods
         args:
         - --config.file=/etc/prometheus/prometheus.yml
         - --storage.tsdb.path=/data
@@ -74,7 +76,7 @@ spec:
         - --storage.tsdb.retention.size=512MB
         - --web.listen-address=:9090
         ports: [{containerPort: 9090}]
-        readinessProbe: {httpGet: {path: /-/ready, port: 9090}, periodSeconds: 2}
+        readinessProbe: {httpGet: {path: /-/ready, port: 9090}, periodSeconds: 2, timeoutSeconds: 10}
         volumeMounts: [{name: config, mountPath: /etc/prometheus}, {name: data, mountPath: /data}]
       securityContext: {fsGroup: 65532}
       volumes: [{name: config, configMap: {name: prometheus}}, {name: data, emptyDir: {}}]

@@ -34,13 +34,14 @@ spec:
     metadata: {labels: {app: traefik}}
     spec:
       serviceAccountName: traefik
+      priorityClassName: system-cluster-critical
       hostNetwork: true
       dnsPolicy: ClusterFirstWithHostNet
       containers:
       - name: traefik
         image: mandala.local/traefik:1
         imagePullPolicy: Never
-        resources: {requests: {cpu: 50m}} # without a share of its own it starves beside busy pods
+        resources: {requests: {cpu: 100m}} # without a share of its own it starves beside busy pods
         args:
         - --entryPoints.web.address=0.0.0.0:8080
         - --entryPoints.websecure.address=0.0.0.0:8443
@@ -55,6 +56,6 @@ spec:
         - --ping=true
         - --global.checkNewVersion=false
         - --global.sendAnonymousUsage=false
-        readinessProbe: {httpGet: {path: /ping, port: 9110, host: 127.0.0.1}, periodSeconds: 1}
+        readinessProbe: {httpGet: {path: /ping, port: 9110, host: 127.0.0.1}, periodSeconds: 1, timeoutSeconds: 10}
         volumeMounts: [{name: tmp, mountPath: /tmp}]
       volumes: [{name: tmp, emptyDir: {}}]
