@@ -4,4 +4,5 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 echo "load of the machine before: $(cut -d' ' -f1-3 /proc/loadavg), $(nproc) cores"
+# shellcheck disable=SC2086 # one word per option
 mvn -q ${MAVEN_OPTIONS:-} -pl benchmarks -am test -Dtest='BridgeBenchmark,UploadBenchmark' -Dsurefire.failIfNoSpecifiedTests=false

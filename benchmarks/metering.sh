@@ -3,6 +3,7 @@
 # older node at the same stand-in. Needs no cluster; takes about two minutes. Asserts nothing.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
+# shellcheck disable=SC2086 # one word per option
 mvn -q ${MAVEN_OPTIONS:-} -pl benchmarks -am -Dmaven.test.skip=true -Dspotless.check.skip=true package \
   dependency:copy-dependencies -DincludeScope=runtime -DoutputDirectory=target/lib
 "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx300m -XX:+UseSerialGC -cp "benchmarks/target/lib/*:benchmarks/target/classes" network.mandala.benchmarks.metering.Main

@@ -32,14 +32,12 @@ add_metrics() {
   apply_addons prometheus metrics-server
 }
 
-begin "$HERE/programs.sh" prometheus metrics-server pebble lifecycle
+begin "$HERE/programs.sh" prometheus metrics-server
 # The order is that in which people ask for them.
 "$HERE/base-images.sh" python
 "$HERE/service-images.sh" llama nginx redis mongo buildah
 "$HERE/base-images.sh" jre
 with_progress "adding metrics to the cluster" add_metrics
-"$HERE/programs.sh" pebble lifecycle
-"$HERE/service-images.sh" pebble buildpacks
 mapfile -t files < <(all_images)
 "$HERE/import-images.sh" "${files[@]}"
 write_facts "${files[@]}"

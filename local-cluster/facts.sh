@@ -3,14 +3,7 @@
 
 first_images() { readlink -f "$IMAGES"/base-{debian,node}.tar "$IMAGES/service-mysql.tar"; }
 
-all_images() { # but the one for GPUs, which this cluster has none of
-  readlink -f "$IMAGES"/base-{debian,node,python,jre}.tar
-  local recipe
-  for recipe in "$HERE"/services/*.sh; do
-    recipe=$(basename "$recipe" .sh)
-    [ "$recipe" = llama-gpu ] || readlink -f "$IMAGES/service-$recipe.tar"
-  done
-}
+all_images() { readlink -f "$IMAGES"/base-{debian,node,python,jre}.tar "$IMAGES"/service-{buildah,llama,mongo,mysql,nginx,redis}.tar; }
 
 write_facts() { # image...: those that the cluster has
   local images=$*

@@ -43,7 +43,8 @@ go_build() { # name, target: the tools that its go.mod names, and our own progra
   go_environment
   mkdir -p "$2/bin"
   folder=$(with_overlay "$HERE/programs/$1" "$2/source")
+  # These programs mostly wait: they are compiled for a short build, without inlining and without tables for debuggers.
   # shellcheck disable=SC2046 # one word per package
-  (cd "$folder" && go build -trimpath -ldflags '-s -w' -o "$2/bin/" $(go list tool) $(own_programs "$folder"))
+  (cd "$folder" && GOGC=400 go build -gcflags 'all=-l -dwarf=false' -trimpath -ldflags '-s -w' -o "$2/bin/" $(go list tool) $(own_programs "$folder"))
   rm -rf "$2/source"
 }

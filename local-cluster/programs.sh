@@ -10,6 +10,7 @@
 #   prometheus, metrics-server
 #   pebble          an ACME server, for tests
 #   lifecycle       what runs Cloud Native Buildpacks, for tests
+#   linters         ShellCheck and Ruff
 # Result: $MANDALA_CACHE/packages/<name>-<hash>, and $MANDALA_CACHE/bin/* as links to the current ones.
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -22,7 +23,7 @@ FIRST=(kubernetes containerd registry pause gateway-api node)
 title() {
   case $1 in
     kubernetes) echo "getting Kubernetes, etcd, Traefik and Helm" ;;
-    containerd | registry | prometheus) echo "getting $1" ;;
+    containerd | registry | prometheus | linters) echo "getting $1" ;;
     node) echo "compiling what enforces network policies" ;;
     gateway-api) echo "getting the Gateway API's definitions" ;;
     *) echo "compiling $1" ;;
@@ -31,7 +32,7 @@ title() {
 
 version() { # name: what its files depend on
   case $1 in
-    kubernetes | prometheus) cat "$HERE/packages/$1.lock" ;;
+    kubernetes | prometheus | linters) cat "$HERE/packages/$1.lock" ;;
     containerd | registry) debian_version "$(debian_package "$1")" ;;
     *) find "$HERE/programs/$1" -type f -print0 | LC_ALL=C sort -z | xargs -0 cat ;;
   esac | cat - <(uname -m) | sha256sum | cut -c1-12
@@ -88,9 +89,11 @@ get_kubernetes() { # folder, the folder that it will be
   rm -rf "$1"/{include,share,man,conda-meta}
 }
 
-get_prometheus() { # folder, the folder that it will be; Debian's cannot find pods by itself
-  conda_install prometheus "$1" "$2"
-  find "$1" -mindepth 1 ! -path "$1/bin" ! -path "$1/bin/prometheus" -delete
+get_static_programs() { # lock file, folder, the folder that it will be, program...: nothing else of the packages stays
+  local program others=()
+  conda_install "$1" "$2" "$3"
+  for program in "${@:4}"; do others+=(! -path "$2/bin/$program"); done
+  find "$2" -mindepth 1 ! -path "$2/bin" "${others[@]}" -delete
 }
 
 get_gateway_api() { # target
@@ -105,7 +108,8 @@ get() ( # name, folder: nothing half-made is left under the final name
   trap 'rm -rf "$work"' EXIT
   case $1 in
     kubernetes) need_free_space "$CACHE" 3 "for the programs of the cluster"; get_kubernetes "$work" "$2" ;;
-    prometheus) get_prometheus "$work" "$2" ;;
+    prometheus) get_static_programs prometheus "$work" "$2" prometheus ;; # Debian's cannot find pods by itself
+    linters) get_static_programs linters "$work" "$2" shellcheck ruff ;;
     containerd | registry) get_debian "$1" "$work" ;;
     gateway-api) get_gateway_api "$work" ;;
     *) need_free_space "$CACHE" 3 "to compile $1"; go_build "$1" "$work" ;;
@@ -134,7 +138,7 @@ mkdir -p "$CACHE/packages"
 wanted=("${@:-${FIRST[@]}}"); [ "$#" -gt 0 ] || wanted=("${FIRST[@]}")
 for name in "${wanted[@]}"; do
   case $name in
-    kubernetes | containerd | registry | prometheus) ;;
+    kubernetes | containerd | registry | prometheus | linters) ;;
     *) [ -f "$HERE/programs/$name/go.mod" ] || die "there is no program '$name': see the first lines of programs.sh" ;;
   esac
 done

@@ -4,18 +4,17 @@
 # Usage: provide-language.sh [LANGUAGE-VERSION...]      (default: those that most programs use)
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-for part in lib settings images debian conda language-layers languages; do
+for part in lib settings images debian conda language-layers languages registry; do
   # shellcheck source=/dev/null
   . "$HERE/$part.sh"
 done
-NAMESPACE=mandala-system
 
 references() { echo "$REGISTRY/mandala/$LANGUAGE:$VERSION" "$REGISTRY/mandala/$LANGUAGE:$VERSION-build"; }
 
 # What the registry has under these names, by the files of its volume: who asks the registry itself needs a login.
 registry_has_them() {
   local reference manifest tags
-  tags=$(echo "$STATE/volumes"/pvc-*_${NAMESPACE}_mandala-registry/docker/registry/v2/repositories/mandala/"$LANGUAGE"/_manifests/tags)
+  tags=$(echo "$STATE/volumes"/pvc-*_"$NAMESPACE"_mandala-registry/docker/registry/v2/repositories/mandala/"$LANGUAGE"/_manifests/tags)
   for reference in $(references); do
     manifest=$(manifest_of "$IMAGES/$(language_images)" "$reference") || return 1
     [ "$(cat "$tags/${reference##*:}/current/link" 2>/dev/null)" = "sha256:$manifest" ] || return 1
@@ -27,19 +26,6 @@ node_has_them() {
   for reference in $(references); do grep -qxF "$reference" <<<"$present" || return 1; done
 }
 
-# The registry takes what is signed with the key that the operator signs with.
-login() {
-  local key now claims signed
-  key=$("$BIN/kubectl" --kubeconfig "$KUBECONFIG_FILE" -n "$NAMESPACE" get secret mandala-registry-token -o 'jsonpath={.data.tls\.key}' | base64 -d)
-  [ -n "$key" ] || return 1
-  now=$(date +%s)
-  claims='{"iss":"mandala","aud":"mandala-grant","sub":"mandala","iat":'$now',"exp":'$((now + 3600))',"access":[{"name":"mandala/*","actions":["pull","push"]}]}'
-  signed=$(printf '{"alg":"RS256","typ":"mandala-grant+jwt"}' | base64url).$(printf %s "$claims" | base64url)
-  echo "$signed.$(printf %s "$signed" | openssl dgst -sha256 -sign <(echo "$key") | base64url)"
-}
-
-base64url() { base64 -w0 | tr '+/' '-_' | tr -d =; }
-
 provide() ( # LANGUAGE-VERSION
   find_language "$1"
   if registry_has_them && node_has_them; then return; fi
@@ -50,10 +36,9 @@ provide() ( # LANGUAGE-VERSION
 )
 
 give() {
-  local password references; read -r -a references < <(references)
+  local references; read -r -a references < <(references)
   "$HERE/import-images.sh" "$IMAGES/$(language_images)"
-  password=$(login) || die "the cluster's registry is not installed yet: ./mandala up installs it"
-  "$HERE/push-images.sh" mandala "${references[@]}" <<<"$password"
+  push_to_registry "${references[@]}"
 }
 
 names=("$@"); [ "$#" -gt 0 ] || names=("${USUAL_LANGUAGES[@]}")

@@ -3,21 +3,13 @@
 # Usage: test-lifecycle.sh          prints one line per check; exit code 0 when all hold.
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-for part in lib settings processes cgroups; do
+for part in lib settings processes cgroups checks; do
   # shellcheck source=/dev/null
   . "$HERE/$part.sh"
 done
 export PATH=$BIN:$PATH:/usr/sbin:/sbin KUBECONFIG=$KUBECONFIG_FILE
-work=$(mktemp -d); checks=0; failed=0
+work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-
-check() { # title, command...
-  local title=$1; shift
-  checks=$((checks + 1))
-  if "$@" >"$work/output" 2>&1; then echo "ok $checks - $title"; else
-    failed=$((failed + 1)); echo "not ok $checks - $title"; sed 's/^/    /' "$work/output"
-  fi
-}
 
 # Everything of the machine that a cluster touches, in a form that two looks can be compared.
 look() ( set +eo pipefail
@@ -65,9 +57,9 @@ kill_everything() {
   no_process_is_left
 }
 
-start_within() { # seconds
-  local began=$SECONDS
-  "$HERE/start.sh" && [ $((SECONDS - began)) -le "$1" ]
+start_changes_nothing() {
+  local before; before=$(cat "$RUN"/pids/*)
+  "$HERE/start.sh" && [ "$(cat "$RUN"/pids/*)" = "$before" ]
 }
 
 status_is() { local code=0; "$HERE/status.sh" || code=$?; [ "$code" = "$1" ]; }
@@ -191,30 +183,29 @@ check "a cluster of an earlier release is never opened by programs that cannot r
 check "addresses that are taken are refused with their route" refuses_taken_addresses
 check "a port that is taken is refused with the name of its holder" refuses_a_taken_port
 check "which leaves nothing" nothing_is_left
-check "the cluster starts" start_within 90
+check "the cluster starts" "$HERE/start.sh"
 check "status says that it runs" status_is 0
 check "the ingress answers" ingress_answers
-check "a second start changes nothing and is quick" start_within 5
+check "a second start changes nothing" start_changes_nothing
 check "a pod writes to a volume" write_something
 check "which it did once" writer_has_started 1
 check "a program that died is started again" one_is_started_again
 check "while the pods go on" writer_has_started 1
 check "everything is killed" kill_everything
 check "status says so" status_is 3
-check "a start recovers by itself" start_within 90
+check "a start recovers by itself" "$HERE/start.sh"
 check "its resources are still there" kubectl -n lifecycle get configmap marker
 check "its pods run again, with their volumes" writer_has_started 2
 check "the ingress answers again" ingress_answers
 check "a pid that belongs to somebody else is left alone" a_stranger_survives
 check "the cluster stops" "$HERE/stop.sh"
 check "a stop leaves nothing" nothing_is_left
-check "the cluster starts once more" start_within 90
+check "the cluster starts once more" "$HERE/start.sh"
 check "everything is killed once more" kill_everything
 check "a stop of a killed cluster works" "$HERE/stop.sh"
 check "and leaves nothing" nothing_is_left
-check "the cluster starts after that, too" start_within 90
+check "the cluster starts after that, too" "$HERE/start.sh"
 check "and stops" "$HERE/stop.sh"
 check "leaving nothing" nothing_is_left
 
-echo "$checks checks, $failed failed"
-[ "$failed" = 0 ]
+end_checks

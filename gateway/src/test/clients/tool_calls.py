@@ -113,6 +113,6 @@ for client in chat, responses, messages, agents_sdk:
         try:
             called, answer = client(stream)
             line = {'called': called, 'answer': answer}
-        except Exception as error:
+        except Exception as error:  # noqa: BLE001 - the test compares whatever a client raises
             line = {'raised': type(error).__name__ + ': ' + str(error)}
         print(json.dumps({'client': client.__name__, 'stream': stream, **line}), flush=True)

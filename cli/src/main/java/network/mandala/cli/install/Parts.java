@@ -19,7 +19,7 @@ enum Parts {
 
   ALL(
       List.of("operator", "builder", "activator", "billing", "bridge", "gateway", "runner"),
-      List.of("debian:1", "node:1", "python:1", "jre:1", "nginx:1", "buildpacks:1"),
+      List.of("debian:1", "node:1", "python:1", "jre:1", "nginx:1"),
       Map.of());
 
   private final List<String> images;

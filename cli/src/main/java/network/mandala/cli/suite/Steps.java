@@ -26,7 +26,7 @@ import network.mandala.cluster.Cluster;
 final class Steps {
   private static final Duration PROGRAMS = Duration.ofHours(1);
   private static final Duration MAVEN = Duration.ofMinutes(65);
-  private static final Duration LIFECYCLE = Duration.ofMinutes(20);
+  private static final Duration CHECKS = Duration.ofMinutes(20);
   private static final String END_TO_END = "network.mandala.cli.e2e.**";
 
   /**
@@ -146,15 +146,32 @@ final class Steps {
 
   /** Takes the cluster down and proves that it starts, recovers and goes without a trace. */
   StepResult lifecycle() {
-    var program =
-        script("testing how the cluster starts, recovers and goes", "test-lifecycle.sh", LIFECYCLE);
+    return checks(
+        "life of the cluster",
+        script("testing how the cluster starts, recovers and goes", "test-lifecycle.sh", CHECKS));
+  }
+
+  /** The linters of scripts, Go and Python. Java is checked when it is compiled. */
+  StepResult linters() {
+    return checks("linters", Program.of("linting", checkout.root(), CHECKS, "bash", ".ci/lint"));
+  }
+
+  /** Gives the local cluster the images that only its tests need. */
+  void provideTestImages(Cluster cluster) {
+    if (cluster.facts().ownNetwork()) {
+      runner.follow(script("providing the images of tests", "provide-test-images.sh", PROGRAMS));
+    }
+  }
+
+  /** A script that prints one line per check. */
+  private StepResult checks(String name, Program program) {
     var log = runner.logFile(program);
     return timed(
-        "life of the cluster",
+        name,
         log,
         () -> {
           int status = runner.exitCode(program);
-          var report = tap(log);
+          var report = tap(name, log);
           if (status != 0 && report.count().failed() == 0) {
             throw new Failure(
                 "ended with exit code " + status + ": " + ProgramRunner.lastLines(log, 3));
@@ -233,9 +250,9 @@ final class Steps {
         checkout.root().resolve("local-cluster").resolve(name).toString());
   }
 
-  private static TestReport tap(Path log) {
+  private static TestReport tap(String name, Path log) {
     try (var lines = Files.lines(log)) {
-      return TapReport.parse("life of the cluster", lines);
+      return TapReport.parse(name, lines);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

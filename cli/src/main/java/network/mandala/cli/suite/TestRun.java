@@ -55,6 +55,7 @@ final class TestRun {
                 TELL_ALL,
                 "--fail-at-end",
                 "-Dsurefire.rerunFailingTestsCount=1")));
+    results.add(steps.linters());
     results.add(programs.join());
     if (results.getLast().ok()) {
       results.add(
@@ -78,6 +79,7 @@ final class TestRun {
             () -> {
               installation.install(cluster, List.of());
               cluster.provideLanguages(List.of(), console::progressOfScript);
+              steps.provideTestImages(cluster);
             }));
     results.add(
         results.getFirst().ok()
@@ -107,6 +109,7 @@ final class TestRun {
               .running()
               .orElseThrow(
                   () -> new Failure(name + " needs the cluster: start it with ./mandala up"));
+      steps.provideTestImages(cluster);
       result = steps.endToEnd(cluster, name);
     } else {
       result = steps.one(module, name, integration);

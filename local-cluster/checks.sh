@@ -1,0 +1,14 @@
+# Checks in scripts, with one line for each, as ./mandala test counts them. Sourced, not run.
+# shellcheck shell=bash
+checks=0 failed=0
+
+check() { # title, command...
+  local title=$1 output; shift
+  checks=$((checks + 1)) output=$(mktemp)
+  if "$@" >"$output" 2>&1; then echo "ok $checks - $title"; else
+    failed=$((failed + 1)); echo "not ok $checks - $title"; sed 's/^/    /' "$output"
+  fi
+  rm "$output"
+}
+
+end_checks() { echo "$checks checks, $failed failed"; [ "$failed" = 0 ]; }
