@@ -282,12 +282,12 @@ token:
 # Builds of agents from source.
 build:
   # A build that takes longer is stopped and reported.
-  timeout: 10m
-  # Limits of each container of a build; they count towards the project's quota.
+  timeout: 20m
+  # Limits of each container of a build. In the project's quota count a quarter core, and 1Gi or half of the memory, whichever is more.
   cpu: "1"
-  memory: 1Gi
+  memory: 2Gi
   # The size of a build's work folder: source, dependencies and temporary files.
-  diskBytes: 4294967296
+  diskBytes: 8589934592
   # Limits of a source after it is unpacked.
   maxSourceBytes: 536870912
   maxSourceFiles: 50000

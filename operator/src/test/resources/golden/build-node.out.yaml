@@ -54,7 +54,7 @@ spec:
       automountServiceAccountToken: false
       containers:
       - args:
-        - "assemble"
+        - "cache"
         env:
         - name: "MANDALA_BASE_IMAGE"
           value: "registry/node:22"
@@ -66,8 +66,6 @@ spec:
           value: "packages/hello"
         - name: "MANDALA_ENTRY"
           value: "src/main.js"
-        - name: "MANDALA_INSTALLER"
-          value: "aa65591b3f2fff2c"
         - name: "MANDALA_MAX_SOURCE_BYTES"
           value: "268435456"
         - name: "MANDALA_MAX_SOURCE_FILES"
@@ -86,7 +84,7 @@ spec:
           value: "/trust/ca.crt"
         image: "registry/builder:1"
         imagePullPolicy: "IfNotPresent"
-        name: "assemble"
+        name: "cache"
         resources:
           limits:
             cpu: "1"
@@ -105,7 +103,7 @@ spec:
         volumeMounts:
         - mountPath: "/tmp"
           name: "work"
-          subPath: "tmp-assemble"
+          subPath: "tmp-cache"
         - mountPath: "/trust"
           name: "trust"
           readOnly: true
@@ -339,6 +337,8 @@ spec:
           value: "node"
         - name: "NODE_EXTRA_CA_CERTS"
           value: "/trust/ca.crt"
+        - name: "NODE_OPTIONS"
+          value: "--max-old-space-size=768"
         - name: "PIP_CERT"
           value: "/trust/ca.crt"
         - name: "REQUESTS_CA_BUNDLE"
@@ -389,6 +389,70 @@ spec:
         - mountPath: "/tools"
           name: "work"
           subPath: "tools"
+      - args:
+        - "assemble"
+        env:
+        - name: "MANDALA_BASE_IMAGE"
+          value: "registry/node:22"
+        - name: "MANDALA_CACHE"
+          value: "registry.example.org/demo/build_cache:node"
+        - name: "MANDALA_CACHE_BYTES"
+          value: "536870912"
+        - name: "MANDALA_DIRECTORY"
+          value: "packages/hello"
+        - name: "MANDALA_ENTRY"
+          value: "src/main.js"
+        - name: "MANDALA_INSTALLER"
+          value: "aa65591b3f2fff2c"
+        - name: "MANDALA_MAX_SOURCE_BYTES"
+          value: "268435456"
+        - name: "MANDALA_MAX_SOURCE_FILES"
+          value: "20000"
+        - name: "MANDALA_REGISTRY_INSECURE"
+          value: "true"
+        - name: "MANDALA_RUNTIME"
+          value: "node"
+        - name: "MANDALA_SOURCE"
+          value: "registry.example.org/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
+        - name: "MANDALA_TARGET_IMAGE"
+          value: "registry.example.org/demo/hello:28dd55b29927e48756791722f29dc83b"
+        - name: "MANDALA_WEB_SERVER_IMAGE"
+          value: "registry/nginx:1"
+        - name: "SSL_CERT_FILE"
+          value: "/trust/ca.crt"
+        image: "registry/builder:1"
+        imagePullPolicy: "IfNotPresent"
+        name: "assemble"
+        resources:
+          limits:
+            cpu: "1"
+            memory: "1Gi"
+            ephemeral-storage: "2415919104"
+          requests:
+            cpu: "250m"
+            memory: "1Gi"
+            ephemeral-storage: "64Mi"
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - "ALL"
+          readOnlyRootFilesystem: true
+        volumeMounts:
+        - mountPath: "/tmp"
+          name: "work"
+          subPath: "tmp-assemble"
+        - mountPath: "/trust"
+          name: "trust"
+          readOnly: true
+        - mountPath: "/work"
+          name: "work"
+        - mountPath: "/result"
+          name: "result"
+          readOnly: true
+        - mountPath: "/grant"
+          name: "grant"
+          readOnly: true
       restartPolicy: "Never"
       securityContext:
         fsGroup: 65532

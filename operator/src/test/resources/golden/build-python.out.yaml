@@ -54,7 +54,7 @@ spec:
       automountServiceAccountToken: false
       containers:
       - args:
-        - "assemble"
+        - "cache"
         env:
         - name: "MANDALA_BASE_IMAGE"
           value: "registry/python:3"
@@ -62,8 +62,6 @@ spec:
           value: "registry.example.org/demo/build_cache:python"
         - name: "MANDALA_CACHE_BYTES"
           value: "536870912"
-        - name: "MANDALA_INSTALLER"
-          value: "b121b00e335cec7c"
         - name: "MANDALA_MAX_SOURCE_BYTES"
           value: "268435456"
         - name: "MANDALA_MAX_SOURCE_FILES"
@@ -80,7 +78,7 @@ spec:
           value: "registry/nginx:1"
         image: "registry/builder:1"
         imagePullPolicy: "IfNotPresent"
-        name: "assemble"
+        name: "cache"
         resources:
           limits:
             cpu: "1"
@@ -99,7 +97,7 @@ spec:
         volumeMounts:
         - mountPath: "/tmp"
           name: "work"
-          subPath: "tmp-assemble"
+          subPath: "tmp-cache"
         - mountPath: "/work"
           name: "work"
         - mountPath: "/result"
@@ -358,6 +356,61 @@ spec:
         - mountPath: "/tools"
           name: "work"
           subPath: "tools"
+      - args:
+        - "assemble"
+        env:
+        - name: "MANDALA_BASE_IMAGE"
+          value: "registry/python:3"
+        - name: "MANDALA_CACHE"
+          value: "registry.example.org/demo/build_cache:python"
+        - name: "MANDALA_CACHE_BYTES"
+          value: "536870912"
+        - name: "MANDALA_INSTALLER"
+          value: "b121b00e335cec7c"
+        - name: "MANDALA_MAX_SOURCE_BYTES"
+          value: "268435456"
+        - name: "MANDALA_MAX_SOURCE_FILES"
+          value: "20000"
+        - name: "MANDALA_REGISTRY_INSECURE"
+          value: "true"
+        - name: "MANDALA_RUNTIME"
+          value: "python"
+        - name: "MANDALA_SOURCE"
+          value: "registry.example.org/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
+        - name: "MANDALA_TARGET_IMAGE"
+          value: "registry.example.org/demo/hello:a0ea8d17844856565af34478deed803d"
+        - name: "MANDALA_WEB_SERVER_IMAGE"
+          value: "registry/nginx:1"
+        image: "registry/builder:1"
+        imagePullPolicy: "IfNotPresent"
+        name: "assemble"
+        resources:
+          limits:
+            cpu: "1"
+            memory: "1Gi"
+            ephemeral-storage: "2415919104"
+          requests:
+            cpu: "250m"
+            memory: "1Gi"
+            ephemeral-storage: "64Mi"
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - "ALL"
+          readOnlyRootFilesystem: true
+        volumeMounts:
+        - mountPath: "/tmp"
+          name: "work"
+          subPath: "tmp-assemble"
+        - mountPath: "/work"
+          name: "work"
+        - mountPath: "/result"
+          name: "result"
+          readOnly: true
+        - mountPath: "/grant"
+          name: "grant"
+          readOnly: true
       restartPolicy: "Never"
       securityContext:
         fsGroup: 65532

@@ -54,7 +54,7 @@ spec:
       automountServiceAccountToken: false
       containers:
       - args:
-        - "assemble"
+        - "cache"
         env:
         - name: "MANDALA_BASE_IMAGE"
           value: "registry/node:22"
@@ -62,8 +62,6 @@ spec:
           value: "registry.example.org/demo/build_cache:node"
         - name: "MANDALA_CACHE_BYTES"
           value: "536870912"
-        - name: "MANDALA_INSTALLER"
-          value: "aa65591b3f2fff2c"
         - name: "MANDALA_MAX_SOURCE_BYTES"
           value: "268435456"
         - name: "MANDALA_MAX_SOURCE_FILES"
@@ -80,7 +78,7 @@ spec:
           value: "registry/nginx:1"
         image: "registry/builder:1"
         imagePullPolicy: "IfNotPresent"
-        name: "assemble"
+        name: "cache"
         resources:
           limits:
             cpu: "1"
@@ -99,7 +97,7 @@ spec:
         volumeMounts:
         - mountPath: "/tmp"
           name: "work"
-          subPath: "tmp-assemble"
+          subPath: "tmp-cache"
         - mountPath: "/work"
           name: "work"
         - mountPath: "/result"
@@ -378,6 +376,8 @@ spec:
           value: "/work/tmp"
         - name: "MANDALA_RUNTIME"
           value: "node"
+        - name: "NODE_OPTIONS"
+          value: "--max-old-space-size=768"
         - name: "TMPDIR"
           value: "/work/tmp"
         - name: "npm_config_registry"
@@ -419,6 +419,61 @@ spec:
         - mountPath: "/tools"
           name: "work"
           subPath: "tools"
+      - args:
+        - "assemble"
+        env:
+        - name: "MANDALA_BASE_IMAGE"
+          value: "registry/node:22"
+        - name: "MANDALA_CACHE"
+          value: "registry.example.org/demo/build_cache:node"
+        - name: "MANDALA_CACHE_BYTES"
+          value: "536870912"
+        - name: "MANDALA_INSTALLER"
+          value: "aa65591b3f2fff2c"
+        - name: "MANDALA_MAX_SOURCE_BYTES"
+          value: "268435456"
+        - name: "MANDALA_MAX_SOURCE_FILES"
+          value: "20000"
+        - name: "MANDALA_REGISTRY_INSECURE"
+          value: "true"
+        - name: "MANDALA_RUNTIME"
+          value: "node"
+        - name: "MANDALA_SOURCE"
+          value: "registry.example.org/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
+        - name: "MANDALA_TARGET_IMAGE"
+          value: "registry.example.org/demo/hello:786c7dd7b5142e7ddc9072f31d016cd7"
+        - name: "MANDALA_WEB_SERVER_IMAGE"
+          value: "registry/nginx:1"
+        image: "registry/builder:1"
+        imagePullPolicy: "IfNotPresent"
+        name: "assemble"
+        resources:
+          limits:
+            cpu: "1"
+            memory: "1Gi"
+            ephemeral-storage: "2415919104"
+          requests:
+            cpu: "250m"
+            memory: "1Gi"
+            ephemeral-storage: "64Mi"
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - "ALL"
+          readOnlyRootFilesystem: true
+        volumeMounts:
+        - mountPath: "/tmp"
+          name: "work"
+          subPath: "tmp-assemble"
+        - mountPath: "/work"
+          name: "work"
+        - mountPath: "/result"
+          name: "result"
+          readOnly: true
+        - mountPath: "/grant"
+          name: "grant"
+          readOnly: true
       restartPolicy: "Never"
       securityContext:
         fsGroup: 65532

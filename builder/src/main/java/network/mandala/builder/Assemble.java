@@ -26,8 +26,8 @@ import network.mandala.source.BuildPlan;
 import network.mandala.source.Step;
 
 /**
- * Base, dependencies and application become an image. The same three give the same digest. It is
- * the last step; the first one takes it over where nothing is to be installed.
+ * Base, dependencies and application become an image. The same three give the same digest. The
+ * first step takes it over where nothing is to be installed.
  */
 final class Assemble {
   /** Where the source lies in the image, as it did while it was built. */
@@ -66,15 +66,11 @@ final class Assemble {
       return made.get();
     }
     var key = first.dependencies();
-    Outcome outcome;
     try (var registry = push.registry()) {
-      outcome =
-          key.isPresent() && settings.cache().isPresent() && anyInstalled()
-              ? onKept(registry, layers(registry).keep(key.get(), dependencies(), packages()))
-              : made(registry);
+      return key.isPresent() && settings.cache().isPresent() && anyInstalled()
+          ? onKept(registry, layers(registry).keep(key.get(), dependencies(), packages()))
+          : made(registry);
     }
-    new DependencyCache(settings, out).save();
-    return outcome;
   }
 
   /**

@@ -11,8 +11,9 @@ import java.util.Map;
 import network.mandala.builder.registry.Transport;
 
 /**
- * The process of a build step: {@code fetch}, {@code site}, {@code assemble}, {@code push} for a
- * Dockerfile, or {@code model}, which is alone. It says on stdout what it does, in a few lines.
+ * The process of a build step: {@code fetch}, {@code site}, {@code assemble}, {@code cache}, {@code
+ * push} for a Dockerfile, or {@code model}, which is alone. It says on stdout what it does, in a
+ * few lines.
  */
 public final class Main {
   private final Map<String, String> environment;
@@ -71,11 +72,15 @@ public final class Main {
       case "fetch" -> new Fetch(settings, out, started).run();
       case "site" -> new Site(settings, out, started).run();
       case "assemble" -> new Assemble(settings, out, started).run();
+      case "cache" -> {
+        new DependencyCache(settings, out).save();
+        yield new Outcome.Done();
+      }
       case "push" -> new Push(settings, out, started).run();
       default ->
           throw new BuildFailed(
               Reason.BUILDER_FAULT,
-              "The builder was started wrongly: name one step: fetch, site, assemble, push or"
+              "The builder was started wrongly: name one step: fetch, site, assemble, cache, push or"
                   + " model.");
     };
   }

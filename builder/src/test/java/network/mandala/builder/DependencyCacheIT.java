@@ -30,7 +30,11 @@ class DependencyCacheIT {
     first.write("cache/npm/_cacache/tmp/half", "half");
     first.write("cache/npm/_logs/debug.log", "who knows");
     first.write("cache/elsewhere/file", "nobody's");
+    int beforeImage = REGISTRY.requestCount();
     assertThat(first.run("assemble")).as(first.output()).isZero();
+    assertThat(REGISTRY.requestsSince(beforeImage))
+        .noneMatch(asked -> asked.contains("build_cache"));
+    assertThat(first.run("cache")).as(first.output()).isZero();
     assertThat(first.output()).contains("Stored the cache of dependencies");
 
     var second = fetched("second", "demo/build_cache:node");
@@ -43,7 +47,7 @@ class DependencyCacheIT {
     // Looked at again is not new.
     second.write("cache/npm/_cacache/content-v2/sha512/aa/bb/cc", "a package!");
     int before = REGISTRY.requestCount();
-    assertThat(second.run("assemble")).as(second.output()).isZero();
+    assertThat(second.run("cache")).as(second.output()).isZero();
     assertThat(second.output()).contains("The cache of dependencies has all that was needed");
     assertThat(REGISTRY.requestsSince(before)).noneMatch(asked -> asked.contains("build_cache"));
   }
@@ -53,11 +57,11 @@ class DependencyCacheIT {
     var first = fetched("first", "demo/build_cache:large");
     first.environment.put("MANDALA_CACHE_BYTES", "1000");
     first.write("cache/pip/http-v2/a", "x".repeat(900));
-    assertThat(first.run("assemble")).as(first.output()).isZero();
+    assertThat(first.run("cache")).as(first.output()).isZero();
     var second = fetched("second", "demo/build_cache:large");
     second.environment.put("MANDALA_CACHE_BYTES", "1000");
     second.write("cache/pip/http-v2/b", "y".repeat(900));
-    assertThat(second.run("assemble")).as(second.output()).isZero();
+    assertThat(second.run("cache")).as(second.output()).isZero();
     assertThat(second.output()).contains("given up: it has become larger than 1000 bytes");
 
     var third = fetched("third", "demo/build_cache:large");
@@ -72,7 +76,7 @@ class DependencyCacheIT {
     build.write("cache/npm/a", "a");
     int before = REGISTRY.requestCount();
 
-    assertThat(build.run("assemble")).as(build.output()).isZero();
+    assertThat(build.run("cache")).as(build.output()).isZero();
 
     assertThat(REGISTRY.requestsSince(before)).noneMatch(asked -> asked.contains("build_cache"));
   }
@@ -86,11 +90,10 @@ class DependencyCacheIT {
     Files.createSymbolicLink(build.work.resolve("cache/.mandalaignore"), secret);
     build.write("cache/npm/new", "");
 
-    assertThat(build.run("assemble")).as(build.output()).isZero();
+    assertThat(build.run("cache")).as(build.output()).isZero();
     assertThat(build.output())
         .contains("The cache of dependencies is left out")
         .doesNotContain("the grant");
-    assertThat(build.outcome().path("image").asText()).isNotEmpty();
 
     var denied = fetched("denied", "demo/build_cache:node");
     denied.environment.put(

@@ -76,6 +76,13 @@ class BuildsIT {
   @Test
   @Order(4)
   void theNextBuildNeedsNoPackageRegistry(@TempDir Path folder) throws IOException {
+    // The cache is stored after the image.
+    var builds = TestCluster.client().batch().v1().jobs().inNamespace(PROJECT.namespace());
+    TestCluster.await()
+        .until(
+            () ->
+                builds.list().getItems().stream()
+                    .allMatch(job -> job.getStatus().getCompletionTime() != null));
     TestCluster.client()
         .resource(
             new SecretBuilder()

@@ -136,6 +136,10 @@ public record BuildInput(
     return runtime == Runtime.BUILDPACKS ? runtime.word() + "-" + agent : runtime.word();
   }
 
+  String registryHost() {
+    return repository.substring(0, repository.indexOf('/'));
+  }
+
   public boolean hasSite() {
     return !site.isEmpty();
   }

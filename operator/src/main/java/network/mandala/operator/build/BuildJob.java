@@ -30,9 +30,10 @@ import network.mandala.operator.kubernetes.Unprivileged;
 
 /**
  * The Job that builds: fetch the source, make the image of its static site if it has one, install
- * its dependencies, assemble the image. Only the step that installs runs code of the tenant, and
- * all others hold the credential. Where nothing is to be installed, the first step makes the image
- * and the others end at once.
+ * its dependencies, assemble the image, store the cache of packages. The roll-out does not wait for
+ * the last step. Only the step that installs runs code of the tenant, and all others hold the
+ * credential. Where nothing is to be installed, the first step makes the image and the others end
+ * at once.
  */
 public final class BuildJob {
 
@@ -40,6 +41,7 @@ public final class BuildJob {
   static final String SITE = "site";
   static final String DEPENDENCIES = "dependencies";
   static final String ASSEMBLE = "assemble";
+  private static final String CACHE = "cache";
 
   /** The tenant must change the source: trying again is no use. */
   static final int CHANGE_THE_SOURCE = 2;
@@ -49,6 +51,7 @@ public final class BuildJob {
 
   private static final long BYTES_OF_LOGS = 256L << 20;
   private static final int RETRIES = 4;
+  private static final long USUAL_MEBIBYTES = 1024;
   static final long USER = 65532;
   private static final int SECONDS_TO_READ_THE_LOG = 3600;
   private static final BigDecimal MOST_CPU_REQUEST = new BigDecimal("0.25");
@@ -160,14 +163,20 @@ public final class BuildJob {
                     folder("tools", "/tools"))
                 .addAllToVolumeMounts(settingsMounts(input))
                 .build())
-        .withContainers(
-            container(ASSEMBLE, input.builderImage(), limits)
-                .withArgs(ASSEMBLE)
-                .withEnv(asList(installingVariables(input, limits)))
-                .addAllToVolumeMounts(
-                    List.of(mount("work", "/work"), readOnly(RESULT, RESULT_FOLDER), grantMount()))
-                .build())
+        .addToInitContainers(
+            ours(ASSEMBLE, asList(installingVariables(input, limits)), input, limits))
+        .withContainers(ours(CACHE, builderEnvironment(input, limits), input, limits))
         .withVolumes(volumes(input, limits))
+        .build();
+  }
+
+  /** A step of the builder after the first one. */
+  private static Container ours(
+      String step, List<EnvVar> environment, BuildInput input, BuildLimits limits) {
+    return container(step, input.builderImage(), limits)
+        .withArgs(step)
+        .withEnv(environment)
+        .addToVolumeMounts(mount("work", "/work"), readOnly(RESULT, RESULT_FOLDER), grantMount())
         .build();
   }
 
@@ -176,13 +185,7 @@ public final class BuildJob {
     if (!input.hasSite()) {
       return List.of();
     }
-    return List.of(
-        container(SITE, input.builderImage(), limits)
-            .withArgs(SITE)
-            .withEnv(siteEnvironment(input, limits))
-            .addAllToVolumeMounts(
-                List.of(mount("work", "/work"), readOnly(RESULT, RESULT_FOLDER), grantMount()))
-            .build());
+    return List.of(ours(SITE, siteEnvironment(input, limits), input, limits));
   }
 
   /** The first step may be the last: then it makes the image of the site as well. */
@@ -254,12 +257,21 @@ public final class BuildJob {
   static ResourceRequirements resources(BuildLimits limits, long diskBytes) {
     return new ResourceRequirementsBuilder()
         .addToRequests("cpu", cpuRequest(limits.cpu()))
-        .addToRequests("memory", Quantity.parse(limits.memory()))
+        .addToRequests("memory", memoryRequest(limits))
         .addToRequests("ephemeral-storage", Quantity.parse("64Mi"))
         .addToLimits("cpu", Quantity.parse(limits.cpu()))
         .addToLimits("memory", Quantity.parse(limits.memory()))
         .addToLimits("ephemeral-storage", disk(diskBytes))
         .build();
+  }
+
+  /** Few builds come near their limit: above 1 GiB, no more than half of it is reserved. */
+  private static Quantity memoryRequest(BuildLimits limits) {
+    long limit = limits.memoryMebibytes();
+    if (limit <= USUAL_MEBIBYTES) {
+      return Quantity.parse(limits.memory());
+    }
+    return Quantity.parse(limit <= 2 * USUAL_MEBIBYTES ? "1Gi" : limit / 2 + "Mi");
   }
 
   private static Quantity cpuRequest(String limit) {
@@ -321,6 +333,11 @@ public final class BuildJob {
     variables.put("MANDALA_RUNTIME", input.runtime().word());
     variables.put("HOME", "/work/tmp");
     variables.put("TMPDIR", "/work/tmp");
+    if (input.runtime() == Runtime.NODE) {
+      // By itself Node.js takes no more than half of a container's memory for its heap.
+      variables.putIfAbsent(
+          "NODE_OPTIONS", "--max-old-space-size=" + limits.memoryMebibytes() * 3 / 4);
+    }
     if (!input.directory().isEmpty()) {
       variables.put("MANDALA_DIRECTORY", input.directory());
     }

@@ -1,5 +1,6 @@
 package network.mandala.operator.build;
 
+import io.fabric8.kubernetes.api.model.Quantity;
 import java.time.Duration;
 import java.util.Map;
 import network.mandala.operator.config.NodeConfig;
@@ -10,7 +11,7 @@ import network.mandala.operator.config.NodeConfig;
  * @param timeout after which a build that runs is stopped
  * @param cpu most CPU of each container; a quarter core of it counts in the quota, the rest is
  *     taken when the node has it to spare
- * @param memory of each container, in the quota as well
+ * @param memory most memory of each container
  * @param diskBytes of the folder that the steps share
  * @param maxSourceBytes of the source when it is unpacked
  * @param maxSourceFiles in the source
@@ -58,6 +59,10 @@ public record BuildLimits(
             build.dockerfile().atOncePerProject(),
             build.dockerfile().diskBytes(),
             build.dockerfile().processes()));
+  }
+
+  long memoryMebibytes() {
+    return Quantity.parse(memory).getNumericalAmount().longValue() >> 20;
   }
 
   /**

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import java.util.TreeMap;
+import network.mandala.operator.image.PullPolicy;
 
 /**
  * The step that runs Cloud Native Buildpacks: the lifecycle in the image of the builder, which the
@@ -20,6 +21,7 @@ final class BuildpacksStep {
     var variables = new TreeMap<String, String>();
     variables.put("MANDALA_VARIABLES", BuildVariables.lines(limits, input.request().variables()));
     return UserNamespaceBuildJob.ofTenant(NAME, SCRIPT, variables, input, limits)
+        .withImagePullPolicy(PullPolicy.ofNamed(input.baseImage(), input.registryHost()))
         .addToVolumeMounts(
             folder(
                 input.directory().isEmpty() ? "source" : "source/" + input.directory(),

@@ -323,11 +323,11 @@ public record NodeConfig(
                 "docker.io/library/redis:8",
                 "image of Redis databases: redis-server, redis-cli and a shell")),
         new Build(
-            in.duration("build.timeout", Duration.ofMinutes(10), "longest build"),
+            in.duration("build.timeout", Duration.ofMinutes(20), "longest build"),
             in.quantity("build.cpu", "1", "CPU limit of a build"),
-            in.quantity("build.memory", "1Gi", "memory limit of a build"),
+            in.quantity("build.memory", "2Gi", "memory limit of a build"),
             in.longBetween(
-                "build.diskBytes", 1 << 20, 1L << 40, 4L << 30, "disk that a build may use, bytes"),
+                "build.diskBytes", 1 << 20, 1L << 40, 8L << 30, "disk that a build may use, bytes"),
             in.longBetween(
                 "build.maxSourceBytes",
                 1024,

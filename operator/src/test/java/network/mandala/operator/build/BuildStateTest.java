@@ -64,6 +64,14 @@ class BuildStateTest {
   }
 
   @Test
+  void nobodyWaitsUntilTheCacheIsStored() {
+    var assemble = terminated("assemble", 0, "Completed", "{\"image\":\"r/a@sha256:1\"}");
+
+    assertThat(state(pod("Running", assemble, running("cache"))))
+        .isEqualTo(new BuildState.Succeeded("r/a@sha256:1", ""));
+  }
+
+  @Test
   void theImageMayBeMadeByTheFirstStep() {
     var fetch = terminated("fetch", 0, "Completed", "{\"image\":\"r/a@sha256:1\"}");
     assertThat(state(pod("Pending", fetch)))

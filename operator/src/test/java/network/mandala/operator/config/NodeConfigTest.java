@@ -33,7 +33,7 @@ class NodeConfigTest {
 
     assertThat(config.url().of("a.b.example.org")).isEqualTo("https://a.b.example.org/");
     assertThat(config.reconcile().threads()).isEqualTo(32);
-    assertThat(config.build().timeout()).isEqualTo(Duration.ofMinutes(10));
+    assertThat(config.build().timeout()).isEqualTo(Duration.ofMinutes(20));
     assertThat(config.registry().grantLifetime()).isEqualTo(Duration.ofDays(30));
     assertThat(config.trustBundleFile()).isNull();
   }
