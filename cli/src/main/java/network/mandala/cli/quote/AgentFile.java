@@ -2,17 +2,16 @@ package network.mandala.cli.quote;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import network.mandala.cli.console.Failure;
-import network.mandala.crds.agent.AgentSpec;
 
 /** The Agents in the text of a YAML or JSON file, which may have several documents and kinds. */
 final class AgentFile {
@@ -20,8 +19,10 @@ final class AgentFile {
   private static final ObjectMapper YAML =
       YAMLMapper.builder(
               YAMLFactory.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build())
+          // For kubectl, NO and yes are no texts.
+          .disable(YAMLParser.Feature.PARSE_BOOLEAN_LIKE_WORDS_AS_STRINGS)
           .build();
-  private static final String NAMESPACE_PREFIX = "mandala-project-";
+  static final String NAMESPACE_PREFIX = "mandala-project-";
   private static final String API = "mandala.network/";
 
   private AgentFile() {}
@@ -80,59 +81,14 @@ final class AgentFile {
                 ? namespace.substring(NAMESPACE_PREFIX.length())
                 : "",
             name,
-            spec(document.path("spec"), name)));
+            withWholeNumbers(document.path("spec"))));
   }
 
-  private static AgentSpec spec(JsonNode given, String name) {
-    AgentSpec spec;
-    try {
-      spec = YAML.treeToValue(given, AgentSpec.class);
-    } catch (JsonMappingException e) {
-      throw new Failure(
-          "agent %s: %s cannot be read: %s"
-              .formatted(
-                  name,
-                  path(e),
-                  e.getOriginalMessage().lines().findFirst().orElse("it has the wrong form")),
-          e);
-    } catch (JsonProcessingException e) {
-      throw new Failure("agent " + name + ": its spec cannot be read", e);
-    }
-    requireKnown(given, YAML.valueToTree(spec), "spec", name);
-    SpecCheck.require(spec, name);
-    return spec;
-  }
-
-  /** A misspelt field would be left out silently, and the quote be wrong. */
-  private static void requireKnown(JsonNode given, JsonNode read, String path, String name) {
-    given
-        .properties()
-        .forEach(
-            field -> {
-              var value = field.getValue();
-              var there = read.path(field.getKey());
-              var at = path + "." + field.getKey();
-              boolean empty =
-                  value.isNull()
-                      || (value.isContainerNode() && value.isEmpty())
-                      || (value.isTextual() && value.asText().isEmpty());
-              if (there.isMissingNode() && !empty) {
-                throw new Failure("agent %s: %s is no field of an Agent".formatted(name, at));
-              }
-              if (value.isObject() && there.isObject()) {
-                requireKnown(value, there, at, name);
-              }
-            });
-  }
-
-  private static String path(JsonMappingException e) {
-    return "spec"
-        + e.getPath().stream()
-            .map(
-                step ->
-                    step.getFieldName() == null
-                        ? "[" + step.getIndex() + "]"
-                        : "." + step.getFieldName())
-            .collect(Collectors.joining());
+  /** As kubectl sends them: 1e9 and 2.0 are integers. */
+  private static JsonNode withWholeNumbers(JsonNode value) {
+    value.properties().forEach(field -> field.setValue(withWholeNumbers(field.getValue())));
+    return value.isDouble() && value.canConvertToExactIntegral() && value.canConvertToLong()
+        ? LongNode.valueOf(value.longValue())
+        : value;
   }
 }

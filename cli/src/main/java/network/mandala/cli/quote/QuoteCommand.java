@@ -72,18 +72,35 @@ public final class QuoteCommand implements Runnable {
     var chosen = project == null ? projectOf(agents) : project;
     try (var client = kubeconfig.client()) {
       var prices = prices(client);
-      var quote =
-          agents.stream()
-              .map(
-                  agent ->
-                      Quote.of(agent.name(), agent.spec(), prices, new Circumstances(true, tee)))
-              .reduce(new Quote(List.of()), Quote::plus);
-      var view = QuoteView.of(quote, prices, funds(client, console, chosen, agents, quote));
+      var dryRun = new DryRun(client, console);
+      var target =
+          chosen.isEmpty()
+              ? Objects.requireNonNullElse(client.getNamespace(), "default")
+              : AgentFile.NAMESPACE_PREFIX + chosen;
+      agents.forEach(agent -> dryRun.check(agent, target));
+      var quote = quote(agents, prices, new Circumstances(true, tee));
+      var awake = quote(agents, prices, new Circumstances(false, tee));
+      var view = QuoteView.of(quote, awake, prices, funds(client, console, chosen, agents, quote));
       console.answer(view::text, view);
       if (view.funds() != null && !view.funds().affordable()) {
         throw new Failure(view.shortage());
       }
     }
+  }
+
+  private static Quote quote(List<Wanted> agents, PriceList prices, Circumstances circumstances) {
+    var sum = new Quote(List.of());
+    for (var agent : agents) {
+      try {
+        sum = sum.plus(Quote.of(agent.name(), agent.spec(), prices, circumstances));
+      } catch (IllegalArgumentException | ArithmeticException unchecked) {
+        throw new Failure(
+            "agent %s has a wrong value: name a project that you may deploy to (--project), and the cluster says which"
+                .formatted(agent.name()),
+            unchecked);
+      }
+    }
+    return sum;
   }
 
   /** Empty: the file does not say. */

@@ -1,5 +1,6 @@
 package network.mandala.cli.quote;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -73,11 +74,11 @@ final class QuoteSource {
     var project = projects.size() == 1 ? projects.getFirst() : "";
     return manifest.services().stream()
         .map(
-            service -> {
-              var spec = service.spec(NO_ARTIFACT, Map.of());
-              SpecCheck.require(spec, service.name());
-              return new Wanted(project, service.name(), spec);
-            })
+            service ->
+                new Wanted(
+                    project,
+                    service.name(),
+                    new ObjectMapper().valueToTree(service.spec(NO_ARTIFACT, Map.of()))))
         .toList();
   }
 }

@@ -21,6 +21,8 @@ import network.mandala.ledger.usage.MeterItem;
 /**
  * A quote as an answer, for people and as JSON.
  *
+ * @param satoshisPerHourIdle with the fewest pods, which use no CPU
+ * @param satoshisPerHourUsual awake, with the fewest pods, each using what it is guaranteed
  * @param networkMsatPerGib what traffic costs beside; null: nothing
  * @param funds null: of no project
  */
@@ -28,6 +30,8 @@ import network.mandala.ledger.usage.MeterItem;
 record QuoteView(
     long priceVersion,
     List<Line> lines,
+    long satoshisPerHourIdle,
+    long satoshisPerHourUsual,
     long satoshisPerHourMin,
     long satoshisPerHourMax,
     Long networkMsatPerGib,
@@ -94,10 +98,17 @@ record QuoteView(
     }
   }
 
-  static QuoteView of(Quote quote, PriceList prices, ProjectFunds funds) {
+  /**
+   * @param awake of the same agents if none of them slept
+   */
+  static QuoteView of(Quote quote, Quote awake, PriceList prices, ProjectFunds funds) {
+    var idle =
+        new Quote(quote.lines().stream().filter(line -> line.item().meter() != Meter.CPU).toList());
     return new QuoteView(
         prices.version(),
         quote.lines().stream().map(QuoteView::line).toList(),
+        idle.perHourMin().value(),
+        awake.perHourMin().value(),
         quote.perHourMin().value(),
         quote.perHourMax().value(),
         prices
@@ -140,6 +151,9 @@ record QuoteView(
           .append(satoshis(networkMsatPerGib))
           .append(" satoshis for each GiB");
     }
+    text.append(
+        "\n\nsatoshis an hour: %d idle, %d usual, %d at most"
+            .formatted(satoshisPerHourIdle, satoshisPerHourUsual, satoshisPerHourMax));
     if (funds != null) {
       text.append("\n\nproject ")
           .append(funds.project())

@@ -10,14 +10,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class AgentFileTest {
 
-  private static final String AGENT =
-      """
-      apiVersion: mandala.network/v1alpha1
-      kind: Agent
-      metadata: {name: hello, namespace: mandala-project-demo}
-      spec: %s
-      """;
-
   @Test
   void takesEveryAgentAndLeavesOtherKindsAlone() {
     var agents =
@@ -57,32 +49,6 @@ class AgentFileTest {
             "agent.json");
 
     assertThat(agents).extracting(Wanted::name).containsExactly("a");
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          {resources: {cpus: 2}}                   | spec.resources.cpus is no field of an Agent
-          {resource: {cpu: 2}}                     | spec.resource is no field of an Agent
-          {resources: {cpu: lots}}                 | spec.resources.cpu is 'lots': it must be a quantity
-          {resources: {memory: -1Gi}}              | spec.resources.memory is '-1Gi': it must be a quantity
-          {resources: 5}                           | spec.resources cannot be read
-          {resources: {gpu: two}}                  | spec.resources.gpu cannot be read
-          {resources: {gpu: 65}}                   | spec.resources.gpu is 65: it must be 0 to 64
-          {scaling: {min: 3, max: 2}}              | scaling.min (3) must not exceed scaling.max (2)
-          {scaling: {max: 1000}}                   | spec.scaling.max is 1000: it must be 1 to 100
-          {storage: {size: 10 GB}}                 | spec.storage.size is '10 GB': it must be a quantity
-          {databases: {mysql: {memory: x}}}        | spec.databases.mysql.memory is 'x'
-          {frontend: {image: w, replicas: 0}}      | spec.frontend.replicas is 0
-          text                                     | has no spec
-          """)
-  void namesTheFieldThatIsWrong(String spec, String words) {
-    assertThatThrownBy(() -> AgentFile.read(AGENT.formatted(spec), "agent.yaml"))
-        .isInstanceOf(Failure.class)
-        .hasMessageContaining("hello")
-        .hasMessageContaining(words);
   }
 
   @ParameterizedTest

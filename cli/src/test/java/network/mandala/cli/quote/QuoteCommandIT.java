@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import network.mandala.cli.Main;
+import network.mandala.crds.agent.Agent;
 import network.mandala.crds.project.Balance;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectSpec;
@@ -29,6 +30,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The command as a tenant says it, with a real API server. */
 class QuoteCommandIT {
@@ -63,10 +66,7 @@ class QuoteCommandIT {
 
   @BeforeAll
   static void publishPrices() {
-    API.client()
-        .resource(
-            new NamespaceBuilder().withNewMetadata().withName(NAMESPACE).endMetadata().build())
-        .serverSideApply();
+    namespace(NAMESPACE);
     API.client()
         .resource(
             new ConfigMapBuilder()
@@ -98,6 +98,8 @@ class QuoteCommandIT {
             least: the fewest pods, each using what it is guaranteed
             most:  the most pods, each using what its limits allow
             network traffic is not in it: 200 satoshis for each GiB
+
+            satoshis an hour: 6000 idle, 12000 usual, 36000 at most
 
             project rich has 2400000 satoshis
             that lasts 8d at the least, 2d at the most
@@ -171,10 +173,65 @@ class QuoteCommandIT {
     assertThat(quote(AGENT, "--namespace", "elsewhere").err())
         .contains("there is no price list")
         .contains("elsewhere");
-    assertThat(quote(AGENT.replace("500m", "lots")).err()).contains("spec.resources.cpu is 'lots'");
+    assertThat(quote(AGENT.replace("500m", "lots"), "--project", "nobody").err())
+        .contains("has not checked agent shop", "has a wrong value");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          resources: {cpus: 2}                | unknown field "spec.resources.cpus"
+          resources: {cpu: lots}              | spec.resources.cpu
+          resources: {cpu: 0.25}              | in quotes
+          resources: {memory: 512m}           | 512Mi
+          resources: {gpu: 65}                | spec.resources.gpu
+          scaling: {min: 3, max: 2}           | scaling.min must not exceed scaling.max
+          env: {COUNTRY: NO}                  | spec.env.COUNTRY
+          domains: ["https://shop.example/"]  | spec.domains
+          """)
+  void refusesWhatTheClusterWouldRefuse(String field, String words) throws IOException {
+    var result = quote(with(field));
+
+    assertThat(result.exitCode()).isEqualTo(1);
+    assertThat(result.err()).contains("would refuse agent shop", words);
+  }
+
+  @Test
+  void takesWhatKubectlWouldSendAndStoresNothing() throws IOException {
+    project("rich", 2_400_000L);
+
+    var result = quote(with("storage: {size: 1e9}"), "--project", "rich");
+
+    assertThat(result.err()).isEmpty();
+    assertThat(
+            API.client()
+                .resources(Agent.class)
+                .inNamespace("mandala-project-rich")
+                .list()
+                .getItems())
+        .isEmpty();
+  }
+
+  @Test
+  void anAgentThatSleepsCostsNothingWhenIdle() throws IOException {
+    assertThat(quote(AGENT.replace("max: 2", "max: 2, sleep: {}")).out())
+        .contains(": 0 idle, 12000 usual, 36000 at most");
+  }
+
+  private static String with(String field) {
+    return AGENT.substring(0, AGENT.indexOf("resources")) + field;
+  }
+
+  private static void namespace(String name) {
+    API.client()
+        .resource(new NamespaceBuilder().withNewMetadata().withName(name).endMetadata().build())
+        .serverSideApply();
   }
 
   private static void project(String name, long balance) {
+    namespace("mandala-project-" + name);
     var project = new Project();
     project.setMetadata(new ObjectMetaBuilder().withName(name).build());
     project.setSpec(ProjectSpec.standard());
