@@ -12,6 +12,7 @@ import network.mandala.source.BuildPlan;
 import network.mandala.source.FolderFiles;
 import network.mandala.source.Language;
 import network.mandala.source.PlanText;
+import network.mandala.source.node.AgentSetup;
 import network.mandala.source.plan.Neighbors;
 
 /**
@@ -75,6 +76,13 @@ final class Fetch {
   private BuildPlan plan() throws IOException {
     var source = FolderFiles.in(settings.sourceFolder());
     var plan = SourcePlan.of(settings, source);
+    if (settings.directory().isEmpty()) {
+      for (var change : AgentSetup.changes(source).entrySet()) {
+        Path file = settings.sourceFolder().resolve(change.getKey());
+        Folders.delete(file); // it may be a link
+        Files.writeString(file, change.getValue());
+      }
+    }
     var image = ImagePlan.of(Neighbors.areNeeded(source, settings.directory()), plan);
     FirstResult.of(settings).write(image, plan.steps());
     out.println("Plan: " + PlanText.of(plan));

@@ -5,6 +5,7 @@ import network.mandala.source.PlanRefused;
 import network.mandala.source.PlanRequest;
 import network.mandala.source.Setting;
 import network.mandala.source.SourceFiles;
+import network.mandala.source.node.AgentSetup;
 import network.mandala.source.plan.BuildPlanner;
 
 /** The plan of the source with what the tenant asks for, in the words of an Agent. */
@@ -13,13 +14,13 @@ final class SourcePlan {
 
   static BuildPlan of(Settings settings, SourceFiles source) {
     try {
-      return BuildPlanner.plan(source, settings.directory(), request(settings));
+      return BuildPlanner.plan(source, settings.directory(), request(settings, source));
     } catch (PlanRefused refused) {
       throw new BuildFailed(reason(refused.why()), refused.message(Setting::field), refused);
     }
   }
 
-  private static PlanRequest request(Settings settings) {
+  private static PlanRequest request(Settings settings, SourceFiles source) {
     var request = PlanRequest.NONE.withLanguage(settings.language());
     if (!settings.buildCommand().isEmpty()) {
       request = request.withBuildCommand(settings.buildCommand(), Setting.BUILD.field());
@@ -31,6 +32,7 @@ final class SourcePlan {
       return request.withEntry(settings.entry(), Setting.ENTRY.field());
     }
     return settings.convention().entry().isEmpty()
+            || AgentSetup.applied(source).has(AgentSetup.SCRIPT)
         ? request
         : request.withEntry(settings.convention().entry(), "the convention of its spec.type");
   }

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param packageManager what installs the dependencies; empty: there is nothing to install
  * @param steps in order
  * @param processes what can be started; the first is what the agent runs. Empty: it is a site, or a
- *     Dockerfile says it
+ *     Dockerfile starts a server
  * @param site in place of processes: what the build makes is served
  * @param environment variables of the program, over which those of the tenant win
  * @param port where it listens, when its files say so and it does not read PORT

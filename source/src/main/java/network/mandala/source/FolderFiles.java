@@ -92,7 +92,7 @@ public final class FolderFiles implements SourceFiles {
   }
 
   /** Editors of Windows save UTF-16 and put a mark at the beginning. */
-  static Optional<String> decode(byte[] bytes) {
+  public static Optional<String> decode(byte[] bytes) {
     Charset charset = StandardCharsets.UTF_8;
     if (bytes.length >= 2) {
       int mark = (bytes[0] & 0xff) << 8 | bytes[1] & 0xff;

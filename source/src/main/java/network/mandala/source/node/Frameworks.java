@@ -20,7 +20,9 @@ final class Frameworks {
           Angular::of,
           VitePress::of,
           Expo::of,
-          SiteTool::of);
+          CloudflareWorker::of,
+          SiteTool::of,
+          LangGraphServer::of);
 
   private Frameworks() {}
 

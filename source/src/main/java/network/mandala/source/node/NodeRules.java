@@ -9,6 +9,7 @@ import network.mandala.source.BuildPlan;
 import network.mandala.source.Found;
 import network.mandala.source.Language;
 import network.mandala.source.LanguageRules;
+import network.mandala.source.PlanRefused;
 import network.mandala.source.PlanRequest;
 import network.mandala.source.Process;
 import network.mandala.source.Site;
@@ -35,6 +36,15 @@ public final class NodeRules implements LanguageRules {
             && !files.has("index.html")
         || StartFile.only(files).isPresent()
         || Deno.isOne(files);
+  }
+
+  /** For a source that is built in another way. */
+  public static Optional<String> noteAboutStandardInput(SourceFiles files) {
+    try {
+      return StandardInput.note(Project.in(files));
+    } catch (PlanRefused unknown) {
+      return Optional.empty();
+    }
   }
 
   /** Programs in other languages have a package.json for their styles and scripts. */
@@ -150,7 +160,7 @@ public final class NodeRules implements LanguageRules {
         outcome.site(),
         command.isPresent() ? environment(program, framework) : Map.of(),
         command.filter(found -> listens).flatMap(found -> ListeningPort.of(program, found)),
-        Optional.<Found<String>>empty(),
+        command.flatMap(AgentSetup::healthCheck),
         notes);
   }
 }

@@ -3,7 +3,6 @@ package network.mandala.source.plan;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import network.mandala.source.BuildPlan;
@@ -16,6 +15,8 @@ import network.mandala.source.Site;
 import network.mandala.source.SourceFiles;
 import network.mandala.source.host.HostFacts;
 import network.mandala.source.host.HostFiles;
+import network.mandala.source.node.AgentSetup;
+import network.mandala.source.node.OutsidePackages;
 import network.mandala.source.plan.AllLanguages.Rules;
 
 /**
@@ -23,7 +24,9 @@ import network.mandala.source.plan.AllLanguages.Rules;
  * Procfile, the file of another host, and then what the rules of the language find.
  */
 public final class BuildPlanner {
-  private static final String DOCKERFILE = "Dockerfile";
+
+  /** A page with scripts that no browser runs as they are. */
+  private static final Pattern UNBUILT = Pattern.compile("src=[\"'][^\"']+\\.(tsx?|jsx)[\"']");
 
   private BuildPlanner() {}
 
@@ -39,7 +42,12 @@ public final class BuildPlanner {
       return BuildpacksPlan.of(source.in(folder), request);
     }
     if (!Neighbors.areNeeded(source, folder)) {
-      return plan(source.in(folder), request);
+      var files = folder.isEmpty() ? AgentSetup.applied(source) : source.in(folder);
+      var plan = plan(files, request);
+      if (plan.language() == Language.NODE) {
+        OutsidePackages.refuse(files);
+      }
+      return plan;
     }
     var program = source.in(folder);
     boolean isNode =
@@ -54,7 +62,7 @@ public final class BuildPlanner {
 
   private static BuildPlan plan(SourceFiles files, PlanRequest request) {
     if (isDockerfile(files, request)) {
-      return ofDockerfile(files);
+      return DockerfilePlan.of(files);
     }
     var host = HostFiles.read(files);
     var plan = firstThatRuns(files, with(host, request));
@@ -65,24 +73,10 @@ public final class BuildPlanner {
   private static boolean isDockerfile(SourceFiles files, PlanRequest request) {
     return request.language().isPresent()
         ? request.language().get() == Language.DOCKER
-        : files.has(DOCKERFILE)
+        : files.has(DockerfilePlan.FILE)
             && request.entry().isEmpty()
             && request.buildCommand().isEmpty()
             && request.version().isEmpty();
-  }
-
-  private static BuildPlan ofDockerfile(SourceFiles files) {
-    return new BuildPlan(
-        Language.DOCKER,
-        Optional.empty(),
-        Optional.empty(),
-        List.of(),
-        List.of(),
-        Optional.empty(),
-        Map.of(),
-        ExposedPort.in(files.text(DOCKERFILE), DOCKERFILE),
-        Optional.empty(),
-        List.of());
   }
 
   /** What the files of hosts say is asked for, where the person says nothing. */
@@ -106,6 +100,11 @@ public final class BuildPlanner {
     }
     PlanRefused refusal = null;
     for (var rules : candidates) {
+      if (refusal != null
+          && rules.language() == Language.STATIC
+          && files.text("index.html").filter(UNBUILT.asPredicate()).isPresent()) {
+        continue;
+      }
       try {
         return rules.rules().plan(files, request);
       } catch (PlanRefused refused) {

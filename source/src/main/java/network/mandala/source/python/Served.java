@@ -1,5 +1,7 @@
 package network.mandala.source.python;
 
+import java.util.Set;
+
 /** Command lines of the web servers. */
 final class Served {
   private Served() {}
@@ -10,7 +12,8 @@ final class Served {
     String object = module.name() + ":" + application.expression();
     return switch (application.served()) {
       case ASGI -> uvicorn(object, module.root(), path);
-      case WSGI -> gunicorn(object, module.root(), "--threads 8", path);
+      case WSGI ->
+          gunicorn(object, module.root(), "--threads " + threads(application, files), path);
       case AIOHTTP ->
           gunicorn(object, module.root(), "--worker-class aiohttp.GunicornWebWorker", path);
       case DASH ->
@@ -22,6 +25,14 @@ final class Served {
       case SANIC ->
           Start.of(inRoot(module.root(), "sanic " + object + " --host 0.0.0.0 --port $PORT"), path);
     };
+  }
+
+  /** Each open WebSocket holds a thread. */
+  private static int threads(Application application, PythonFiles files) {
+    var sockets = Set.of("flask_socketio", "flask_sock", "socketio");
+    return files.withImports(application.file()).stream().anyMatch(file -> file.importsAny(sockets))
+        ? 100
+        : 8;
   }
 
   static Start uvicorn(String object, String root, String from) {

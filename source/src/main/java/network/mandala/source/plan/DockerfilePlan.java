@@ -1,0 +1,80 @@
+package network.mandala.source.plan;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import network.mandala.source.BuildPlan;
+import network.mandala.source.Found;
+import network.mandala.source.Language;
+import network.mandala.source.PlanRefused;
+import network.mandala.source.PlanRequest;
+import network.mandala.source.Process;
+import network.mandala.source.SourceFiles;
+import network.mandala.source.node.NodeRules;
+import network.mandala.source.python.PythonRules;
+
+/** A Dockerfile builds and starts its program itself. What is left to know is where it listens. */
+final class DockerfilePlan {
+  static final String FILE = "Dockerfile";
+
+  private static final Pattern SERVES = Pattern.compile("(?im)^\\s*EXPOSE\\s|(\\b|_)PORT\\b");
+  private static final Pattern START = Pattern.compile("(?im)^\\s*(?:CMD|ENTRYPOINT)\\s+(.*)");
+  private static final Pattern PYTHON =
+      Pattern.compile(
+          "(?:(?:uv|poetry) run (?:python3? )?|python[\\d.]* )(?:-u )?([\\w./-]+\\.py)[\\w -]*");
+  private static final Pattern NODE = Pattern.compile("(node|npm|yarn|pnpm|bun) [\\w ./:=-]+");
+
+  private DockerfilePlan() {}
+
+  static BuildPlan of(SourceFiles files) {
+    var command =
+        files.text(FILE).filter(SERVES.asPredicate().negate()).flatMap(DockerfilePlan::command);
+    return new BuildPlan(
+        Language.DOCKER,
+        Optional.empty(),
+        Optional.empty(),
+        List.of(),
+        command
+            .filter(line -> isWorker(files, line))
+            .map(line -> Process.worker(new Found<>(line, FILE)))
+            .stream()
+            .toList(),
+        Optional.empty(),
+        Map.of(),
+        ExposedPort.in(files.text(FILE), FILE),
+        Optional.empty(),
+        command
+            .filter(NODE.asMatchPredicate())
+            .flatMap(line -> NodeRules.noteAboutStandardInput(files))
+            .stream()
+            .toList());
+  }
+
+  private static Optional<String> command(String dockerfile) {
+    return START
+        .matcher(dockerfile)
+        .results()
+        .reduce((first, last) -> last)
+        .map(line -> line.group(1).replaceAll("[\\[\\]\",\\s]+", " ").strip());
+  }
+
+  /** The rules of its language tell. When in doubt it is a server. */
+  private static boolean isWorker(SourceFiles files, String command) {
+    try {
+      var python = PYTHON.matcher(command);
+      if (python.matches()) {
+        return isWorker(
+            new PythonRules().plan(files, PlanRequest.NONE.withEntry(python.group(1), FILE)));
+      }
+      return NODE.matcher(command).matches()
+          && isWorker(AllLanguages.NODE.plan(files, PlanRequest.NONE.withCommand(command, FILE)));
+    } catch (PlanRefused unknown) {
+      return false;
+    }
+  }
+
+  private static boolean isWorker(BuildPlan plan) {
+    return !plan.processes().isEmpty() && plan.processes().stream().noneMatch(Process::listens);
+  }
+}
