@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.cloud.tools.jib.api.Jib;
+import com.google.cloud.tools.jib.api.buildplan.AbsoluteUnixPath;
+import com.google.cloud.tools.jib.api.buildplan.Port;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,6 +83,49 @@ class BuildIT {
         .map(node -> node.asText())
         .contains("VIRTUAL_ENV=/deps")
         .anyMatch(variable -> variable.startsWith("PATH=/app/node_modules/.bin:/deps/bin:"));
+  }
+
+  @Test
+  void agidentityItselfIsStartedByItsSetupAndWithoutItsNeighbor() throws IOException {
+    Path program = Files.createDirectories(folder.resolve("program"));
+    Files.writeString(
+        program.resolve("package.json"),
+        """
+        {"name": "agidentity", "scripts": {"build": "tsc", "start": "node dist/start.js"},
+         "dependencies": {"@bsv/mandala-cli": "file:../Mandala-CLI"}}
+        """);
+    var build = new BuildRun(REGISTRY, folder, "node", "demo/agid:k2");
+    build.environment.put("MANDALA_TYPE", "agidentity");
+    build.pushSource(REGISTRY, program);
+
+    assertThat(build.run("fetch")).as(build.output()).isZero();
+
+    assertThat(build.output()).contains("node mandala-setup.mjs");
+    assertThat(build.work.resolve("source/mandala-setup.mjs")).isNotEmptyFile();
+    assertThat(build.work.resolve("source/package.json")).content().doesNotContain("file:");
+  }
+
+  @Test
+  void userPortsAndVolumesAreReadFromAnImage() throws Exception {
+    var image = REGISTRY.reference("demo/published:1");
+    var made =
+        Jib.fromScratch()
+            .setUser("node:staff")
+            .setExposedPorts(Port.tcp(5678), Port.udp(53))
+            .setVolumes(AbsoluteUnixPath.get("/home/node"));
+    for (var file : List.of("old/passwd", "new/passwd", "top/hosts")) {
+      Path path = folder.resolve(file);
+      Files.createDirectories(path.getParent());
+      Files.writeString(
+          path, "node:x:%d:50::/:/bin/sh\n".formatted(file.startsWith("new") ? 1000 : 7));
+      made.addLayer(List.of(path), "/etc");
+    }
+    BuildRun.push(made, image, folder);
+
+    try (var client = REGISTRY.client()) {
+      assertThat(ImageSettings.load(client, image))
+          .isEqualTo(new ImageSettings(1000, List.of(5678), List.of("/home/node")));
+    }
   }
 
   @Test

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.cloud.tools.jib.api.Containerizer;
 import com.google.cloud.tools.jib.api.Jib;
+import com.google.cloud.tools.jib.api.JibContainerBuilder;
 import com.google.cloud.tools.jib.api.RegistryImage;
 import com.google.cloud.tools.jib.api.buildplan.AbsoluteUnixPath;
 import com.google.cloud.tools.jib.api.buildplan.Platform;
@@ -63,24 +64,30 @@ final class BuildRun {
   static void pushBase(LocalRegistry registry, Path folder, String name, String... architectures)
       throws Exception {
     Path file = Files.writeString(folder.resolve("base-file"), "of the base");
-    System.setProperty("sendCredentialsOverHttp", "true");
-    var image =
-        RegistryImage.named(registry.reference(name).toString())
-            .addCredential(LocalRegistry.OWNER.username(), LocalRegistry.OWNER.password());
+
     var platforms =
         Arrays.stream(architectures)
             .map(word -> new Platform(word, "linux"))
             .collect(Collectors.toSet());
-    Jib.fromScratch()
-        .addLayer(List.of(file), AbsoluteUnixPath.get("/etc"))
-        .addEnvironmentVariable("FROM_BASE", "yes")
-        .setCreationTime(Instant.EPOCH)
-        .setPlatforms(platforms)
-        .containerize(
-            Containerizer.to(image)
-                .setAllowInsecureRegistries(true)
-                .setBaseImageLayersCache(folder.resolve("cache"))
-                .setApplicationLayersCache(folder.resolve("cache")));
+    var base =
+        Jib.fromScratch()
+            .addLayer(List.of(file), AbsoluteUnixPath.get("/etc"))
+            .addEnvironmentVariable("FROM_BASE", "yes")
+            .setCreationTime(Instant.EPOCH)
+            .setPlatforms(platforms);
+    push(base, registry.reference(name), folder);
+  }
+
+  static void push(JibContainerBuilder content, Reference name, Path folder) throws Exception {
+    System.setProperty("sendCredentialsOverHttp", "true");
+    var image =
+        RegistryImage.named(name.toString())
+            .addCredential(LocalRegistry.OWNER.username(), LocalRegistry.OWNER.password());
+    content.containerize(
+        Containerizer.to(image)
+            .setAllowInsecureRegistries(true)
+            .setBaseImageLayersCache(folder.resolve("cache"))
+            .setApplicationLayersCache(folder.resolve("cache")));
   }
 
   /** Packs and pushes {@code folder} as the source of this build. */

@@ -12,7 +12,7 @@ import network.mandala.crds.format.Formats;
  * rules are those of the Agent resource, so that the API server has nothing left to refuse.
  */
 final class ServiceReader {
-  private static final String AGIDENTITY = "agidentity";
+  private static final String AGIDENTITY = TypeDefaults.AGIDENTITY;
   private static final String DOCKER = "docker";
   private static final int LONGEST_PATH = 255;
   private static final int MOST_PORTS = 10;
@@ -47,7 +47,8 @@ final class ServiceReader {
   Service read(String name, Section section, Environment shared) {
     var fields = new LinkedHashMap<String, Object>();
     var agent = section.required("agent");
-    var type = agent.word("type", List.of("custom", AGIDENTITY, "openclaw")).orElse("custom");
+    var type =
+        agent.word("type", List.of("custom", AGIDENTITY, TypeDefaults.OPENCLAW)).orElse("custom");
     if (!type.equals("custom")) {
       fields.put("type", type);
     }
@@ -86,14 +87,13 @@ final class ServiceReader {
         section.note("storage", "is off: the agent forgets its wallet at each restart");
       } else {
         fields.put("storage", Map.of());
-        stored = true;
       }
     }
     databases(section, fields);
     models(section, fields);
     frontend(section, image, fields);
-    int most = stored || resources.isAccelerated() ? 1 : 10;
-    fields.put("scaling", Map.of("min", 1, "max", most, "targetCPU", 50));
+    TypeDefaults.addTo(fields, section, environment, source);
+    new ScalingReader(section, source).addTo(fields, resources);
     return new Service(name, image, fields, environment.texts(), environment.secrets());
   }
 

@@ -29,6 +29,8 @@ class ManifestInvalidTest {
           agent: 'x'                                     | $.agent                  | must be an object
           agent: {}, colour: 1                           | $.colour                 | is not known
           agent: {colour: 1}                             | $.agent.colour           | dockerfile, entry, image, runAsUser, runtime, runtimeVersion, type
+          agent: {}, schedule: {cron: 'daily'}           | $.schedule.cron          | five fields
+          agent: {}, maxPods: 2, storage: {enabled: true} | $.maxPods               | must be 1
           agent: {type: 'cobol'}                         | $.agent.type             | custom, agidentity, openclaw
           agent: {runtime: 'perl'}                       | $.agent.runtime          | node, python, go, rust, ruby, java, static, docker
           agent: {runtime: 7}                            | $.agent.runtime          | must be text

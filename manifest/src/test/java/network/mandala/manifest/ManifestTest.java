@@ -42,6 +42,14 @@ class ManifestTest {
 
   static Stream<Good> good() {
     return Stream.of(
+        new Good(
+            "a schedule",
+            "agent: {}, schedule: {cron: '@daily'}",
+            "runtime: 'node', schedule: {cron: '@daily'}" + ALONE),
+        new Good(
+            "sessions",
+            "agent: {}, maxPods: 3, sessionAffinity: true",
+            "runtime: 'node', scaling: {min: 1, max: 3, targetCPU: 50, sessionAffinity: 'Visitor'}"),
         new Good("the least", "agent: {}", "runtime: 'node'" + SCALING),
         new Good(
             "null is absent",

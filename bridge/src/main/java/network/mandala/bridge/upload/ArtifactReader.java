@@ -1,11 +1,13 @@
 package network.mandala.bridge.upload;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import network.mandala.bridge.http.Refusal;
 import network.mandala.builder.artifact.Inventory;
 import network.mandala.builder.artifact.Limits;
@@ -25,6 +27,10 @@ import network.mandala.manifest.SourceTree;
 final class ArtifactReader {
   /** Far above what a manifest may have: its reader says by how much it is too long. */
   private static final int MOST_MANIFEST_BYTES = 1 << 20;
+
+  private static final Set<String> READ =
+      Stream.concat(Stream.of(Manifest.FILE, OverlayApp.FILE), SourceTree.PACKAGE_LISTS.stream())
+          .collect(Collectors.toUnmodifiableSet());
 
   private final Limits limits;
 
@@ -54,8 +60,7 @@ final class ArtifactReader {
 
   private Inventory inspect(Path archive) {
     try (var in = Files.newInputStream(archive)) {
-      return SourceArchive.inspect(
-          in, limits, Set.of(Manifest.FILE, OverlayApp.FILE), MOST_MANIFEST_BYTES);
+      return SourceArchive.inspect(in, limits, READ, MOST_MANIFEST_BYTES);
     } catch (SourceRefused refused) {
       throw Refusal.of(refused instanceof SourceTooLarge ? 413 : 400, refused.getMessage());
     } catch (IOException e) {
@@ -148,6 +153,11 @@ final class ArtifactReader {
       @Override
       public boolean hasFolder(String path) {
         return inventory.hasFolder(path);
+      }
+
+      @Override
+      public Optional<String> text(String path) {
+        return inventory.content(path).map(bytes -> new String(bytes, StandardCharsets.UTF_8));
       }
     };
   }

@@ -2,6 +2,8 @@ package network.mandala.cli.agent;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import network.mandala.builder.registry.PushAccess;
 import network.mandala.cli.connection.Place;
 import network.mandala.cli.console.Console;
 import network.mandala.crds.agent.Agent;
@@ -17,6 +19,11 @@ interface AgentBackend {
 
   /** Runs a source, one agent after the other. */
   List<Agent> push(PushRequest request);
+
+  /** The project's own registry; empty where the caller has no credential for it. */
+  default Optional<PushAccess> registry(String project) {
+    return Optional.empty();
+  }
 
   Agent get(String project, String name);
 

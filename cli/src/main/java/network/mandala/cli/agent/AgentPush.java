@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import network.mandala.cli.connection.Person;
@@ -15,6 +17,7 @@ import network.mandala.cli.follow.Follower;
 import network.mandala.cli.follow.Progress;
 import network.mandala.cli.project.Projects;
 import network.mandala.crds.agent.Agent;
+import network.mandala.manifest.Dependencies;
 import network.mandala.manifest.Link;
 import network.mandala.source.BuildPlan;
 import network.mandala.source.PlanText;
@@ -83,9 +86,21 @@ public final class AgentPush {
   record Planned(AgentWish wanted, Agent before, EarlierPush earlier, BuildPlan plan) {
     /** The agents for what the source starts beside its first process: workers of a web server. */
     List<AgentWish> otherProcesses() {
-      return plan == null
+      return plan == null || wanted.run(earlier).isScheduled()
           ? List.of()
           : plan.processes().stream().skip(1).map(wanted::running).toList();
+    }
+
+    /** Where nobody has decided it, the packages of a web server do. */
+    boolean needsSessionAffinity(SourceFolder source) {
+      return wanted.manifest() == null
+          && wanted.run(earlier).equals(RunChoice.NONE)
+          && (before == null || before.getSpec().scaling().sessionAffinity() == null)
+          && !Optional.ofNullable(wanted.program(earlier).ports())
+              .or(() -> AgentWish.plannedPorts(plan))
+              .equals(Optional.of(List.of()))
+          && Dependencies.keepSessions(
+              source, Objects.requireNonNullElse(wanted.program(earlier).directory(), ""));
     }
   }
 
@@ -113,6 +128,9 @@ public final class AgentPush {
                 .upload(source, wanted)
             : null;
     var spec = wanted.spec(artifact, planned.earlier(), planned.plan());
+    if (planned.needsSessionAffinity(source)) {
+      new RunChoice(null, true).putInSpec(spec);
+    }
     var written = new ClusterSecrets(client, wanted.project()).keep(wanted.givenSecrets());
     spec.put("secretEnv", wanted.secretEnv(planned.earlier(), written));
     boolean pinned = before != null && before.getSpec().release() != null;

@@ -56,21 +56,7 @@ record AgentWish(
 
   /** What is said about the program: now, in the manifest, else by earlier pushes. */
   ProgramChoice program(EarlierPush earlier) {
-    return flags.program().or(manifest == null ? earlier.program() : ofManifest());
-  }
-
-  private ProgramChoice ofManifest() {
-    var fields = manifest.fields();
-    Map<?, ?> build = fields.get("build") instanceof Map<?, ?> given ? given : Map.of();
-    return new ProgramChoice(
-        (String) fields.get("runtime"),
-        null,
-        (String) build.get("directory"),
-        (String) build.get("entry"),
-        null,
-        null,
-        null,
-        (String) build.get("builder"));
+    return flags.program().or(manifest == null ? earlier.program() : ProgramChoice.of(manifest));
   }
 
   /**
@@ -93,11 +79,16 @@ record AgentWish(
       putProgram(spec, program(earlier), plan);
     }
     putModels(spec, earlier);
+    run(earlier).putInSpec(spec);
     var variables = environment(earlier);
     if (!variables.isEmpty()) {
       spec.put("env", variables);
     }
     return spec;
+  }
+
+  RunChoice run(EarlierPush earlier) {
+    return manifest == null ? flags.run().or(earlier.run()) : flags.run();
   }
 
   private void putModels(Map<String, Object> spec, EarlierPush earlier) {
@@ -139,7 +130,7 @@ record AgentWish(
   }
 
   /** Empty: it listens where it is told to. */
-  private static Optional<List<Integer>> plannedPorts(BuildPlan plan) {
+  static Optional<List<Integer>> plannedPorts(BuildPlan plan) {
     if (!plan.processes().isEmpty() && !plan.processes().getFirst().listens()) {
       return Optional.of(List.of());
     }

@@ -6,6 +6,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import network.mandala.builder.registry.PushAccess;
+import network.mandala.cli.agent.AgentBackend.ExecWish;
+import network.mandala.cli.agent.AgentBackend.LogWish;
 import network.mandala.cli.connection.ServerSideApply;
 import network.mandala.cli.console.Console;
 import network.mandala.cli.console.Failure;
@@ -53,6 +57,11 @@ final class ClusterAgents implements AgentBackend {
   private static Agent push(AgentPush push, PushRequest request, AgentPush.Planned planned) {
     var applied = push.push(request.source(), planned);
     return request.timeout() == null ? applied : push.awaitReady(applied, request.timeout());
+  }
+
+  @Override
+  public Optional<PushAccess> registry(String project) {
+    return Optional.of(RegistryAccess.of(client, project));
   }
 
   @Override

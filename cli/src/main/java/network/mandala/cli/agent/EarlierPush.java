@@ -23,9 +23,20 @@ record EarlierPush(
     Map<String, String> environment,
     Set<String> fromManifest,
     ModelsChoice models,
-    Map<String, SecretKey> secretEnv) {
+    Map<String, SecretKey> secretEnv,
+    RunChoice run) {
   private static final EarlierPush NONE =
-      new EarlierPush(ProgramChoice.NONE, Map.of(), Set.of(), null, Map.of());
+      new EarlierPush(ProgramChoice.NONE, Map.of(), Set.of(), null, Map.of(), RunChoice.NONE);
+
+  /** Without a word about how it runs. */
+  EarlierPush(
+      ProgramChoice program,
+      Map<String, String> environment,
+      Set<String> fromManifest,
+      ModelsChoice models,
+      Map<String, SecretKey> secretEnv) {
+    this(program, environment, fromManifest, models, secretEnv, RunChoice.NONE);
+  }
 
   /** {@code agent} may be null: there was none. */
   static EarlierPush of(Agent agent) {
@@ -52,7 +63,15 @@ record EarlierPush(
         ours(agent.getSpec().env(), child(spec, "f:env")),
         PushAnnotations.variablesOfManifest(agent),
         spec.containsKey("f:models") ? ModelsChoice.of(agent.getSpec().models()) : null,
-        ours(agent.getSpec().secretEnv(), child(spec, "f:secretEnv")));
+        ours(agent.getSpec().secretEnv(), child(spec, "f:secretEnv")),
+        run(agent, spec));
+  }
+
+  private static RunChoice run(Agent agent, Map<?, ?> ours) {
+    var all = RunChoice.of(agent.getSpec());
+    return new RunChoice(
+        ours.containsKey("f:schedule") ? all.schedule() : null,
+        child(ours, "f:scaling").containsKey("f:sessionAffinity") ? all.sessionAffinity() : null);
   }
 
   /** Without the variables that came from a manifest. */
@@ -61,7 +80,7 @@ record EarlierPush(
     variables.keySet().removeAll(fromManifest);
     var secrets = new TreeMap<>(secretEnv);
     secrets.keySet().removeAll(fromManifest);
-    return new EarlierPush(program, variables, Set.of(), models, secrets);
+    return new EarlierPush(program, variables, Set.of(), models, secrets, run);
   }
 
   private static <V> Map<String, V> ours(Map<String, V> all, Map<?, ?> fields) {

@@ -1,5 +1,6 @@
 package network.mandala.cli.agent;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 import network.mandala.crds.agent.AgentModels;
 
@@ -9,6 +10,14 @@ import network.mandala.crds.agent.AgentModels;
  * @param dailyBudgetSatoshis null: no budget but the project's
  */
 record ModelsChoice(boolean wanted, Long dailyBudgetSatoshis) {
+
+  void putInManifest(ObjectNode service) {
+    if (fields().isEmpty()) {
+      service.put("models", wanted);
+    } else {
+      service.putPOJO("models", fields());
+    }
+  }
 
   /** As an earlier push said it; null: it did not. */
   static ModelsChoice of(AgentModels models) {

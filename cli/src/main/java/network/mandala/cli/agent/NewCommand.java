@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
     name = "new",
     description =
         "Writes a small program to begin with into a new folder. Templates: chat-agent, openclaw,"
-            + " n8n, mcp-node, mcp-python.",
+            + " agidentity, n8n, mcp-node, mcp-python.",
     mixinStandardHelpOptions = true)
 final class NewCommand implements Runnable {
   @Mixin private OutputOption output;

@@ -23,7 +23,15 @@ final class PlanCommand implements Runnable {
   @Override
   public void run() {
     var choice = program.choice();
-    var plan = SourceFolder.of(folder).plan(choice);
-    output.console().answer(() -> PlanReport.of(plan), plan);
+    try (var source = PushSource.of(SourceFolder.of(folder), choice)) {
+      var ofManifest =
+          source
+              .folder()
+              .manifest()
+              .filter(manifest -> manifest.services().size() == 1)
+              .map(manifest -> ProgramChoice.of(manifest.services().getFirst()));
+      var plan = source.folder().plan(choice.or(ofManifest.orElse(ProgramChoice.NONE)));
+      output.console().answer(() -> PlanReport.of(plan), plan);
+    }
   }
 }

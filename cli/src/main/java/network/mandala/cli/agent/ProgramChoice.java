@@ -1,7 +1,9 @@
 package network.mandala.cli.agent;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import network.mandala.manifest.Service;
 import network.mandala.source.Found;
 import network.mandala.source.Language;
 import network.mandala.source.PlanRequest;
@@ -42,6 +44,21 @@ record ProgramChoice(
       String command,
       List<Integer> ports) {
     this(runtime, runtimeVersion, directory, entry, buildCommand, command, ports, null);
+  }
+
+  /** What a manifest says. */
+  static ProgramChoice of(Service manifest) {
+    var fields = manifest.fields();
+    Map<?, ?> build = fields.get("build") instanceof Map<?, ?> given ? given : Map.of();
+    return new ProgramChoice(
+        (String) fields.get("runtime"),
+        (String) build.get("runtimeVersion"),
+        (String) build.get("directory"),
+        (String) build.get("entry"),
+        (String) build.get("command"),
+        fields.get("command") instanceof List<?> command ? (String) command.getLast() : null,
+        null,
+        (String) build.get("builder"));
   }
 
   /** Whether anything is said that can only be about one agent. */

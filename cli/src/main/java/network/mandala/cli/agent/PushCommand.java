@@ -7,21 +7,26 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import network.mandala.cli.connection.Place;
 import network.mandala.cli.connection.PlaceOption;
+import network.mandala.cli.console.Console;
 import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.TimeoutOption;
 import network.mandala.crds.agent.Agent;
 import network.mandala.manifest.Manifest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Pushes a folder of source, applies the Agent that runs it and follows it to its URL. */
 @Command(
     name = "push",
     description =
-        "Runs a folder of source as an agent, and prints its URL. A later push of the same name is"
+        "Runs a folder of source, or an image, as an agent, and prints its URL. A later push of the same name is"
             + " a new release of it. What an agent-manifest.json in the folder says, options"
             + " override.",
     mixinStandardHelpOptions = true)
@@ -31,9 +36,12 @@ final class PushCommand implements Runnable {
   @Mixin private TimeoutOption timeout = new TimeoutOption("10m");
   @Mixin private ProgramOptions program;
   @Mixin private ModelsOptions models;
+  @Mixin private RunOptions run;
+  @Mixin private ImageOptions image;
+  @Spec private CommandSpec command;
   @Mixin private SecretOptions secrets;
 
-  @Parameters(paramLabel = "DIR", description = "The folder with the source.")
+  @Parameters(paramLabel = "DIR", arity = "0..1", description = "The folder with the source.")
   private Path folder;
 
   @Option(
@@ -81,22 +89,49 @@ final class PushCommand implements Runnable {
   @Override
   public void run() {
     var console = output.console();
-    var source =
+    if (image.isGiven() == (folder != null)) {
+      throw new ParameterException(
+          command.commandLine(), "Name either a folder (DIR) or an --image");
+    }
+    if (folder == null) {
+      var flags = flags();
+      try (var at = place.open();
+          var source =
+              image.source(AgentBackend.at(at, console), project, name, flags.program(), console)) {
+        push(request(source.folder(), flags, console), at, console);
+      }
+      return;
+    }
+    var given =
         SourceFolder.of(folder)
             .without(Stream.concat(environmentFiles.stream(), secrets.files().stream()).toList());
+    try (var source = PushSource.of(given, program.choice())) {
+      var request = request(source.folder(), flags(), console);
+      try (var at = place.open()) {
+        push(request, at, console);
+      }
+    }
+  }
+
+  private PushRequest request(SourceFolder source, PushFlags flags, Console console) {
     var manifest = source.manifest().orElse(null);
-    var flags = flags();
+    if (!source.impliedManifest().isEmpty()) {
+      console.progress(
+          "its type is %s: it gets a volume and, without --no-models, the installation's models"
+              .formatted(manifest.services().getFirst().fields().get("type")));
+    }
     var named = manifest == null && name == null ? AgentName.ofFolder(folder).orElse(null) : name;
     var plan = PushPlan.of(manifest, project, named, flags);
     LooksSecret.warning(flags.environment()).ifPresent(console::progress);
     plan.notes().forEach(note -> console.progress(Manifest.FILE + ": " + note));
-    var request = new PushRequest(source, manifest, plan, flags, wait ? timeout.duration() : null);
-    try (var at = place.open()) {
-      var pushed = AgentBackend.at(at, console).push(request);
-      console.answer(
-          () -> pushed.stream().map(this::text).collect(Collectors.joining("\n")),
-          pushed.size() == 1 ? pushed.getFirst() : pushed);
-    }
+    return new PushRequest(source, manifest, plan, flags, wait ? timeout.duration() : null);
+  }
+
+  private void push(PushRequest request, Place at, Console console) {
+    var pushed = AgentBackend.at(at, console).push(request);
+    console.answer(
+        () -> pushed.stream().map(this::text).collect(Collectors.joining("\n")),
+        pushed.size() == 1 ? pushed.getFirst() : pushed);
   }
 
   private PushFlags flags() {
@@ -104,7 +139,12 @@ final class PushCommand implements Runnable {
     environmentFiles.forEach(file -> variables.putAll(EnvironmentFile.read(file)));
     variables.putAll(environment);
     return new PushFlags(
-        program.choice(), variables, secrets.read(variables.keySet()), unset, models.choice());
+        program.choice(),
+        variables,
+        secrets.read(variables.keySet()),
+        unset,
+        models.choice(),
+        run.choice());
   }
 
   private String text(Agent agent) {

@@ -16,13 +16,24 @@ record PushFlags(
     Map<String, String> environment,
     Map<String, String> secrets,
     Set<String> unset,
-    ModelsChoice models) {
+    ModelsChoice models,
+    RunChoice run) {
   static final PushFlags NONE = new PushFlags(ProgramChoice.NONE, Map.of(), Set.of());
 
   PushFlags {
     environment = Map.copyOf(environment);
     secrets = Map.copyOf(secrets);
     unset = Set.copyOf(unset);
+  }
+
+  /** Without a word about how it runs. */
+  PushFlags(
+      ProgramChoice program,
+      Map<String, String> environment,
+      Map<String, String> secrets,
+      Set<String> unset,
+      ModelsChoice models) {
+    this(program, environment, secrets, unset, models, RunChoice.NONE);
   }
 
   /** Without secrets. */
@@ -39,7 +50,7 @@ record PushFlags(
     this(program, environment, unset, null);
   }
 
-  /** The same about another program. */
+  /** The same variables and models for another program. */
   PushFlags about(ProgramChoice other) {
     return new PushFlags(other, environment, secrets, unset, models);
   }

@@ -45,7 +45,7 @@ record PushPlan(String project, List<Item> agents, List<String> notes) {
     }
     var chosen = project == null ? projectOf(manifest) : project;
     var agents = agents(manifest, name);
-    if (agents.size() > 1 && flags.program().isAboutOne()) {
+    if (agents.size() > 1 && (flags.program().isAboutOne() || flags.run().isScheduled())) {
       throw new Failure(
           "--runtime, --entry, --command, --port and the like are about one agent, and the manifest has %d: %s. Name one: --name NAME"
               .formatted(

@@ -4,13 +4,14 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
+import java.util.List;
 import java.util.Map;
 import network.mandala.cli.console.Failure;
 import network.mandala.crds.project.Network;
 import network.mandala.crds.reference.SecretKey;
 import network.mandala.manifest.Deployment;
 import network.mandala.manifest.Manifest;
+import network.mandala.source.BuildPlan;
 
 /**
  * The manifest that is sent with a source: a node reads from it alone what is to run. It is that of
@@ -37,8 +38,14 @@ final class RemoteManifest {
    * @param secrets where the values of variables are that are not in the manifest
    */
   byte[] of(PushRequest request, String agent, Map<String, SecretKey> secrets) {
-    var top = request.manifest() == null ? made(agent) : ofFolder(request.source());
+    var top =
+        request.manifest() == null
+            ? made(agent, request.source().plan(request.flags().program()))
+            : ofFolder(request.source());
     var service = top.path("services").path(agent) instanceof ObjectNode named ? named : top;
+    if (top.has("name")) {
+      top.put("name", agent);
+    }
     say(request, service);
     secrets.forEach(
         (name, key) ->
@@ -59,21 +66,23 @@ final class RemoteManifest {
   }
 
   /** A manifest of version 1.0 has no name for its one agent. */
-  private static ObjectNode made(String agent) {
+  private static ObjectNode made(String agent, BuildPlan plan) {
     var top = JSON.createObjectNode().put("schema", "mandala-agent");
     var service =
         agent.equals(Manifest.AGENT)
             ? top.put("schemaVersion", "1.0")
             : top.put("schemaVersion", "2.0").putObject("services").putObject(agent);
     service.putObject("agent").put("type", "custom");
-    service.putArray("ports").add(USUAL_PORT);
+    AgentWish.plannedPorts(plan)
+        .orElse(List.of(USUAL_PORT))
+        .forEach(service.putArray("ports")::add);
     return top;
   }
 
   private static ObjectNode ofFolder(SourceFolder source) {
     var file = source.folder().resolve(Manifest.FILE);
     try {
-      return (ObjectNode) JSON.readTree(Files.readAllBytes(file));
+      return (ObjectNode) JSON.readTree(source.manifestJson().orElseThrow());
     } catch (IOException e) {
       throw new Failure("cannot read " + file + ": " + e.getMessage(), e);
     }
@@ -90,12 +99,9 @@ final class RemoteManifest {
       program.ports().forEach(ports::add);
     }
     if (flags.models() != null) {
-      if (flags.models().fields().isEmpty()) {
-        service.put("models", flags.models().wanted());
-      } else {
-        service.set("models", JSON.valueToTree(flags.models().fields()));
-      }
+      flags.models().putInManifest(service);
     }
+    flags.run().putInManifest(service);
     var variables = service.withObjectProperty("env");
     flags.environment().forEach(variables::put);
     flags.unset().forEach(variables::remove);

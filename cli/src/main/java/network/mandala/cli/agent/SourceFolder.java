@@ -1,5 +1,7 @@
 package network.mandala.cli.agent;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -24,8 +26,10 @@ import network.mandala.source.plan.BuildPlanner;
  * The folder that a person pushes: checked, and what is to be known of it read out of it.
  *
  * @param without files in it that are not sent, with slashes
+ * @param impliedManifest stands for the file where there is none; empty: nothing does
  */
-public record SourceFolder(Path folder, Set<String> without) implements SourceTree {
+public record SourceFolder(Path folder, Set<String> without, String impliedManifest)
+    implements SourceTree {
 
   /** Far above what a manifest may have: the reader says by how much it is too long. */
   private static final int MOST_BYTES_READ = 1 << 24;
@@ -35,7 +39,7 @@ public record SourceFolder(Path folder, Set<String> without) implements SourceTr
       throw new Failure(
           "there is no folder " + folder + ": name the folder with the agent's source");
     }
-    return new SourceFolder(folder.toAbsolutePath().normalize(), Set.of());
+    return new SourceFolder(folder.toAbsolutePath().normalize(), Set.of(), "");
   }
 
   /** Files with variables, which would be in the image for everybody who can read it. */
@@ -46,7 +50,11 @@ public record SourceFolder(Path folder, Set<String> without) implements SourceTr
             .filter(file -> file.startsWith(folder))
             .map(file -> folder.relativize(file).toString().replace('\\', '/'))
             .collect(Collectors.toSet());
-    return new SourceFolder(folder, inside);
+    return new SourceFolder(folder, inside, impliedManifest);
+  }
+
+  SourceFolder implying(String manifest) {
+    return new SourceFolder(folder, without, manifest);
   }
 
   /** How it is built and started; a failure says what to change where that cannot work. */
@@ -96,15 +104,29 @@ public record SourceFolder(Path folder, Set<String> without) implements SourceTr
 
   /** What the manifest in the folder asks for; empty when there is none. */
   public Optional<Manifest> manifest() {
-    if (!has(Manifest.FILE)) {
-      return Optional.empty();
-    }
-    try (var in = Files.newInputStream(folder.resolve(Manifest.FILE))) {
-      return Optional.of(Manifest.read(in.readNBytes(MOST_BYTES_READ), this));
+    try {
+      return manifestJson().map(json -> Manifest.read(json, this));
     } catch (ManifestInvalid invalid) {
       throw new Failure(invalid.getMessage(), invalid);
+    }
+  }
+
+  Optional<byte[]> manifestJson() {
+    return has(Manifest.FILE)
+        ? Optional.of(read(Manifest.FILE))
+        : Optional.of(impliedManifest.getBytes(UTF_8)).filter(json -> json.length > 0);
+  }
+
+  @Override
+  public Optional<String> text(String path) {
+    return hasFile(path) ? FolderFiles.decode(read(path)) : Optional.empty();
+  }
+
+  private byte[] read(String path) {
+    try (var in = Files.newInputStream(folder.resolve(path))) {
+      return in.readNBytes(MOST_BYTES_READ);
     } catch (IOException e) {
-      throw new Failure("cannot read " + folder.resolve(Manifest.FILE) + ": " + e.getMessage(), e);
+      throw new Failure("cannot read " + folder.resolve(path) + ": " + e.getMessage(), e);
     }
   }
 

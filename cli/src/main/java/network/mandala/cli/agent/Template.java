@@ -7,8 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import network.mandala.source.node.AgentSetup;
 
 /** A small program to begin with. Its files are resources of this class. */
 enum Template {
@@ -25,6 +27,14 @@ enum Template {
       "agent-manifest.json",
       "configure.js",
       "package-lock.json",
+      "package.json"),
+  AGIDENTITY(
+      "agidentity",
+      "AGIdentity: an agent with a wallet, which you reach by encrypted messages",
+      List.of(),
+      "agent-manifest.json",
+      "build.sh",
+      AgentSetup.SCRIPT,
       "package.json"),
   N8N("n8n", "n8n: workflows that you draw in a browser", List.of(), "agent-manifest.json"),
   MCP_NODE(
@@ -80,7 +90,14 @@ enum Template {
     }
   }
 
+  Map<String, String> contents() {
+    return files.stream().collect(Collectors.toMap(file -> file, this::read));
+  }
+
   private String read(String file) {
+    if (file.equals("configure.js") || file.equals(AgentSetup.SCRIPT)) {
+      return AgentSetup.script(word);
+    }
     try (var in = Template.class.getResourceAsStream("templates/" + word + "/" + file)) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {

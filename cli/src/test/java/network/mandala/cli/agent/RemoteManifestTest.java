@@ -47,6 +47,22 @@ class RemoteManifestTest {
   }
 
   @Test
+  void aBotIsSentWithoutAPortAndWithItsSchedule() throws IOException {
+    Files.writeString(folder.resolve("package.json"), "{\"dependencies\": {\"telegraf\": \"4\"}}");
+    var run = new RunChoice(Map.of("cron", "@daily"), null);
+
+    var read =
+        read(
+            sent(
+                "agent",
+                new PushFlags(ProgramChoice.NONE, Map.of(), Map.of(), Set.of(), null, run)));
+
+    assertThat(read.services().getFirst().fields())
+        .containsEntry("ports", List.of())
+        .containsEntry("schedule", run.schedule());
+  }
+
+  @Test
   void anotherNameIsThatOfAService() {
     var read = read(sent("hello", FLAGS));
 

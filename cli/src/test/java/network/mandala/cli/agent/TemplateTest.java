@@ -26,7 +26,7 @@ class TemplateTest {
   @ParameterizedTest
   @EnumSource(
       value = Template.class,
-      names = {"N8N", "OPENCLAW"})
+      names = {"AGIDENTITY", "N8N", "OPENCLAW"})
   void programsWithSettingsHaveAManifestThatNamesTheAgentAsItsFolder(
       Template template, @TempDir Path parent) throws IOException {
     var folder = parent.resolve("My Helper");

@@ -4,7 +4,7 @@ import os
 from datetime import datetime, timezone
 
 from agents import Agent, Runner, function_tool, set_tracing_disabled
-from fastapi import FastAPI
+from fastapi import FastAPI, HTTPException
 from openai import OpenAI
 from pydantic import BaseModel
 
@@ -19,7 +19,10 @@ def current_time() -> str:
 
 def model() -> str:
     """MODEL, or the first one that the project may use."""
-    return os.environ.get("MODEL") or OpenAI().models.list().data[0].id
+    name = os.environ.get("MODEL") or next((found.id for found in OpenAI().models.list()), None)
+    if name is None:
+        raise HTTPException(503, "This installation has no model: start one with 'mandala runner create'.")
+    return name
 
 
 class Question(BaseModel):

@@ -1,0 +1,77 @@
+package network.mandala.cli.agent;
+
+import network.mandala.cli.console.Console;
+import network.mandala.cli.console.Failure;
+import network.mandala.crds.agent.Agent;
+import network.mandala.crds.agent.Databases;
+import picocli.CommandLine.Option;
+
+/** Options for an image that is run in place of a folder. */
+final class ImageOptions {
+  @Option(
+      names = "--image",
+      paramLabel = "IMAGE",
+      description =
+          "Runs this image in place of a folder, with the user, port and volume that it names.")
+  private String image;
+
+  @Option(
+      names = "--volume",
+      paramLabel = "FOLDER",
+      description = "With --image: the folder in it whose data outlives restarts.")
+  private String volume;
+
+  @Option(
+      names = "--memory",
+      paramLabel = "BYTES",
+      description = "With --image: the memory that it gets, such as 1Gi (default: at most 512Mi).")
+  private String memory;
+
+  boolean isGiven() {
+    if (image == null && (volume != null || memory != null)) {
+      throw new Failure(
+          "--volume and --memory need --image: a folder has storage and resources in its agent-manifest.json");
+    }
+    return image != null;
+  }
+
+  /**
+   * @param name null: that of the image
+   */
+  PushSource source(
+      AgentBackend backend, String project, String name, ProgramChoice program, Console console) {
+    if (project == null) {
+      throw new Failure("say which project it runs in: --project PROJECT");
+    }
+    if (!program.equals(
+        new ProgramChoice(null, null, null, null, null, program.command(), program.ports()))) {
+      throw new Failure("--image is not built: leave out --runtime, --entry, --build and the like");
+    }
+    var named = new NamedImage(image, volume);
+    var agent = name == null ? named.agentName() : name;
+    var before =
+        backend.list(project).stream()
+            .filter(one -> one.getMetadata().getName().equals(agent))
+            .findFirst()
+            .map(Agent::getSpec)
+            .orElse(null);
+    if (before != null && !before.databases().equals(Databases.none())) {
+      throw new Failure(
+          "agent %s has databases, which --image would take away: name the image as agent.image in its agent-manifest.json"
+              .formatted(agent));
+    }
+    console.progress("reading the image " + image);
+    var settings = named.load(backend, project);
+    console.progress(
+        "it names user %d, ports %s and volumes %s"
+            .formatted(settings.user(), settings.ports(), settings.volumes()));
+    var manifest = named.manifest(agent, settings, program, before);
+    if (memory != null) {
+      manifest.putObject("resources").put("memory", memory);
+    }
+    if (!manifest.has("storage")) {
+      console.progress("what it writes is lost at each restart; --volume FOLDER keeps a folder");
+    }
+    return PushSource.of(manifest);
+  }
+}

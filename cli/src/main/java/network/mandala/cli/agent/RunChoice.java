@@ -1,0 +1,73 @@
+package network.mandala.cli.agent;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import network.mandala.crds.agent.AgentSpec;
+import network.mandala.crds.agent.Schedule;
+import network.mandala.crds.agent.SessionAffinity;
+
+/**
+ * What a person says about how an agent runs. Null: they say nothing.
+ *
+ * @param schedule its fields; empty: it keeps running
+ */
+record RunChoice(Map<String, String> schedule, Boolean sessionAffinity) {
+  static final RunChoice NONE = new RunChoice(null, null);
+
+  static RunChoice of(AgentSpec spec) {
+    var affinity = spec.scaling().sessionAffinity();
+    return new RunChoice(
+        spec.schedule() == null ? null : fields(spec.schedule()),
+        affinity == null ? null : affinity == SessionAffinity.VISITOR);
+  }
+
+  static Map<String, String> fields(Schedule schedule) {
+    return Map.of("cron", schedule.cron(), "timeZone", schedule.timeZone());
+  }
+
+  boolean isScheduled() {
+    return schedule != null && !schedule.isEmpty();
+  }
+
+  RunChoice or(RunChoice other) {
+    return new RunChoice(
+        schedule == null ? other.schedule : schedule,
+        sessionAffinity == null ? other.sessionAffinity : sessionAffinity);
+  }
+
+  void putInSpec(Map<String, Object> spec) {
+    var scaling = new LinkedHashMap<Object, Object>();
+    if (spec.get("scaling") instanceof Map<?, ?> given) {
+      scaling.putAll(given);
+    }
+    if (isScheduled()) {
+      spec.put("schedule", schedule);
+      scaling.replace("max", 1);
+    } else if (schedule != null) {
+      spec.remove("schedule");
+    }
+    if (spec.containsKey("schedule")) {
+      spec.remove("healthCheck");
+    }
+    if (sessionAffinity != null) {
+      scaling.put("sessionAffinity", sessionAffinity ? "Visitor" : "None");
+    }
+    if (!scaling.isEmpty()) {
+      spec.put("scaling", scaling);
+    }
+  }
+
+  void putInManifest(ObjectNode service) {
+    if (isScheduled()) {
+      schedule.forEach(service.putObject("schedule")::put);
+      service.remove(List.of("healthCheck", "maxPods"));
+    } else if (schedule != null) {
+      service.remove("schedule");
+    }
+    if (sessionAffinity != null) {
+      service.put("sessionAffinity", sessionAffinity);
+    }
+  }
+}

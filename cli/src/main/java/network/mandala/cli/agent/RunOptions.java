@@ -1,0 +1,46 @@
+package network.mandala.cli.agent;
+
+import java.util.Map;
+import network.mandala.cli.console.Failure;
+import network.mandala.crds.agent.Schedule;
+import picocli.CommandLine.Option;
+
+/** Options about when an agent runs and which pod a visitor reaches. */
+final class RunOptions {
+  @Option(
+      names = "--schedule",
+      paramLabel = "CRON",
+      description =
+          "Runs it at these times and lets it end: '0 7 * * *' for each day at 7:00, or @hourly.")
+  private String cron;
+
+  @Option(
+      names = "--time-zone",
+      paramLabel = "ZONE",
+      description = "Of --schedule, such as Europe/Lisbon (default: UTC).")
+  private String timeZone;
+
+  @Option(names = "--no-schedule", description = "Keeps it running again.")
+  private boolean noSchedule;
+
+  @Option(
+      names = "--session-affinity",
+      negatable = true,
+      description =
+          "Keeps each visitor with one pod. Default: where its packages keep sessions in memory.")
+  private Boolean sessionAffinity;
+
+  RunChoice choice() {
+    if (cron == null) {
+      if (timeZone != null) {
+        throw new Failure("--time-zone is that of a schedule: add --schedule CRON");
+      }
+      return new RunChoice(noSchedule ? Map.of() : null, sessionAffinity);
+    }
+    if (noSchedule) {
+      throw new Failure("--schedule and --no-schedule exclude each other: leave one out");
+    }
+    return new RunChoice(
+        RunChoice.fields(new Schedule(cron.strip(), timeZone, null)), sessionAffinity);
+  }
+}
