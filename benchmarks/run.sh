@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Measures the system that runs on the local cluster (./mandala up) and prints tables. Asserts nothing; takes about ten minutes.
 # run.sh PART... measures only that: start (up.sh), push, builds, pods. BUILD_RUNS=1 measures fewer builds.
+# run.sh rounds counts lost requests: ROUNDS (25) for each of two agents, about half a minute each. It needs ./mandala up --complete.
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 CHECKOUT=$(dirname "$HERE")
@@ -116,13 +117,18 @@ spores() {
   rm -rf "$work"
 }
 
+rounds() {
+  echo "== requests through rounds of sleep, wake, scaling and roll-out"
+  measure rounds "${ROUNDS:-25}" 2
+}
+
 echo "load of the machine at the start: $(cut -d' ' -f1-3 /proc/loadavg), $(nproc) cores"
 for part in "${@:-all}"; do
   case $part in
     all) pushes; builds; pods; spores ;;
-    start | builds | pods | spores) "$part" ;;
+    start | builds | pods | spores | rounds) "$part" ;;
     push) pushes ;;
-    *) echo "run.sh: start, push, builds, pods, spores; not $part" >&2; exit 2 ;;
+    *) echo "run.sh: start, push, builds, pods, spores, rounds; not $part" >&2; exit 2 ;;
   esac
 done
 echo "load of the machine at the end: $(cut -d' ' -f1-3 /proc/loadavg), $(nproc) cores"

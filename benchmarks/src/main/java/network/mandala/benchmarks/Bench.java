@@ -21,7 +21,7 @@ import network.mandala.crds.project.ProjectSpec;
 final class Bench implements AutoCloseable {
 
   private static final String PROJECT = "benchmark";
-  private static final String NAMESPACE = "mandala-project-" + PROJECT;
+  static final String NAMESPACE = "mandala-project-" + PROJECT;
   private static final String AGENT_LABEL = "mandala.network/agent";
   private static final String PEER_LABEL = "benchmark.example.org/peer";
   private static final long PATIENCE_SECONDS = 120;

@@ -1,12 +1,19 @@
 package network.mandala.benchmarks;
 
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ProxySelector;
 import java.net.URI;
+import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
 
 /**
  * Prints how long an Agent takes to become ready beside the same pod as a plain Deployment, taken
@@ -27,7 +34,7 @@ public final class Main {
   /**
    * @param args "pods", and the image to run (without one, the local cluster's base image of node);
    *     or "builds", a project that is ready, and how often each is built; or "visits", a URL,
-   *     requests per second, and for how many seconds
+   *     requests per second, and for how many seconds; or "rounds", how many for each agent, and how many agents
    */
   public static void main(String[] args) throws Exception {
     switch (args[0]) {
@@ -39,7 +46,8 @@ public final class Main {
                   Integer.parseInt(args[2]),
                   Duration.ofSeconds(Long.parseLong(args[3])))
               .run();
-      default -> throw new IllegalArgumentException("pods, builds or visits, not " + args[0]);
+      case "rounds" -> rounds(Integer.parseInt(args[1]), Integer.parseInt(args[2]));
+ default -> throw new IllegalArgumentException("pods, builds, visits or rounds, not " + args[0]);
     }
   }
 
@@ -48,6 +56,34 @@ public final class Main {
       var work = Files.createTempDirectory("mandala-builds");
       new Builds(client, Path.of("mandala").toAbsolutePath(), work, project, runs).run();
     }
+  }
+
+  private static void rounds(int rounds, int agents) throws Exception {
+    if (rounds < 1 || rounds > 100 || agents < 1 || agents > 5) {
+      throw new IllegalArgumentException("1 to 100 rounds, of 1 to 5 agents");
+    }
+    var results = new ConcurrentHashMap<String, Integer>();
+    // Not every resolver knows the names below localhost.
+    var ingress = ProxySelector.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 8080));
+    try (var client = new KubernetesClientBuilder().build();
+        var bench = new Bench(client, IMAGE);
+        var http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).proxy(ingress).build();
+        var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      bench.open();
+      var runs = new ArrayList<Callable<Void>>();
+      for (int i = 0; i < agents; i++) {
+        var name = "rounds-" + i;
+        runs.add(() -> {
+          new Rounds(client, http, name, IMAGE, results).run(rounds);
+          return null;
+        });
+      }
+      for (var run : threads.invokeAll(runs)) {
+        run.get();
+      }
+    }
+    int sent = results.values().stream().mapToInt(Integer::intValue).sum();
+    System.out.printf("%d rounds, %d requests, %d lost or answered by an old release%n", rounds * agents, sent, sent - results.getOrDefault(Rounds.ANSWERED, 0));
   }
 
   private static void pods(String image) throws Exception {
