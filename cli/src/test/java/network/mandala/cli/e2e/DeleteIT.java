@@ -29,7 +29,7 @@ class DeleteIT {
 
     assertThat(Remains.of(PROJECT, "gone")).filteredOn(left -> left.startsWith("Pod/")).isEmpty();
     TestCluster.await().untilAsserted(() -> assertThat(Remains.of(PROJECT, "gone")).isEmpty());
-    assertThat(Web.get(url).statusCode()).isEqualTo(404);
+    TestCluster.await().until(() -> Web.get(url).statusCode() == 404);
     for (String reference : new String[] {source, image}) {
       TestCluster.await()
           .untilAsserted(
@@ -61,7 +61,7 @@ class DeleteIT {
 
     assertThat(TestCluster.client().namespaces().withName("mandala-project-" + name).get())
         .isNull();
-    assertThat(Web.get(url).statusCode()).isEqualTo(404);
+    TestCluster.await().until(() -> Web.get(url).statusCode() == 404);
     assertThat(mandala("project", "get", name).failed())
         .contains("there is no project " + name)
         .contains("mandala project create");

@@ -28,6 +28,7 @@ final class AgentReconciler implements Reconciler<Agent>, Cleaner<Agent> {
 
   private static final Logger log = LoggerFactory.getLogger(AgentReconciler.class);
   private static final Duration SOON = Duration.ofSeconds(5);
+  private static final Duration WHILE_STOPPING = Duration.ofSeconds(1);
 
   private final Platform platform;
   private final AgentEventSources eventSources;
@@ -111,8 +112,12 @@ final class AgentReconciler implements Reconciler<Agent>, Cleaner<Agent> {
 
   @Override
   public DeleteControl cleanup(Agent agent, Context<Agent> context) {
+    boolean stopped = new QuickStop(platform.client()).advance(agent);
     actions.stop(agent, context);
     eventSources.wakeFrontendsBeside(agent);
+    if (!stopped) {
+      return DeleteControl.noFinalizerRemoval().rescheduleAfter(WHILE_STOPPING);
+    }
     return removal.isDone(agent, platform.clock().instant())
         ? DeleteControl.defaultDelete()
         : DeleteControl.noFinalizerRemoval().rescheduleAfter(SOON);

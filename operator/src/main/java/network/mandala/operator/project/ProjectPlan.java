@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.List;
 import network.mandala.crds.project.ProjectReason;
+import network.mandala.operator.kubernetes.Labels;
 
 /** What to do about a project: decided without I/O. */
 sealed interface ProjectPlan {
@@ -23,8 +24,8 @@ sealed interface ProjectPlan {
       case Seen.NamespaceState.Foreign foreign ->
           new Refuse(
               ProjectReason.NAMESPACE_TAKEN,
-              "Namespace %s exists and was not made for this project: delete it, or give the project another name."
-                  .formatted(namespace));
+              "Namespace %s exists and was not made for this project: delete it, or give the project another name. With the labels %s=%s and %s=%s the project takes it, and deletes it when it goes."
+.formatted(namespace, Labels.MANAGED_BY, Labels.MANDALA, Labels.PROJECT, seen.name()));
       case Seen.NamespaceState.Terminating terminating ->
           new Wait(
               ProjectReason.NAMESPACE_TERMINATING,

@@ -53,6 +53,8 @@ final class ProjectRemoval {
       case NamespaceState.Ours ours -> {
         client.namespaces().withName(namespace).delete();
         log.info("Deleting namespace {}", namespace);
+        // No new ones can be made in it now.
+        PodRemoval.endAtOnce(client, client.pods().inNamespace(namespace).list().getItems());
         yield Optional.of(
             new Step.Waiting(
                 ProjectReason.DELETING, "Namespace " + namespace + " is being deleted."));

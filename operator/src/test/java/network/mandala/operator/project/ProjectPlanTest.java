@@ -57,7 +57,9 @@ class ProjectPlanTest {
             new ProjectPlan.Refuse(
                 ProjectReason.NAMESPACE_TAKEN,
                 "Namespace mandala-project-demo exists and was not made for this project: delete it,"
-                    + " or give the project another name."));
+                    + " or give the project another name. With the labels"
+ + " app.kubernetes.io/managed-by=mandala and mandala.network/project=demo the"
+ + " project takes it, and deletes it when it goes."));
   }
 
   @ParameterizedTest

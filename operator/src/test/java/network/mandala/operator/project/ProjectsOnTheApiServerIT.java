@@ -23,6 +23,7 @@ import network.mandala.crds.project.ProjectSpec;
 import network.mandala.crds.project.Quota;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.operator.kubernetes.Conditions;
+import network.mandala.operator.kubernetes.Labels;
 import network.mandala.operator.testing.TestKeys;
 import network.mandala.operator.testing.TestOperator;
 import network.mandala.operator.testing.TestRegistry;
@@ -271,6 +272,17 @@ class ProjectsOnTheApiServerIT {
 
     restart(settings, Writes.unlimited());
     awaitReady("occupied");
+  }
+
+  @Test
+  void aNamespaceThatWasMadeForItIsTakenAndFenced() {
+    var namespace = client.resource(new NamespaceBuilder().withNewMetadata().withName("mandala-project-given").withLabels(Labels.ofProject("given")).endMetadata().build());
+    namespace.create();
+
+    create("given", ProjectSpec.standard());
+
+    awaitReady("given");
+    assertThat(namespace.get().getMetadata().getLabels()).containsEntry("pod-security.kubernetes.io/enforce", "restricted");
   }
 
   @Test

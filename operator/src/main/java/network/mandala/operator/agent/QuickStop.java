@@ -1,0 +1,58 @@
+package network.mandala.operator.agent;
+
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import network.mandala.crds.agent.Agent;
+import network.mandala.crds.agent.AgentSpec;
+import network.mandala.crds.agent.Retain;
+import network.mandala.operator.kubernetes.Labels;
+import network.mandala.operator.project.PodRemoval;
+
+/**
+ * Ends the pods of a deleted server without the time to drain. Their owners go first and leave them
+ * behind: a ReplicaSet would replace them, and the garbage collector would give them their whole
+ * grace period.
+ */
+final class QuickStop {
+
+  private static final int USUAL_GRACE_SECONDS = 30;
+
+  private final KubernetesClient client;
+
+  QuickStop(KubernetesClient client) {
+    this.client = client;
+  }
+
+  /** Not for a program that asked for more time to end, or whose volume outlives it. */
+  static boolean suits(AgentSpec spec) {
+    return spec.schedule() == null
+        && !spec.ports().isEmpty()
+        && spec.terminationGraceSeconds() <= USUAL_GRACE_SECONDS
+        && (spec.storage() == null || spec.storage().retain() == Retain.DELETE);
+  }
+
+  /**
+   * @return whether it is done; an owner that is still there may leave one more pod behind
+   */
+  boolean advance(Agent agent) {
+    if (!suits(agent.getSpec())) {
+      return true;
+    }
+    var namespace = agent.getMetadata().getNamespace();
+    var children = "%s=%s,%s=%s".formatted(Labels.MANAGED_BY, Labels.MANDALA, Labels.AGENT, agent.getMetadata().getName());
+    var servers = "%s,%s in (%s,%s)".formatted(children, Labels.COMPONENT, Labels.COMPONENT_AGENT, Labels.COMPONENT_FRONTEND);
+    var deployments = client.apps().deployments().inNamespace(namespace).withLabelSelector(children).list().getItems();
+    deployments.forEach(this::deleteAlone);
+    var sets = client.apps().replicaSets().inNamespace(namespace).withLabelSelector(servers).list().getItems();
+    sets.forEach(this::deleteAlone);
+    PodRemoval.endAtOnce(client, client.pods().inNamespace(namespace).withLabelSelector(servers).list().getItems());
+    return deployments.isEmpty() && sets.isEmpty();
+  }
+
+  private void deleteAlone(HasMetadata owner) {
+    if (!owner.isMarkedForDeletion()) {
+      client.resource(owner).withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
+    }
+  }
+}

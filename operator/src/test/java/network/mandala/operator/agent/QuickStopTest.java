@@ -1,0 +1,17 @@
+package network.mandala.operator.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class QuickStopTest {
+
+  @ParameterizedTest
+  @CsvSource({"ports: [3000], true", "storage: {}, true", "storage: {retain: keep}, false", "terminationGraceSeconds: 330, false", "ports: [], false"})
+  void aProgramThatMayHaveSomethingToFinishKeepsItsTime(String field, boolean quick) {
+    var spec = AnAgent.asking("{source: {image: a}, " + field + "}").seen().spec();
+
+    assertThat(QuickStop.suits(spec)).isEqualTo(quick);
+  }
+}
