@@ -56,4 +56,9 @@ public record AgentBuild(
         @JsonPropertyDescription(
             "Image of a builder of Cloud Native Buildpacks, such as heroku/builder:24; only with "
                 + "runtime buildpacks, which needs it. Can be changed: a new build.")
-        String builder) {}
+        String builder) {
+  /** Without runtimeVersion, command, builder. */
+  public AgentBuild(String entry, String directory, String dockerfile, SecretKey npmrc, SecretKey pipConf) {
+ this(entry, directory, dockerfile, npmrc, pipConf, null, null, null);
+ }
+}

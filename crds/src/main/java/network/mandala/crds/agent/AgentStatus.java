@@ -63,6 +63,11 @@ public record AgentStatus(
     conditions = conditions == null ? List.of() : List.copyOf(conditions);
   }
 
+  /** Without schedule. */
+  public AgentStatus(Long observedGeneration, String url, String frontendUrl, String image, String source, BuildStatus build, String release, List<Release> releases, Integer replicas, Integer readyReplicas, String selector, Estimate estimate, List<DatabaseStatus> databases, List<DomainStatus> domains, List<Condition> conditions) {
+ this(observedGeneration, url, frontendUrl, image, source, build, release, releases, replicas, readyReplicas, selector, estimate, databases, domains, null, conditions);
+ }
+
   /** The status of an agent that nobody has looked at yet. */
   public static AgentStatus empty() {
     return new AgentStatus(

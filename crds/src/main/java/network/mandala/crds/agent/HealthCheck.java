@@ -74,4 +74,9 @@ public record HealthCheck(
     timeoutSeconds = timeoutSeconds == null ? 5 : timeoutSeconds;
     failureThreshold = failureThreshold == null ? 3 : failureThreshold;
   }
+
+  /** Without command. */
+  public HealthCheck(String path, Integer port, Integer intervalSeconds, Integer timeoutSeconds, Integer failureThreshold, Integer startupSeconds) {
+ this(path, port, null, intervalSeconds, timeoutSeconds, failureThreshold, startupSeconds);
+ }
 }
