@@ -59,7 +59,12 @@ class DirectoryIT {
       await().atMost(SOON).until(() -> directory.readyPods(agent).isEmpty());
 
       client.resource(LEASE).delete();
-      await().atMost(SOON).until(() -> !directory.mayBeFallingAsleep(agent) && directory.find("hello.example").isPresent());
+      await()
+          .atMost(SOON)
+          .until(
+              () ->
+                  !directory.mayBeFallingAsleep(agent)
+                      && directory.find("hello.example").isPresent());
     }
   }
 }

@@ -34,7 +34,8 @@ public final class Main {
   /**
    * @param args "pods", and the image to run (without one, the local cluster's base image of node);
    *     or "builds", a project that is ready, and how often each is built; or "visits", a URL,
-   *     requests per second, and for how many seconds; or "rounds", how many for each agent, and how many agents
+   *     requests per second, and for how many seconds; or "rounds", how many for each agent, and
+   *     how many agents
    */
   public static void main(String[] args) throws Exception {
     switch (args[0]) {
@@ -47,7 +48,8 @@ public final class Main {
                   Duration.ofSeconds(Long.parseLong(args[3])))
               .run();
       case "rounds" -> rounds(Integer.parseInt(args[1]), Integer.parseInt(args[2]));
- default -> throw new IllegalArgumentException("pods, builds, visits or rounds, not " + args[0]);
+      default ->
+          throw new IllegalArgumentException("pods, builds, visits or rounds, not " + args[0]);
     }
   }
 
@@ -67,23 +69,27 @@ public final class Main {
     var ingress = ProxySelector.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 8080));
     try (var client = new KubernetesClientBuilder().build();
         var bench = new Bench(client, IMAGE);
-        var http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).proxy(ingress).build();
+        var http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).proxy(ingress).build();
         var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       bench.open();
       var runs = new ArrayList<Callable<Void>>();
       for (int i = 0; i < agents; i++) {
         var name = "rounds-" + i;
-        runs.add(() -> {
-          new Rounds(client, http, name, IMAGE, results).run(rounds);
-          return null;
-        });
+        runs.add(
+            () -> {
+              new Rounds(client, http, name, IMAGE, results).run(rounds);
+              return null;
+            });
       }
       for (var run : threads.invokeAll(runs)) {
         run.get();
       }
     }
     int sent = results.values().stream().mapToInt(Integer::intValue).sum();
-    System.out.printf("%d rounds, %d requests, %d lost or answered by an old release%n", rounds * agents, sent, sent - results.getOrDefault(Rounds.ANSWERED, 0));
+    System.out.printf(
+        "%d rounds, %d requests, %d lost or answered by an old release%n",
+        rounds * agents, sent, sent - results.getOrDefault(Rounds.ANSWERED, 0));
   }
 
   private static void pods(String image) throws Exception {

@@ -73,7 +73,12 @@ final class Rounds {
    *
    * @param results how many requests ended in which way
    */
-  Rounds(KubernetesClient client, HttpClient http, String name, String image, Map<String, Integer> results) {
+  Rounds(
+      KubernetesClient client,
+      HttpClient http,
+      String name,
+      String image,
+      Map<String, Integer> results) {
     this.http = http;
     this.results = results;
     client.resource(AGENT.formatted(name, Bench.NAMESPACE, image, IDLE.toSeconds())).create();
@@ -102,17 +107,26 @@ final class Rounds {
   }
 
   private void change(String spec, int pods) {
-    var changed = agent.patch(PatchContext.of(PatchType.JSON_MERGE), ("{'spec':" + spec + "}").replace('\'', '"'));
+    var changed =
+        agent.patch(
+            PatchContext.of(PatchType.JSON_MERGE), ("{'spec':" + spec + "}").replace('\'', '"'));
     awaitPods(changed.getMetadata().getGeneration(), pods);
   }
 
   private Agent awaitPods(long generation, int pods) {
     return agent.waitUntilCondition(
-        it -> it != null && it.getStatus() != null
-            && it.getStatus().conditions().stream().anyMatch(c -> c.getType().equals("RolledOut")
-                && c.getStatus().equals("True") && c.getObservedGeneration() >= generation
-                && c.getMessage().contains(pods + " of " + pods)),
-        PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        it ->
+            it != null
+                && it.getStatus() != null
+                && it.getStatus().conditions().stream()
+                    .anyMatch(
+                        c ->
+                            c.getType().equals("RolledOut")
+                                && c.getStatus().equals("True")
+                                && c.getObservedGeneration() >= generation
+                                && c.getMessage().contains(pods + " of " + pods)),
+        PATIENCE.toSeconds(),
+        TimeUnit.SECONDS);
   }
 
   private void visitUntil(AtomicBoolean over) {
@@ -129,11 +143,18 @@ final class Rounds {
   private void ask(int bytes, int millis) throws InterruptedException {
     int round = released;
     var right = List.of(bytes + " in " + round, bytes + " in " + (round + 1));
-    var request = HttpRequest.newBuilder(url.resolve("/" + millis)).timeout(PATIENCE).POST(BodyPublishers.ofByteArray(new byte[bytes])).build();
+    var request =
+        HttpRequest.newBuilder(url.resolve("/" + millis))
+            .timeout(PATIENCE)
+            .POST(BodyPublishers.ofByteArray(new byte[bytes]))
+            .build();
     String result;
     try {
       var answer = http.send(request, BodyHandlers.ofString());
-      result = right.contains(answer.body()) ? ANSWERED : answer.statusCode() + " " + answer.body().strip();
+      result =
+          right.contains(answer.body())
+              ? ANSWERED
+              : answer.statusCode() + " " + answer.body().strip();
     } catch (IOException e) {
       result = e.toString();
     }

@@ -58,7 +58,8 @@ public record AgentBuild(
                 + "runtime buildpacks, which needs it. Can be changed: a new build.")
         String builder) {
   /** Without runtimeVersion, command, builder. */
-  public AgentBuild(String entry, String directory, String dockerfile, SecretKey npmrc, SecretKey pipConf) {
- this(entry, directory, dockerfile, npmrc, pipConf, null, null, null);
- }
+  public AgentBuild(
+      String entry, String directory, String dockerfile, SecretKey npmrc, SecretKey pipConf) {
+    this(entry, directory, dockerfile, npmrc, pipConf, null, null, null);
+  }
 }

@@ -274,7 +274,51 @@ public record AgentSpec(
   }
 
   /** Without runAsUser, secretEnv, schedule, models. */
-  public AgentSpec(AgentSource source, Runtime runtime, AgentType type, AgentBuild build, List<String> command, List<String> args, Map<String, String> env, List<EnvSource> envFrom, Resources resources, List<Integer> ports, HealthCheck healthCheck, Integer terminationGraceSeconds, Storage storage, Databases databases, Frontend frontend, List<String> domains, Scaling scaling, String release, Boolean suspend, String restartedAt) {
- this(source, runtime, type, build, command, args, null, env, null, envFrom, resources, ports, null, healthCheck, terminationGraceSeconds, storage, databases, null, frontend, domains, scaling, release, suspend, restartedAt);
- }
+  public AgentSpec(
+      AgentSource source,
+      Runtime runtime,
+      AgentType type,
+      AgentBuild build,
+      List<String> command,
+      List<String> args,
+      Map<String, String> env,
+      List<EnvSource> envFrom,
+      Resources resources,
+      List<Integer> ports,
+      HealthCheck healthCheck,
+      Integer terminationGraceSeconds,
+      Storage storage,
+      Databases databases,
+      Frontend frontend,
+      List<String> domains,
+      Scaling scaling,
+      String release,
+      Boolean suspend,
+      String restartedAt) {
+    this(
+        source,
+        runtime,
+        type,
+        build,
+        command,
+        args,
+        null,
+        env,
+        null,
+        envFrom,
+        resources,
+        ports,
+        null,
+        healthCheck,
+        terminationGraceSeconds,
+        storage,
+        databases,
+        null,
+        frontend,
+        domains,
+        scaling,
+        release,
+        suspend,
+        restartedAt);
+  }
 }

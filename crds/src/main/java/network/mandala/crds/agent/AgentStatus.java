@@ -64,9 +64,40 @@ public record AgentStatus(
   }
 
   /** Without schedule. */
-  public AgentStatus(Long observedGeneration, String url, String frontendUrl, String image, String source, BuildStatus build, String release, List<Release> releases, Integer replicas, Integer readyReplicas, String selector, Estimate estimate, List<DatabaseStatus> databases, List<DomainStatus> domains, List<Condition> conditions) {
- this(observedGeneration, url, frontendUrl, image, source, build, release, releases, replicas, readyReplicas, selector, estimate, databases, domains, null, conditions);
- }
+  public AgentStatus(
+      Long observedGeneration,
+      String url,
+      String frontendUrl,
+      String image,
+      String source,
+      BuildStatus build,
+      String release,
+      List<Release> releases,
+      Integer replicas,
+      Integer readyReplicas,
+      String selector,
+      Estimate estimate,
+      List<DatabaseStatus> databases,
+      List<DomainStatus> domains,
+      List<Condition> conditions) {
+    this(
+        observedGeneration,
+        url,
+        frontendUrl,
+        image,
+        source,
+        build,
+        release,
+        releases,
+        replicas,
+        readyReplicas,
+        selector,
+        estimate,
+        databases,
+        domains,
+        null,
+        conditions);
+  }
 
   /** The status of an agent that nobody has looked at yet. */
   public static AgentStatus empty() {

@@ -76,7 +76,13 @@ public record HealthCheck(
   }
 
   /** Without command. */
-  public HealthCheck(String path, Integer port, Integer intervalSeconds, Integer timeoutSeconds, Integer failureThreshold, Integer startupSeconds) {
- this(path, port, null, intervalSeconds, timeoutSeconds, failureThreshold, startupSeconds);
- }
+  public HealthCheck(
+      String path,
+      Integer port,
+      Integer intervalSeconds,
+      Integer timeoutSeconds,
+      Integer failureThreshold,
+      Integer startupSeconds) {
+    this(path, port, null, intervalSeconds, timeoutSeconds, failureThreshold, startupSeconds);
+  }
 }

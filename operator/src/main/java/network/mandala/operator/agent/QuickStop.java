@@ -40,13 +40,34 @@ final class QuickStop {
       return true;
     }
     var namespace = agent.getMetadata().getNamespace();
-    var children = "%s=%s,%s=%s".formatted(Labels.MANAGED_BY, Labels.MANDALA, Labels.AGENT, agent.getMetadata().getName());
-    var servers = "%s,%s in (%s,%s)".formatted(children, Labels.COMPONENT, Labels.COMPONENT_AGENT, Labels.COMPONENT_FRONTEND);
-    var deployments = client.apps().deployments().inNamespace(namespace).withLabelSelector(children).list().getItems();
+    var children =
+        "%s=%s,%s=%s"
+            .formatted(
+                Labels.MANAGED_BY, Labels.MANDALA, Labels.AGENT, agent.getMetadata().getName());
+    var servers =
+        "%s,%s in (%s,%s)"
+            .formatted(
+                children, Labels.COMPONENT, Labels.COMPONENT_AGENT, Labels.COMPONENT_FRONTEND);
+    var deployments =
+        client
+            .apps()
+            .deployments()
+            .inNamespace(namespace)
+            .withLabelSelector(children)
+            .list()
+            .getItems();
     deployments.forEach(this::deleteAlone);
-    var sets = client.apps().replicaSets().inNamespace(namespace).withLabelSelector(servers).list().getItems();
+    var sets =
+        client
+            .apps()
+            .replicaSets()
+            .inNamespace(namespace)
+            .withLabelSelector(servers)
+            .list()
+            .getItems();
     sets.forEach(this::deleteAlone);
-    PodRemoval.endAtOnce(client, client.pods().inNamespace(namespace).withLabelSelector(servers).list().getItems());
+    PodRemoval.endAtOnce(
+        client, client.pods().inNamespace(namespace).withLabelSelector(servers).list().getItems());
     return deployments.isEmpty() && sets.isEmpty();
   }
 

@@ -14,6 +14,8 @@ public final class PodRemoval {
 
   /** Pods that end already are left alone: a kubelet keeps to the first grace period. */
   public static void endAtOnce(KubernetesClient client, List<Pod> pods) {
-    pods.stream().filter(pod -> !pod.isMarkedForDeletion()).forEach(pod -> client.resource(pod).withGracePeriod(GRACE_SECONDS).delete());
+    pods.stream()
+        .filter(pod -> !pod.isMarkedForDeletion())
+        .forEach(pod -> client.resource(pod).withGracePeriod(GRACE_SECONDS).delete());
   }
 }

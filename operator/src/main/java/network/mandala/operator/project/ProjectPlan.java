@@ -25,7 +25,8 @@ sealed interface ProjectPlan {
           new Refuse(
               ProjectReason.NAMESPACE_TAKEN,
               "Namespace %s exists and was not made for this project: delete it, or give the project another name. With the labels %s=%s and %s=%s the project takes it, and deletes it when it goes."
-.formatted(namespace, Labels.MANAGED_BY, Labels.MANDALA, Labels.PROJECT, seen.name()));
+                  .formatted(
+                      namespace, Labels.MANAGED_BY, Labels.MANDALA, Labels.PROJECT, seen.name()));
       case Seen.NamespaceState.Terminating terminating ->
           new Wait(
               ProjectReason.NAMESPACE_TERMINATING,

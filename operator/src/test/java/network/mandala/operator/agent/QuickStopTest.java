@@ -8,7 +8,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class QuickStopTest {
 
   @ParameterizedTest
-  @CsvSource({"ports: [3000], true", "storage: {}, true", "storage: {retain: keep}, false", "terminationGraceSeconds: 330, false", "ports: [], false"})
+  @CsvSource({
+    "ports: [3000], true",
+    "storage: {}, true",
+    "storage: {retain: keep}, false",
+    "terminationGraceSeconds: 330, false",
+    "ports: [], false"
+  })
   void aProgramThatMayHaveSomethingToFinishKeepsItsTime(String field, boolean quick) {
     var spec = AnAgent.asking("{source: {image: a}, " + field + "}").seen().spec();
 

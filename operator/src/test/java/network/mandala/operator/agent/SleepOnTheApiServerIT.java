@@ -115,8 +115,8 @@ class SleepOnTheApiServerIT {
 
     assertThat(backend("routed")).isEqualTo("routed");
     await().atMost(SOON).until(() -> !tenant.children("routed").contains("Service/routed-door"));
-    assertThat(api.client().leases().inNamespace(tenant.namespace()).withName("routed").get())
-        .isNull();
+    var lease = api.client().leases().inNamespace(tenant.namespace()).withName("routed");
+    await().atMost(SOON).until(() -> lease.get() == null);
   }
 
   @Test

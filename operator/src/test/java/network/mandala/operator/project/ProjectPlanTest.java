@@ -58,8 +58,8 @@ class ProjectPlanTest {
                 ProjectReason.NAMESPACE_TAKEN,
                 "Namespace mandala-project-demo exists and was not made for this project: delete it,"
                     + " or give the project another name. With the labels"
- + " app.kubernetes.io/managed-by=mandala and mandala.network/project=demo the"
- + " project takes it, and deletes it when it goes."));
+                    + " app.kubernetes.io/managed-by=mandala and mandala.network/project=demo the"
+                    + " project takes it, and deletes it when it goes."));
   }
 
   @ParameterizedTest

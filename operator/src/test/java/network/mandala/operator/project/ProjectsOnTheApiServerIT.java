@@ -276,13 +276,21 @@ class ProjectsOnTheApiServerIT {
 
   @Test
   void aNamespaceThatWasMadeForItIsTakenAndFenced() {
-    var namespace = client.resource(new NamespaceBuilder().withNewMetadata().withName("mandala-project-given").withLabels(Labels.ofProject("given")).endMetadata().build());
+    var namespace =
+        client.resource(
+            new NamespaceBuilder()
+                .withNewMetadata()
+                .withName("mandala-project-given")
+                .withLabels(Labels.ofProject("given"))
+                .endMetadata()
+                .build());
     namespace.create();
 
     create("given", ProjectSpec.standard());
 
     awaitReady("given");
-    assertThat(namespace.get().getMetadata().getLabels()).containsEntry("pod-security.kubernetes.io/enforce", "restricted");
+    assertThat(namespace.get().getMetadata().getLabels())
+        .containsEntry("pod-security.kubernetes.io/enforce", "restricted");
   }
 
   @Test
