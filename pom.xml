@@ -39,6 +39,8 @@
     <maven.compiler.release>25</maven.compiler.release>
     <!-- Tests run each line a few times: the optimizing compiler and the verification of classes cost more than they give. -->
     <test.jvm.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.options>
+    <!-- Saved inputs are replayed without Jazzer's instrumentation, which takes 8 s in each module and slows all later tests. -->
+    <jazzer.hooks>false</jazzer.hooks>
 
     <acme4j.version>4.0.0</acme4j.version>
     <angus-mail.version>2.0.5</angus-mail.version>
@@ -524,7 +526,7 @@
           <version>3.5.4</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
-            <argLine>${test.jvm.options}</argLine>
+            <argLine>${test.jvm.options} -Djazzer.hooks=${jazzer.hooks}</argLine>
             <properties>
               <!-- A test that hangs fails alone, and its log says where. -->
               <configurationParameters>
@@ -542,7 +544,7 @@
           <version>3.5.4</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
-            <argLine>${test.jvm.options}</argLine>
+            <argLine>${test.jvm.options} -Djazzer.hooks=${jazzer.hooks}</argLine>
             <properties>
               <!-- A test that hangs fails alone, and its log says where. -->
               <configurationParameters>
@@ -663,6 +665,17 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>fuzzing</id>
+      <activation>
+        <property>
+          <name>env.JAZZER_FUZZ</name>
+        </property>
+      </activation>
+      <properties>
+        <jazzer.hooks>true</jazzer.hooks>
+      </properties>
+    </profile>
     <profile>
       <!-- images/compile.sh: compiles only, in a folder of its own, and each module tells the class path that it runs with. -->
       <id>images</id>

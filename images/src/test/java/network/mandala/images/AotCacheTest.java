@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +24,7 @@ class AotCacheTest {
     JavaRuntime.link(runtime);
     var stage = Stage.create(folder.resolve("opt"), runtime, program);
 
-    AotCache.train(stage, program, new WaitingTraining());
+    AotCache.train(stage, program, new WaitingTraining(folder.resolve("started")));
 
     // "on" makes an unusable cache an error
     var command = new ArrayList<>(List.of("unshare", "--mount", "--map-root-user", "sh", "-c"));
@@ -40,10 +41,10 @@ class AotCacheTest {
         == 0;
   }
 
-  private record WaitingTraining() implements Training {
+  private record WaitingTraining(Path started) implements Training {
     @Override
     public List<String> arguments() {
-      return List.of("wait");
+      return List.of(started.toString());
     }
 
     @Override
@@ -53,7 +54,9 @@ class AotCacheTest {
 
     @Override
     public void awaitEnd(Process process) throws InterruptedException {
-      Thread.sleep(1000);
+      while (process.isAlive() && !Files.exists(started)) {
+        Thread.sleep(20);
+      }
     }
 
     @Override

@@ -19,7 +19,10 @@ final class SmallProgram {
       public class Hello {
         public static void main(String[] args) throws Exception {
           System.out.println("hello");
-          if (args.length > 0) Thread.sleep(60_000);
+          if (args.length > 0) {
+            new java.io.File(args[0]).createNewFile();
+            Thread.sleep(60_000);
+          }
         }
       }
       """;

@@ -36,7 +36,7 @@ final class GoMesh implements AutoCloseable {
     Assumptions.assumeTrue(isAvailable(), "there is no Go on this machine");
     Files.createDirectories(PROGRAM.getParent());
     var go =
-        new ProcessBuilder("go", "build", "-o", PROGRAM.toString(), ".")
+        new ProcessBuilder("go", "build", "-trimpath", "-o", PROGRAM.toString(), ".")
             .directory(SOURCES.toFile())
             .inheritIO();
     go.environment().put("GOTOOLCHAIN", "local");

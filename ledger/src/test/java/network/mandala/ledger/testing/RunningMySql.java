@@ -7,6 +7,7 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -65,7 +66,7 @@ final class RunningMySql implements AutoCloseable {
       var data =
           Files.createTempDirectory(folder, ProcessHandle.current().pid() + "-").resolve("mysql");
       var server = new RunningMySql(root, data, durable);
-      server.initialise();
+      server.copyEmptyData();
       server.start();
       return server;
     } catch (IOException e) {
@@ -94,6 +95,30 @@ final class RunningMySql implements AutoCloseable {
   /** Ends it as a crash would. */
   void kill() {
     destroy();
+  }
+
+  /** Making the system tables takes mysqld many seconds: that is done once for each image. */
+  private void copyEmptyData() throws IOException {
+    var empty = root.resolve("empty-data");
+    if (Files.exists(empty)) {
+      copy(empty, data);
+      return;
+    }
+    initialise();
+    var copy = data.resolveSibling("empty-data");
+    copy(data, copy);
+    try {
+      Files.move(copy, empty, StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException e) {
+      // Another JVM may have been faster.
+      if (!Files.exists(empty)) {
+        throw e;
+      }
+    }
+  }
+
+  private static void copy(Path from, Path to) throws IOException {
+    ServiceImage.run(List.of("cp", "-R", "--sparse=always", from.toString(), to.toString()));
   }
 
   private void initialise() throws IOException {

@@ -109,7 +109,7 @@ public final class ServiceImage {
     return found;
   }
 
-  private static void run(List<String> command) throws IOException {
+  static void run(List<String> command) throws IOException {
     var process = new ProcessBuilder(command).inheritIO().start();
     try {
       int status = process.waitFor();
