@@ -57,7 +57,6 @@ spec:
       - command:
         - "/opt/java/bin/java"
         - "-XX:+UseSerialGC"
-        - "-XX:TieredStopAtLevel=1"
         - "-XX:-UsePerfData"
         - "-Xmx16m"
         - "--module"
@@ -80,6 +79,7 @@ spec:
           periodSeconds: 1
           tcpSocket:
             port: 8080
+          timeoutSeconds: 5
         resources:
           limits:
             memory: "128Mi"

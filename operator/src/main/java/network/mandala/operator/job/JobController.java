@@ -1,5 +1,6 @@
 package network.mandala.operator.job;
 
+import network.mandala.operator.program.Kueue;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.javaoperatorsdk.operator.Operator;
 import java.io.IOException;
@@ -76,7 +77,7 @@ public final class JobController implements AutoCloseable {
                 platform.clock()));
     var output = new ProgramOutput(Transcript.MOST_BYTES);
     var programs =
-        new JobPrograms(platform.children(), secrets, ProgramSettings.of(config), output, outputs);
+        new JobPrograms(platform.children(), new Kueue(platform.client()), secrets, ProgramSettings.of(config), output, outputs);
     var metrics = new JobMetrics(platform.metrics());
     metrics.watch(desk);
     var actions =

@@ -1,5 +1,8 @@
 package network.mandala.operator.job;
 
+import network.mandala.operator.program.Kueue;
+import network.mandala.crds.job.InferenceJobReason;
+import java.time.Duration;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import java.io.IOException;
@@ -19,7 +22,11 @@ import network.mandala.operator.project.ProjectNames;
 /** The programs of jobs that bring their own: started, read, and removed. */
 final class JobPrograms {
 
-  private final Children children;
+  /** A changed label starts no reconcile. */
+  private static final Duration LABELS_READ_AGAIN = Duration.ofSeconds(5);
+
+private final Children children;
+private final Kueue kueue;
   private final JobSecrets secrets;
   private final ProgramSettings settings;
   private final ProgramOutput output;
@@ -41,12 +48,12 @@ final class JobPrograms {
   }
 
   JobPrograms(
-      Children children,
+      Children children, Kueue kueue,
       JobSecrets secrets,
       ProgramSettings settings,
       ProgramOutput output,
       JobOutputs outputs) {
-    this.children = children;
+    this.children = children; this.kueue = kueue;
     this.secrets = secrets;
     this.settings = settings;
     this.output = output;
@@ -54,11 +61,13 @@ final class JobPrograms {
   }
 
   /**
-   * @throws Postponed when its prompt is not there
+   * @throws Postponed when its prompt is not there, or the Kueue that it asks for
    */
   void start(InferenceJob job, JobProject.Open project, Context<InferenceJob> context)
       throws Postponed {
-    var input = secrets.inputOf(job);
+    var objection = kueue.objectionTo(job);
+if (objection.isPresent()) { throw new Postponed(new Finding(InferenceJobReason.INVALID_SPEC, objection.get()), LABELS_READ_AGAIN, 0); }
+var input = secrets.inputOf(job);
     children.apply(
         job,
         context,

@@ -54,6 +54,11 @@ final class JobSecrets {
     return job.getMetadata().getName() + "-receipt";
   }
 
+  /** @param page from 1 */
+  private static String receiptOf(InferenceJob job, int page) {
+    return page == 1 ? receiptOf(job) : receiptOf(job) + "-" + page;
+  }
+
   /**
    * Reads the prompt of a job.
    *
@@ -112,38 +117,31 @@ final class JobSecrets {
     if (output != null) {
       write(job, outputOf(job), Map.of(OUTPUT, output));
     }
-    var receipts = entries(windows);
-    receipts.put(RECEIPT, receipt.json());
-    write(job, receiptOf(job), receipts);
+    var pages = ReceiptPages.of(windows);
+    pages.getFirst().put(RECEIPT, receipt.json());
+    for (int page = pages.size(); page >= 1; page--) {
+      write(job, receiptOf(job, page), pages.get(page - 1));
+    }
   }
 
-  /** Writes down what there is of a job that is at work. */
+  /** Writes down what there is of a job that is at work; to be called after each window. */
   void store(InferenceJob job, Progress progress) {
     write(job, outputOf(job), Map.of(OUTPUT, progress.output()));
-    write(job, receiptOf(job), entries(progress.windows()));
-  }
-
-  private static Map<String, String> entries(List<JobReceipt> windows) {
-    var entries = new TreeMap<String, String>();
-    for (int i = 0; i < windows.size(); i++) {
-      entries.put(windowOf(i + 1), windows.get(i).json());
-    }
-    return entries;
-  }
-
-  /** The entry with the receipt of a window. */
-  static String windowOf(int sequence) {
-    return "receipt-%05d.json".formatted(sequence);
+    var pages = ReceiptPages.of(progress.windows());
+    write(job, receiptOf(job, pages.size()), pages.getLast());
   }
 
   /** What {@link #store(InferenceJob, Progress)} has written, by whatever process. */
   Progress progress(InferenceJob job) {
-    var receipts = data(job, receiptOf(job));
+    Map<String, String> receipts = Map.of();
+int page = 0;
     var windows = new ArrayList<JobReceipt>();
     while (true) {
       int sequence = windows.size() + 1;
+var entry = ReceiptPages.entryOf(sequence);
+if (!receipts.containsKey(entry)) { page++; receipts = data(job, receiptOf(job, page)); }
       var window =
-          Optional.ofNullable(receipts.get(windowOf(sequence)))
+          Optional.ofNullable(receipts.get(entry))
               .flatMap(JobSecrets::parse)
               .filter(
                   receipt -> Ending.sequence(receipt, job.getMetadata().getUid(), key) == sequence);

@@ -54,7 +54,8 @@ record Pool(
             && status.url() != null
             && !spec.suspend()
             && !runner.isMarkedForDeletion()
-            && Conditions.isTrue(status.conditions(), RunnerCondition.READY.word()),
+            // Pods of an earlier release work while the wanted one is not Ready.
+&& (spec.endpoint() == null || Conditions.isTrue(status.conditions(), RunnerCondition.READY.word())),
         status.url(),
         pods * spec.limits().maxConcurrent(),
         status.load(),

@@ -17,7 +17,13 @@ import network.mandala.ledger.hold.InsufficientFunds;
  */
 final class Windows {
 
-  private final InferenceJob job;
+  /** Their receipts are in memory while the job runs, and in the cluster's database afterwards. */
+  static final int MOST = 10_000;
+
+  /** The last window that a session may have is full. */
+  static final class TooMany extends RuntimeException {}
+
+private final InferenceJob job;
   private final Admission admission;
   private final JobSecrets secrets;
   private final JobMoney money;
@@ -71,6 +77,7 @@ final class Windows {
    * @param transcript of this call
    * @param read tokens of the prompt
    * @throws InsufficientFunds when there is no money for the next one
+   * @throws TooMany when there may be no next one; {@link #end} closes this one
    */
   void look(Transcript transcript, long read, Instant startedAt, Instant now) {
     if (!isSession()) {
@@ -80,7 +87,8 @@ final class Windows {
     var since = began == null ? startedAt : began;
     if (transcript.pieces() - outputTokens >= session.maxTokensPerWindow()
         || !now.isBefore(since.plusSeconds(session.windowSeconds()))) {
-      close(transcript.toString(), read, transcript.pieces(), startedAt, now);
+      if (receipts.size() + 1 >= MOST) { throw new TooMany(); }
+close(transcript.toString(), read, transcript.pieces(), startedAt, now);
       var progress = new Progress(output.toString(), receipts);
       secrets.store(job, progress);
       if (Progress.isPaidByWindow(job.getSpec())) {

@@ -37,10 +37,7 @@ public final class ProgramJob {
   static final String ANSWER = "answer";
   static final int PORT = 8080;
 
-  /** Labels of Kueue, which admits Jobs that have them: they are handed on. */
-  private static final String KUEUE = "kueue.x-k8s.io/";
-
-  static final String QUEUE = KUEUE + "queue-name";
+  
 
   private static final String INPUT_FOLDER = "/job/input";
   private static final String OUTPUT_FOLDER = "/job/output";
@@ -60,7 +57,7 @@ public final class ProgramJob {
     var name = job.getMetadata().getName();
     var namespace = job.getMetadata().getNamespace();
     var labels = Labels.ofJob(ProjectNames.projectOf(namespace).orElse(""), name);
-    var kueue = kueueOf(job);
+    var kueue = Kueue.labelsOf(job);
     var ofPod = new TreeMap<>(labels);
     ofPod.put(Labels.COMPONENT, Labels.COMPONENT_PROGRAM);
     ofPod.put(Labels.SANDBOX, Labels.RESTRICTED);
@@ -73,7 +70,7 @@ public final class ProgramJob {
         .endMetadata()
         .withNewSpec()
         // Until Kueue lets it begin.
-        .withSuspend(kueue.containsKey(QUEUE))
+        .withSuspend(kueue.containsKey(Kueue.QUEUE))
         .withBackoffLimit(LOST_PODS)
         .withNewTemplate()
         .withNewMetadata()
@@ -85,19 +82,7 @@ public final class ProgramJob {
         .build();
   }
 
-  private static Map<String, String> kueueOf(InferenceJob job) {
-    var kueue = new TreeMap<String, String>();
-    var labels = job.getMetadata().getLabels();
-    if (labels != null) {
-      labels.forEach(
-          (label, value) -> {
-            if (label.startsWith(KUEUE)) {
-              kueue.put(label, value);
-            }
-          });
-    }
-    return kueue;
-  }
+  
 
   private static PodSpec pod(
       Program program, SecretKey input, String runtimeClassName, ProgramSettings settings) {
@@ -155,7 +140,6 @@ public final class ProgramJob {
         .withCommand(
             "/opt/java/bin/java",
             "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
             "-XX:-UsePerfData",
             "-Xmx16m",
             "--module",
@@ -173,7 +157,7 @@ public final class ProgramJob {
         .withProtocol("TCP")
         .endPort()
         .withNewReadinessProbe()
-        .withPeriodSeconds(1)
+        .withPeriodSeconds(1).withTimeoutSeconds(5)
         .withNewTcpSocket()
         .withNewPort(PORT)
         .endTcpSocket()

@@ -45,7 +45,7 @@ public sealed interface ProgramState {
     if (Boolean.TRUE.equals(job.getSpec().getSuspend())) {
       return new Starting(
           InferenceJobReason.QUEUED,
-          "Kueue has not admitted it yet: kubectl -n %s describe workload says why. If the cluster has no Kueue, make the job again without the label kueue.x-k8s.io/queue-name."
+          "Kueue has not admitted it yet: kubectl -n %s describe workload says why. Ask the provider about the queue, or make the job again without the label kueue.x-k8s.io/queue-name."
               .formatted(job.getMetadata().getNamespace()));
     }
     return pods.stream()

@@ -1,5 +1,7 @@
 package network.mandala.operator.job;
 
+import network.mandala.identity.fedai.Ed25519PrivateKey;
+import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -306,7 +308,7 @@ class JobsOnTheApiServerIT {
         .ignoreExceptions()
         .untilAsserted(
             () ->
-                assertThat(receipt(bob, "novel", JobSecrets.windowOf(2)).members())
+                assertThat(receipt(bob, "novel", ReceiptPages.entryOf(2)).members())
                     .containsEntry("session_id", "s1")
                     .containsEntry("sequence", 2)
                     .containsEntry("output_tokens", 2));
@@ -329,7 +331,7 @@ class JobsOnTheApiServerIT {
     assertThat(last.members()).containsEntry("outputs_hash", status.outputsHash());
     long windows = 0;
     for (int i = 1; i <= 6; i++) {
-      var window = receipt(bob, "novel", JobSecrets.windowOf(i));
+      var window = receipt(bob, "novel", ReceiptPages.entryOf(i));
       assertThat(window.isSigned()).isTrue();
       windows += ((Number) window.members().get("cost_satoshis")).longValue();
     }
@@ -465,6 +467,46 @@ class JobsOnTheApiServerIT {
     assertThat(status.costSatoshis()).isEqualTo(funded + 20_000 - cy.balance());
     assertThat(receipt(cy, "second").members())
         .containsEntry("cost_satoshis", (int) (long) status.costSatoshis());
+  }
+
+  @Test
+  @Order(20)
+  void receiptsOfMoreWindowsThanOneSecretHoldsAreKept() throws JsonProcessingException {
+    ada.applySpec("long", "{model: none, input: {text: a}, mode: session, session: {sessionId: %s}}".formatted("語".repeat(200)));
+    var job = ada.get("long");
+    var key = Ed25519PrivateKey.parse("09".repeat(32));
+    var piece = new Piece(Ending.hash("x"), 0, 1, Instant.EPOCH, Instant.EPOCH, 0);
+    var windows = IntStream.rangeClosed(1, 1000).mapToObj(sequence -> Ending.ofWindow(job, "tiny", 0, sequence, piece, 1, key)).toList();
+    int first = ReceiptPages.of(windows).getFirst().size();
+    var secrets = new JobSecrets(api.client(), key);
+    secrets.store(job, new Progress("x".repeat(first), windows.subList(0, first)));
+    secrets.store(job, new Progress("x".repeat(1000), windows));
+
+    api.client().resource(job).patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\":{\"cancel\":true}}");
+    ada.await("long", InferenceJobReason.CANCELLED);
+
+    assertThat(receipt(ada, "long").members()).containsEntry("windows", 1000);
+    assertThat(ada.secret("long-receipt-2", "receipt-01000.json")).isEqualTo(windows.getLast().json());
+  }
+
+  @Test
+  @Order(21)
+  void aQueueOfKueueInAClusterWithoutKueueIsToldAndCanBeRemoved() {
+    var job = api.client().resource(
+        """
+        apiVersion: mandala.network/v1alpha1
+        kind: InferenceJob
+        metadata: {name: queued, namespace: %s, labels: {kueue.x-k8s.io/queue-name: main}}
+        spec: {program: {image: demo/sum}, input: {text: a}}
+        """.formatted(ada.namespace()));
+    job.create();
+    ada.await("queued", InferenceJobReason.INVALID_SPEC);
+    assertThat(ada.message("queued")).contains("This cluster has no Kueue", "label inferencejob queued kueue.x-k8s.io/queue-name-");
+
+    job.patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\":{\"labels\":null}}");
+
+    assertThat(ada.podOf("queued")).isNotNull();
+    ada.delete("queued");
   }
 
   private static JobReceipt receipt(JobTenant tenant, String job) throws JsonProcessingException {

@@ -54,6 +54,15 @@ class PoolTest {
   }
 
   @Test
+  void podsOfAnEarlierReleaseTakeJobsWhileTheWantedOneIsNotReady() {
+    var runner = runner("models", null);
+    var notReady = new ConditionBuilder().withType("Ready").withStatus("False").build();
+    runner.setStatus(new RunnerStatus(1L, "http://tiny", null, null, 2, 1, null, null, List.of(notReady)));
+
+    assertThat(Pool.of(runner, List.of("models")).ready()).isTrue();
+  }
+
+  @Test
   void whoIsNotSharedServesItsOwnProjectAloneAndOnlyWithPods() {
     var ask = Ask.of(job(null));
     var elsewhere = "endpoint: 'http://10.0.0.1'";
