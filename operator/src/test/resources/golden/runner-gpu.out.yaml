@@ -40,7 +40,7 @@ metadata:
     mandala.network/image: "registry/demo/runner_images/image@sha256:b"
     mandala.network/image-origin: "3c1f753cc77b7cff7f762bff7e8a7f60"
     mandala.network/model-bytes: "5368709120"
-    mandala.network/release: "rbd3191eb70"
+    mandala.network/release: "r7a8b827254"
   labels:
     app.kubernetes.io/managed-by: "mandala"
     mandala.network/project: "demo"
@@ -66,7 +66,7 @@ spec:
         mandala.network/component: "runner"
         mandala.network/project: "demo"
         mandala.network/runner: "tiny"
-        mandala.network/release: "rbd3191eb70"
+        mandala.network/release: "r7a8b827254"
     spec:
       affinity:
         nodeAffinity:
@@ -110,7 +110,7 @@ spec:
             path: "/health"
             port: "http"
           periodSeconds: 10
-          timeoutSeconds: 2
+          timeoutSeconds: 10
         name: "runner"
         ports:
         - containerPort: 8080
@@ -122,7 +122,7 @@ spec:
             path: "/health"
             port: "http"
           periodSeconds: 2
-          timeoutSeconds: 2
+          timeoutSeconds: 10
         resources:
           limits:
             memory: "8Gi"
@@ -144,7 +144,7 @@ spec:
             path: "/health"
             port: "http"
           periodSeconds: 2
-          timeoutSeconds: 2
+          timeoutSeconds: 10
         terminationMessagePolicy: "FallbackToLogsOnError"
         volumeMounts:
         - mountPath: "/tmp"

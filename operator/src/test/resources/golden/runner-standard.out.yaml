@@ -41,7 +41,7 @@ metadata:
     mandala.network/image: "registry/demo/runner_images/image@sha256:b"
     mandala.network/image-origin: "88f3cc72c10c975006ddd35a550440ac"
     mandala.network/model-bytes: "5368709120"
-    mandala.network/release: "rb6187bb5fe"
+    mandala.network/release: "rbd1fd85d25"
   labels:
     app.kubernetes.io/managed-by: "mandala"
     mandala.network/project: "demo"
@@ -68,7 +68,7 @@ spec:
         mandala.network/project: "demo"
         mandala.network/runner: "tiny"
         mandala.network/sandbox: "restricted"
-        mandala.network/release: "rb6187bb5fe"
+        mandala.network/release: "rbd1fd85d25"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -103,7 +103,7 @@ spec:
             path: "/health"
             port: "http"
           periodSeconds: 10
-          timeoutSeconds: 2
+          timeoutSeconds: 10
         name: "runner"
         ports:
         - containerPort: 8080
@@ -115,7 +115,7 @@ spec:
             path: "/health"
             port: "http"
           periodSeconds: 2
-          timeoutSeconds: 2
+          timeoutSeconds: 10
         resources:
           limits:
             memory: "2Gi"
@@ -134,7 +134,7 @@ spec:
             path: "/health"
             port: "http"
           periodSeconds: 2
-          timeoutSeconds: 2
+          timeoutSeconds: 10
         terminationMessagePolicy: "FallbackToLogsOnError"
         volumeMounts:
         - mountPath: "/tmp"

@@ -41,7 +41,7 @@ metadata:
     mandala.network/image: "registry/mandala/runner:1"
     mandala.network/image-origin: "registry/mandala/runner:1"
     mandala.network/model-bytes: "2147483648"
-    mandala.network/release: "rf3d8a2efcb"
+    mandala.network/release: "rf6afeabda2"
   labels:
     app.kubernetes.io/managed-by: "mandala"
     mandala.network/project: "demo"
@@ -68,7 +68,7 @@ spec:
         mandala.network/project: "demo"
         mandala.network/runner: "tiny"
         mandala.network/sandbox: "restricted"
-        mandala.network/release: "rf3d8a2efcb"
+        mandala.network/release: "rf6afeabda2"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -103,7 +103,7 @@ spec:
             path: "/health"
             port: "http"
           periodSeconds: 10
-          timeoutSeconds: 2
+          timeoutSeconds: 10
         name: "runner"
         ports:
         - containerPort: 8080
@@ -115,7 +115,7 @@ spec:
             path: "/health"
             port: "http"
           periodSeconds: 2
-          timeoutSeconds: 2
+          timeoutSeconds: 10
         resources:
           limits:
             memory: "2Gi"
@@ -134,7 +134,7 @@ spec:
             path: "/health"
             port: "http"
           periodSeconds: 2
-          timeoutSeconds: 2
+          timeoutSeconds: 10
         terminationMessagePolicy: "FallbackToLogsOnError"
         volumeMounts:
         - mountPath: "/tmp"

@@ -101,7 +101,8 @@ public final class Models {
     var access = RegistryAccess.of(client, project);
     try (var registry =
         new RegistryClient(access.host(), access.credentials(), access.transport())) {
-      var layer = ModelLayer.of(files.files());
+      console.progress("reading the file for its SHA-256");
+var layer = ModelLayer.of(files.files());
       var artifact =
           new ModelStore(registry)
               .push(layer, access.model(project, name), TransferProgress.uploading(console));
@@ -139,7 +140,7 @@ public final class Models {
   }
 
   private static String facts(ModelFile model) {
-    return "%s, %s parameters, %s, %s, reads and writes %s tokens"
+    return "%s, %s parameters, %s, %s, made for %s tokens"
         .formatted(
             model.architecture(),
             rounded(model.parameters()),

@@ -1,5 +1,7 @@
 package network.mandala.cli.runner;
 
+import java.util.regex.Pattern;
+import java.util.Map;
 import network.mandala.cli.follow.Conditions;
 import network.mandala.cli.follow.Progress;
 import network.mandala.crds.condition.Actor;
@@ -9,7 +11,18 @@ import network.mandala.crds.runner.RunnerReason;
 
 /** Reads from a Runner's status how far it is. Pure. */
 final class RunnerProgress {
-  private RunnerProgress() {}
+  private static final Pattern FIELD = Pattern.compile("spec(\\.\\w+)+");
+  private static final Map<String, String> OPTIONS = Map.of(
+    "spec.backend", "--backend",
+    "spec.limits.maxConcurrent", "--callers",
+    "spec.model.contextWindow", "--context",
+    "spec.model.sha256", "--sha256",
+    "spec.model.source", "--model",
+    "spec.resources", "--cpu, --memory, --gpu",
+    "spec.resources.gpu", "--gpu",
+    "spec.resources.memory", "--memory");
+
+private RunnerProgress() {}
 
   /**
    * Until it serves.
@@ -33,20 +46,25 @@ final class RunnerProgress {
             .toList();
     var stuck = unwell.stream().filter(condition -> needsTenant(condition.getReason())).findFirst();
     if (stuck.isPresent()) {
-      return new Progress.Stuck(stuck.get().getReason() + ": " + Conditions.words(stuck.get()));
+      return new Progress.Stuck(stuck.get().getReason() + ": " + withOptions(Conditions.words(stuck.get())));
     }
-    // One that is ready may still serve with the pods of before.
+    // One that is ready may still wait for more pods.
     if (unwell.isEmpty() && Conditions.isTrue(status.conditions(), "Ready")) {
       return new Progress.Arrived();
     }
     return new Progress.Underway(
         unwell.stream()
             .findFirst()
-            .map(Conditions::words)
+            .map(Conditions::words).map(RunnerProgress::withOptions)
             .orElse("the operator works on the runner"));
   }
 
-  /** What no waiting changes. */
+  /** The operator speaks of fields; who runs the command knows them as options. */
+  private static String withOptions(String message) {
+    return FIELD.matcher(message).replaceAll(field -> OPTIONS.containsKey(field.group()) ? "$0 (" + OPTIONS.get(field.group()) + ")" : "$0");
+  }
+
+/** What no waiting changes. */
   private static boolean needsTenant(String word) {
     return ConditionReason.parse(RunnerReason.class, word)
         .filter(reason -> reason.actor() == Actor.TENANT)

@@ -15,6 +15,8 @@ import network.mandala.crds.runner.JobType;
  * @param priceIn millisatoshis for each token read
  * @param priceOut millisatoshis for each token written
  * @param jobType what it may be asked for, where that is not text
+ * @param contextWindow tokens of prompt and answer together
+ * @param callers that each pod answers at once
  */
 public record RunnerWish(
     Backend backend,
@@ -26,14 +28,14 @@ public record RunnerWish(
     Integer gpu,
     Long priceIn,
     Long priceOut,
-    JobType jobType) {
+    JobType jobType, Integer contextWindow, Integer callers) {
 
   /** The fields of the Runner that the command line writes. */
   Map<String, Object> spec() {
     var model = new LinkedHashMap<String, Object>();
     model.put("id", modelId);
     put(model, "source", source);
-    put(model, "sha256", sha256);
+    put(model, "sha256", sha256); put(model, "contextWindow", contextWindow);
     var resources = new LinkedHashMap<String, Object>();
     put(resources, "cpu", cpu);
     put(resources, "memory", memory);
@@ -45,7 +47,7 @@ public record RunnerWish(
     spec.put("backend", backend.name().toLowerCase(Locale.ROOT));
     spec.put("model", model);
     put(spec, "resources", resources);
-    put(spec, "pricing", pricing);
+    put(spec, "pricing", pricing); put(spec, "limits", callers == null ? null : Map.of("maxConcurrent", callers));
     put(spec, "jobTypes", jobType == null ? null : List.of(jobType.name()));
     return spec;
   }

@@ -1,5 +1,7 @@
 package network.mandala.cli.runner;
 
+import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
+import java.util.concurrent.TimeUnit;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -15,6 +17,7 @@ import network.mandala.crds.runner.Runner;
 /** The Runners of a cluster, as the command line reads and writes them. */
 public final class Runners {
   private static final String NAMESPACE = "mandala-project-";
+private static final int FACTS_SECONDS = 10;
 
   private final KubernetesClient client;
   private final Console console;
@@ -46,6 +49,17 @@ public final class Runners {
             resource(project(written), written.getMetadata().getName()),
             runner -> RunnerProgress.serving(runner, generation),
             timeout);
+  }
+
+  /** Pods tell of their model a moment after they are ready; those of other images may never. */
+  Runner awaitFacts(Runner ready) {
+    try {
+      var told = resource(project(ready), ready.getMetadata().getName())
+          .waitUntilCondition(runner -> runner == null || runner.getStatus().model() != null, FACTS_SECONDS, TimeUnit.SECONDS);
+      return told == null ? ready : told;
+    } catch (KubernetesClientTimeoutException untold) {
+      return ready;
+    }
   }
 
   /** Waits until nothing of it is left. */

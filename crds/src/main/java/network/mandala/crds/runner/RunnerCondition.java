@@ -6,7 +6,7 @@ import network.mandala.crds.condition.ConditionType;
 public enum RunnerCondition implements ConditionType {
   READY(
       "Ready",
-      "The gateway can send requests to at least one pod, or to the endpoint; sums up the "
+      "Pods with the present spec answer, and no others; or the endpoint is called. Sums up the "
           + "other conditions."),
   MODEL_READY("ModelReady", "The file of the model is there, whole, and was loaded."),
   ROLLED_OUT("RolledOut", "All wanted pods run with the present spec and are ready.");

@@ -1,5 +1,7 @@
 package network.mandala.operator.runner;
 
+import io.fabric8.kubernetes.api.model.NodeSelectorTerm;
+import java.util.ArrayList;
 import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.math.BigDecimal;
@@ -19,7 +21,9 @@ final class Gpus {
    */
   private static final BigDecimal TOLD = new BigDecimal("0.92");
 
-  /** What AMD's cards have, in GiB. */
+  private static final String AMD_MEMORY = "amd.com/gpu.vram";
+
+/** What AMD's cards have, in GiB. */
   private static final List<Integer> SIZES =
       List.of(4, 6, 8, 10, 12, 16, 20, 24, 32, 48, 64, 96, 128, 192, 256, 288, 432);
 
@@ -35,29 +39,48 @@ final class Gpus {
   }
 
   /** Which nodes have cards that are large enough; empty: any has, or their labels do not say. */
-  static Optional<NodeSelectorRequirement> largeEnough(RunnerResources resources) {
+  static List<NodeSelectorTerm> largeEnough(RunnerResources resources) {
     if (resources.gpu() == 0 || resources.gpuMemory() == null) {
-      return Optional.empty();
+      return List.of();
     }
     var bytes = Quantity.parse(resources.gpuMemory()).getNumericalAmount().multiply(TOLD);
     return switch (resources.gpuVendor()) {
-      case NVIDIA ->
-          Optional.of(
-              new NodeSelectorRequirement(
-                  "nvidia.com/gpu.memory",
-                  "Gt",
-                  List.of(bytes.divideToIntegralValue(MIB).toBigInteger().toString())));
-      // Its label is a text such as 192G, and texts have no order.
-      case AMD ->
-          Optional.of(new NodeSelectorRequirement("amd.com/gpu.vram", "In", sizesFrom(bytes)));
-      case INTEL -> Optional.empty();
+      case NVIDIA -> List.of(allOf(List.of(new NodeSelectorRequirement("nvidia.com/gpu.memory", "Gt",
+                  List.of(bytes.divideToIntegralValue(MIB).toBigInteger().toString())))));
+      case AMD -> amd(bytes);
+      case INTEL -> List.of();
     };
   }
 
-  private static List<String> sizesFrom(BigDecimal bytes) {
-    return SIZES.stream()
-        .filter(size -> GIB.multiply(BigDecimal.valueOf(size)).compareTo(bytes) >= 0)
-        .map(size -> size + "G")
-        .toList();
+  /**
+   * The label is a text such as 192G, and texts have no order. A node with cards of several sizes has
+   * a label for each size instead. A pod may get any of its cards, so none may be too small.
+   */
+  private static List<NodeSelectorTerm> amd(BigDecimal bytes) {
+    var large = new ArrayList<String>();
+    var noneTooSmall = new ArrayList<NodeSelectorRequirement>();
+    for (int size : SIZES) {
+      if (GIB.multiply(BigDecimal.valueOf(size)).compareTo(bytes) >= 0) {
+        large.add(size + "G");
+      } else {
+        noneTooSmall.add(amdCard(size + "G", "DoesNotExist"));
+      }
+    }
+    var terms = new ArrayList<NodeSelectorTerm>();
+    terms.add(allOf(List.of(new NodeSelectorRequirement(AMD_MEMORY, "In", large))));
+    for (var size : large) {
+      var mixed = new ArrayList<>(noneTooSmall);
+      mixed.add(amdCard(size, "Exists"));
+      terms.add(allOf(mixed));
+    }
+    return terms;
+  }
+
+  private static NodeSelectorRequirement amdCard(String size, String operator) {
+    return new NodeSelectorRequirement(AMD_MEMORY + "." + size, operator, List.of());
+  }
+
+  private static NodeSelectorTerm allOf(List<NodeSelectorRequirement> requirements) {
+    return new NodeSelectorTerm(requirements, List.of());
   }
 }

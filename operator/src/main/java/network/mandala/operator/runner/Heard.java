@@ -9,10 +9,11 @@ import network.mandala.crds.runner.ModelFacts;
  *
  * @param samples the newest last
  * @param facts about the model; null: they have not been asked
+ * @param release of the pods that told the facts; empty: they were of several
  */
-record Heard(List<Sample> samples, ModelFacts facts) {
+record Heard(List<Sample> samples, ModelFacts facts, String release) {
 
-  static final Heard NOTHING = new Heard(List.of(), null);
+  static final Heard NOTHING = new Heard(List.of(), null, "");
 
   /**
    * How busy the pods were together.

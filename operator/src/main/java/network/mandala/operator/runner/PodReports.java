@@ -49,11 +49,13 @@ final class PodReports implements AutoCloseable {
   private final HttpClient http = PodHttp.client(PATIENCE);
   private final ExecutorService threads =
       Executors.newFixedThreadPool(AT_A_TIME, Thread.ofVirtual().name("loads-", 0).factory());
-  private final Map<ResourceID, Instant> askedAt = new ConcurrentHashMap<>();
+  private final Map<ResourceID, Asked> asked = new ConcurrentHashMap<>();
   private final Map<ResourceID, Heard> heard = new ConcurrentHashMap<>();
   private volatile Consumer<ResourceID> listener = runner -> {};
 
-  PodReports(Clock clock) {
+  private record Asked(Instant at, String release) {}
+
+PodReports(Clock clock) {
     this.clock = clock;
   }
 
@@ -67,7 +69,7 @@ final class PodReports implements AutoCloseable {
   }
 
   void forget(ResourceID runner) {
-    askedAt.remove(runner);
+    asked.remove(runner);
     heard.remove(runner);
   }
 
@@ -75,27 +77,26 @@ final class PodReports implements AutoCloseable {
    * Lets the pods be asked, unless they were a moment ago.
    *
    * @param addresses of all ready pods
+   * @param release that they run; empty: several. Those of another one are asked at once
    * @param interval how often they are asked at most
    */
-  void ask(ResourceID runner, List<String> addresses, Duration interval) {
+  void ask(ResourceID runner, List<String> addresses, String release, Duration interval) {
     var now = clock.instant();
-    var last = askedAt.get(runner);
-    if (addresses.isEmpty() || (last != null && last.plus(interval).isAfter(now))) {
+    var last = asked.get(runner);
+    if (addresses.isEmpty() || (last != null && last.release().equals(release) && last.at().plus(interval).isAfter(now))) {
       return;
     }
-    askedAt.put(runner, now);
+    asked.put(runner, new Asked(now, release));
     try {
-      threads.execute(() -> work(runner, addresses));
+      threads.execute(() -> work(runner, addresses, release));
     } catch (RejectedExecutionException closed) {
-      askedAt.remove(runner);
+      asked.remove(runner);
     }
   }
 
-  private void work(ResourceID runner, List<String> addresses) {
+  private void work(ResourceID runner, List<String> addresses, String release) {
     var loads = get(addresses, "/load");
-    // One that was deleted meanwhile is not remembered again.
-    if (loads.isEmpty() || !askedAt.containsKey(runner)) {
-      return;
+    if (loads.isEmpty()) { return;
     }
     var facts =
         get(List.of(loads.getFirst().address()), "/facts").stream()
@@ -109,15 +110,18 @@ final class PodReports implements AutoCloseable {
             sum(loads, "inFlight"),
             sum(loads, "queued"),
             sum(loads, "capacity"));
-    remember(runner, sample, facts);
+    // A late answer of pods that were replaced or deleted meanwhile does not count.
+var latest = asked.get(runner);
+if (latest == null || !latest.release().equals(release)) { return; }
+remember(runner, sample, facts, release);
     listener.accept(runner);
   }
 
   /** One sample that is older than the calm stays, to tell that it is known how it was. */
-  private void remember(ResourceID runner, Sample sample, ModelFacts facts) {
+  private void remember(ResourceID runner, Sample sample, ModelFacts facts, String release) {
     heard.merge(
         runner,
-        new Heard(List.of(sample), facts),
+        new Heard(List.of(sample), facts, release),
         (before, now) -> {
           var samples = new ArrayList<>(before.samples());
           var oldest = sample.at().minus(Autoscaler.CALM);
@@ -125,7 +129,7 @@ final class PodReports implements AutoCloseable {
             samples.removeFirst();
           }
           samples.add(sample);
-          return new Heard(samples, facts == null ? before.facts() : facts);
+          return facts == null ? new Heard(samples, before.facts(), before.release()) : new Heard(samples, facts, release);
         });
   }
 

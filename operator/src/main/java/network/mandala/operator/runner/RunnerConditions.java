@@ -42,9 +42,12 @@ final class RunnerConditions {
           yield troubled(seen, fault);
         }
         var release = RunnerDeployment.releaseOf(run.pods());
-        yield seen.readyOf(release) >= Replicas.of(seen.spec().scaling()).least()
-            ? serving(seen)
-            : troubled(seen, RunnerDiagnosis.of(seen, release));
+        if (!seen.servesOnly(release)) {
+          yield troubled(seen, RunnerDiagnosis.of(seen, release));
+        }
+        yield serving(seen, seen.readyOf(release) >= Replicas.of(seen.spec().scaling()).least()
+            ? RunnerReasons.met(RunnerCondition.ROLLED_OUT, RunnerReason.SERVING, "All pods run with the present spec.")
+            : RunnerReasons.unmet(RunnerCondition.ROLLED_OUT, RunnerDiagnosis.of(seen, release)));
       }
     };
   }
@@ -61,41 +64,23 @@ final class RunnerConditions {
             RunnerCondition.ROLLED_OUT, RunnerReason.SERVING, "No pods are needed here."));
   }
 
-  private static List<Condition> serving(Seen seen) {
+  private static List<Condition> serving(Seen seen, Condition rolledOut) {
     return List.of(
         RunnerReasons.met(
             RunnerCondition.READY,
             RunnerReason.SERVING,
             "%s answers at %s.".formatted(seen.spec().model().id(), seen.url())),
-        modelLoaded(),
-        RunnerReasons.met(
-            RunnerCondition.ROLLED_OUT,
-            RunnerReason.SERVING,
-            "All pods run with the present spec."));
+        RunnerReasons.met(RunnerCondition.MODEL_READY, RunnerReason.MODEL_LOADED, "The model is loaded."), rolledOut);
   }
 
-  /** As long as one pod answers, of whatever release, the gateway can send calls. */
+  /** Pods of an earlier release may answer meanwhile; they make no condition true. */
   private static List<Condition> troubled(Seen seen, Finding why) {
-    boolean serves = seen.ready() > 0;
-    var ready =
-        serves
-            ? RunnerReasons.met(
-                RunnerCondition.READY,
-                RunnerReason.SERVING,
-                why.reason().actor() == Actor.NOBODY
-                    ? "%s answers at %s.".formatted(seen.spec().model().id(), seen.url())
-                    : "%s answers at %s with the pods that run already. %s"
-                        .formatted(seen.spec().model().id(), seen.url(), why.message()))
-            : RunnerReasons.unmet(RunnerCondition.READY, why);
-    var model =
+    var meanwhile = seen.ready() > 0 ? "The pods that run already answer meanwhile. " : "";
+    return List.of(
+        RunnerReasons.unmet(RunnerCondition.READY, new Finding(why.reason(), meanwhile + why.message())),
         OF_THE_MODEL.contains(why.reason())
             ? RunnerReasons.unmet(RunnerCondition.MODEL_READY, why)
-            : serves ? modelLoaded() : RunnerReasons.pending(RunnerCondition.MODEL_READY);
-    return List.of(ready, model, RunnerReasons.unmet(RunnerCondition.ROLLED_OUT, why));
-  }
-
-  private static Condition modelLoaded() {
-    return RunnerReasons.met(
-        RunnerCondition.MODEL_READY, RunnerReason.MODEL_LOADED, "The model is loaded.");
+            : RunnerReasons.pending(RunnerCondition.MODEL_READY),
+        RunnerReasons.unmet(RunnerCondition.ROLLED_OUT, why));
   }
 }

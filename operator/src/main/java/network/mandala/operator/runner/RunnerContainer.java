@@ -34,6 +34,9 @@ final class RunnerContainer {
 
   private static final int SECONDS_BETWEEN_LOOKS = 2;
 
+  /** A model at work keeps every processor busy, and the answer to a probe waits its turn. */
+  private static final int PROBE_TIMEOUT_SECONDS = 10;
+
   private RunnerContainer() {}
 
   static Container desired(Seen seen, Wanted.Image image) {
@@ -149,7 +152,7 @@ final class RunnerContainer {
 
   private static ProbeBuilder health() {
     return new ProbeBuilder()
-        .withTimeoutSeconds(2)
+        .withTimeoutSeconds(PROBE_TIMEOUT_SECONDS)
         .withNewHttpGet()
         .withPath("/health")
         .withNewPort(PORT)

@@ -163,16 +163,15 @@ final class RunnerDeployment {
     if (resources.gpu() > 0) {
       pod.withTolerations(GpuPod.toleration(Gpus.resourceOf(resources)));
     }
-    Gpus.largeEnough(resources)
-        .ifPresent(
-            memory ->
+    var nodes = Gpus.largeEnough(resources);
+if (!nodes.isEmpty()) {
                 pod.withNewAffinity()
                     .withNewNodeAffinity()
                     .withNewRequiredDuringSchedulingIgnoredDuringExecution()
-                    .withNodeSelectorTerms(new NodeSelectorTerm(List.of(memory), List.of()))
+                    .withNodeSelectorTerms(nodes)
                     .endRequiredDuringSchedulingIgnoredDuringExecution()
                     .endNodeAffinity()
-                    .endAffinity());
+                    .endAffinity(); }
     return pod.build();
   }
 

@@ -45,8 +45,7 @@ final class RunnerDiagnosis {
         .filter(pod -> release.equals(pod.getMetadata().getLabels().get(RunnerDeployment.RELEASE)))
         .flatMap(pod -> diagnosis.of(pod).stream())
         .min(Comparator.comparingInt(RunnerDiagnosis::vagueness))
-        .or(diagnosis::refused)
-        .or(diagnosis::late)
+        .or(() -> seen.isObserved(release) ? diagnosis.refused().or(diagnosis::late) : Optional.empty())
         .orElseGet(
             () ->
                 new Finding(

@@ -1,5 +1,6 @@
 package network.mandala.operator.runner;
 
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.javaoperatorsdk.operator.api.reconciler.Cleaner;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -74,7 +75,7 @@ final class RunnerReconciler implements Reconciler<Runner>, Cleaner<Runner> {
     var fault = actions.carryOut(course, seen, context, now);
     askForImage(seen, course);
     var interval = Replicas.of(seen.spec().scaling()).isAutoscaled() ? SOON : NOW_AND_THEN;
-    reports.ask(ResourceID.fromResource(runner), addresses(seen), interval);
+    reports.ask(ResourceID.fromResource(runner), addresses(seen), release(seen), interval);
     return UpdateControl.<Runner>noUpdate().rescheduleAfter(after(seen, fault, interval));
   }
 
@@ -85,10 +86,20 @@ final class RunnerReconciler implements Reconciler<Runner>, Cleaner<Runner> {
     }
   }
 
+  private static Stream<Pod> readyPods(Seen seen) {
+    return seen.pods().stream().filter(pod -> !pod.isMarkedForDeletion() && Readiness.isPodReady(pod));
+  }
+
+  /** That of all ready pods; empty: they are of several. */
+  private static String release(Seen seen) {
+    var releases = readyPods(seen).map(pod -> pod.getMetadata().getLabels().getOrDefault(RunnerDeployment.RELEASE, "")).distinct().toList();
+    return releases.size() == 1 ? releases.getFirst() : "";
+  }
+
   private static List<String> addresses(Seen seen) {
-    return seen.pods().stream()
-        .filter(pod -> !pod.isMarkedForDeletion() && Readiness.isPodReady(pod))
-        .map(pod -> pod.getStatus().getPodIP())
+    return readyPods(seen)
+
+  .map(pod -> pod.getStatus().getPodIP())
         .filter(address -> address != null && !address.isEmpty())
         .toList();
   }

@@ -29,7 +29,7 @@ final class RunnerStatuses {
         course instanceof Course.Elsewhere elsewhere
             ? elsewhere.endpoint()
             : pods && !(course instanceof Course.Stop) ? seen.url() : null,
-        pods ? model(seen) : null,
+        pods ? model(seen, course) : null,
         seen.ready() > 0 ? load(before.load(), seen.heard(), now) : null,
         seen.existing(),
         seen.ready(),
@@ -46,8 +46,19 @@ final class RunnerStatuses {
             before.conditions(), RunnerConditions.of(seen, course, fault), seen.generation(), now));
   }
 
-  private static ModelFacts model(Seen seen) {
-    return seen.heard().facts() == null ? seen.status().model() : seen.heard().facts();
+  /** What an earlier release has told holds until the wanted one answers alone. */
+  private static ModelFacts model(Seen seen, Course course) {
+    var heard = seen.heard();
+    if (heard.facts() == null) {
+      return seen.status().model();
+    }
+    if (course instanceof Course.Run run) {
+      var wanted = RunnerDeployment.releaseOf(run.pods());
+      if (seen.servesOnly(wanted) && !heard.release().equals(wanted)) {
+        return null;
+      }
+    }
+    return heard.facts();
   }
 
   private static Load load(Load before, Heard heard, Instant now) {

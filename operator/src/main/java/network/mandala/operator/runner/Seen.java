@@ -90,14 +90,26 @@ record Seen(
    * while the Deployment is of another release, or has not been looked at.
    */
   int readyOf(String release) {
+    return isObserved(release) ? Math.max(0, ready() - outdated()) : 0;
+  }
+
+  /** Whether pods of a release answer, and no others. */
+  boolean servesOnly(String release) {
+    return readyOf(release) > 0 && outdated() == 0;
+  }
+
+  /** Whether the status of the Deployment speaks of a release. */
+  boolean isObserved(String release) {
     return Optional.ofNullable(deployment)
         .filter(live -> RunnerDeployment.releaseOf(live).equals(release))
         .map(Deployment::getStatus)
         .map(DeploymentStatus::getObservedGeneration)
         .filter(generation -> generation >= deployment.getMetadata().getGeneration())
-        .map(looked -> existing() - count(DeploymentStatus::getUpdatedReplicas))
-        .map(old -> Math.max(0, ready() - old))
-        .orElse(0);
+        .isPresent();
+  }
+
+  private int outdated() {
+    return existing() - count(DeploymentStatus::getUpdatedReplicas);
   }
 
   private int count(Function<DeploymentStatus, Integer> number) {

@@ -51,7 +51,7 @@ class AutoscalerTest {
 
     assertThat(
             Autoscaler.decide(
-                new RunnerScaling(min, max, fixed, 50), present, new Heard(samples, null), NOW))
+                new RunnerScaling(min, max, fixed, 50), present, new Heard(samples, null, ""), NOW))
         .isEqualTo(wanted);
   }
 }

@@ -14,6 +14,17 @@ class PodReportsTest {
   private static final ResourceID RUNNER = new ResourceID("tiny", "mandala-project-demo");
 
   @Test
+  void podsOfAnotherReleaseAreAskedAtOnce() {
+    try (var pod = PlayedAnswers.start(); var reports = new PodReports(Clock.systemUTC())) {
+      reports.ask(RUNNER, List.of(pod.address()), "r1", Duration.ofHours(1));
+
+      reports.ask(RUNNER, List.of(pod.address()), "r2", Duration.ofHours(1));
+
+      await().until(() -> reports.find(RUNNER).release().equals("r2"));
+    }
+  }
+
+  @Test
   void aPodThatNeverEndsItsAnswerDoesNotKeepOthersFromBeingHeard() {
     try (var endless = PlayedAnswers.start();
         var good = PlayedAnswers.start();
@@ -21,7 +32,7 @@ class PodReportsTest {
       endless.neverEnd();
       good.busyWith(3);
 
-      reports.ask(RUNNER, List.of(endless.address(), good.address()), Duration.ofMinutes(1));
+      reports.ask(RUNNER, List.of(endless.address(), good.address()), "r1", Duration.ofMinutes(1));
 
       await().until(() -> !reports.find(RUNNER).samples().isEmpty());
       var heard = reports.find(RUNNER);
@@ -35,7 +46,7 @@ class PodReportsTest {
   void aRunnerThatIsGoneIsForgotten() {
     try (var pod = PlayedAnswers.start();
         var reports = new PodReports(Clock.systemUTC())) {
-      reports.ask(RUNNER, List.of(pod.address()), Duration.ZERO);
+      reports.ask(RUNNER, List.of(pod.address()), "r1", Duration.ZERO);
       await().until(() -> reports.find(RUNNER).facts() != null);
 
       reports.forget(RUNNER);

@@ -1,5 +1,7 @@
 package network.mandala.operator.runner;
 
+import network.mandala.crds.runner.ModelFacts;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import network.mandala.crds.runner.RunnerCondition;
@@ -130,7 +132,7 @@ class RunnerStatusesTest {
     runner.wants("backend: vllm, model: {id: tiny, source: 'oci:///demo/a'}");
 
     assertThat(runner.course()).isInstanceOf(Course.Leave.class);
-    assertReady(runner.status(), Conditions.TRUE, "Serving", "with the pods that run already");
+    assertReady(runner.status(), Conditions.FALSE, "BackendUnsupported", "pods that run already answer");
     assertThat(
             Conditions.find(runner.status().conditions(), RunnerCondition.ROLLED_OUT.word()).get())
         .satisfies(
@@ -154,10 +156,38 @@ class RunnerStatusesTest {
 
     runner.whileAnOlderPodServes();
 
-    assertReady(runner.status(), Conditions.TRUE, "Serving", "tiny answers at");
+    assertReady(runner.status(), Conditions.UNKNOWN, "Loading", "pods that run already answer");
     assertThat(
             Conditions.find(runner.status().conditions(), RunnerCondition.ROLLED_OUT.word()).get())
         .satisfies(c -> assertThat(c.getReason()).isEqualTo(RunnerReason.LOADING.word()));
+  }
+
+  @Test
+  void theRefusalOfAnEarlierReleaseIsNotToldOfTheCorrectedOne() {
+    var runner = ARunner.asking(ARunner.LLAMA).runsWith(0).refusedByQuota("exceeded quota: mandala");
+
+    runner.wants(ARunner.LLAMA + ", resources: {memory: 1Gi}");
+
+    assertReady(runner.status(), Conditions.UNKNOWN, "Loading", "0 of 1 pods");
+  }
+
+  @Test
+  void theContextOfAnEarlierReleaseIsNotToldOfTheOneThatServes() {
+    var runner = ARunner.asking(ARunner.LLAMA).runsWith(1);
+    var facts = new ModelFacts("llama", null, null, 2048, null, null);
+    runner.heard = new Heard(List.of(), facts, RunnerDeployment.releaseOf(runner.seen().deployment()));
+
+    runner.wants(ARunner.LLAMA + ", resources: {memory: 3Gi}");
+
+    assertThat(runner.status().model()).isEqualTo(facts);
+    assertThat(runner.runsWith(1).status().model()).isNull();
+  }
+
+  @Test
+  void itStaysReadyWhileMorePodsOfTheSameReleaseStart() {
+    var runner = ARunner.asking(ARunner.LLAMA + ", scaling: {replicas: 3}").runsWith(1);
+
+    assertReady(runner.status(), Conditions.TRUE, "Serving", "tiny answers at");
   }
 
   @Test
