@@ -28,6 +28,14 @@ const operations = {
   complete: (client, body) => client.completions.create(body),
   completeStream: async (client, body) => flow(await client.completions.create({ ...body, stream: true })),
   embed: (client, body) => client.embeddings.create(body),
+  async timedChat(client, body) {
+    const start = performance.now()
+    const stream = client.chat.completions.stream(body)
+    let firstMillis
+    stream.once('content', () => (firstMillis = performance.now() - start))
+    const text = await stream.finalContent()
+    return { text, firstMillis, millis: performance.now() - start }
+  },
   async leave(client, body) {
     const stream = await client.chat.completions.create({ ...body, stream: true })
     for await (const event of stream) return { first: event.choices[0].delta }

@@ -73,12 +73,12 @@ class AgentClientsIT {
     assertThat(ledger.audit().run().findings()).isEmpty();
   }
 
-  /** The same with llama.cpp and a model, where {@code clients/tool-model.sh} has made one. */
+  /** The same with llama.cpp and a model, where {@code clients/model.sh granite} has made one. */
   @Test
   void aSmallModelCallsTheToolForEveryClient() throws IOException {
     var model = ServiceImage.cache().resolve("models/granite-4.0-350m-Q8_0.gguf");
     Assumptions.assumeTrue(
-        Files.exists(model), "src/test/clients/tool-model.sh makes the model for this test");
+        Files.exists(model), "src/test/clients/model.sh granite makes the model for this test");
     try (var llama = LlamaServer.start(model)) {
       assertThat(ask(llama.url(), "granite"))
           .hasSize(8)

@@ -16,8 +16,8 @@ import network.mandala.ledger.testing.ServiceImage;
 import org.awaitility.Awaitility;
 
 /** The llama-server of the image of runners, with the image's own libraries. */
-record LlamaServer(Process process, String url) implements AutoCloseable {
-  static LlamaServer start(Path model) throws IOException {
+public record LlamaServer(Process process, String url) implements AutoCloseable {
+  public static LlamaServer start(Path model) throws IOException {
     var root = ServiceImage.root("llama");
     var loader = only(root, "usr/lib/*-linux-gnu/ld-linux-*.so.*");
     var libraries = loader.getParent();

@@ -193,7 +193,32 @@ class OpenAiClientIT {
     assertThat(spent.path("message").asText()).contains("the budget of this key, 20 satoshis");
   }
 
-  /** A runner that writes for as long as somebody reads. */
+  @Test
+  void anAgentWhoseBudgetIsSpentGets402AndDoesNotTryAgain() throws IOException {
+    var daily = new KeyLimits(0, Satoshis.ZERO, Satoshis.of(1));
+    var ofAgent = ledger.apiKeys().createForAgent(projectId, "helper", daily);
+
+    var spent = ask(ofAgent.secret().reveal(), "chat", HELLO);
+
+    assertRaised(spent, "APIError", 402, "insufficient_quota");
+    assertThat(spent.path("requests").asInt()).isEqualTo(1);
+  }
+
+  @Test
+  void aModelThatIsNotThereIsAnsweredWithThoseThatAreAndTheirPrices() throws IOException {
+    assertThat(ask("chat", HELLO.replace("mock-model", "gpt-9")).path("message").asText())
+        .endsWith("It may use mock-model (100 satoshis for 1000 tokens read, 1000 for 1000 written).");
+  }
+
+  @Test
+  void tokensAreCountedForNothingAlsoBeyondTheContext() {
+    var counted = post("/v1/messages/count_tokens?beta=true", HELLO.replace("hello", "four".repeat(4100)), key.secret().reveal());
+
+    assertThat(counted.body()).isEqualTo("{\"input_tokens\":4100}");
+    assertThat(balance()).isEqualTo(10_000);
+  }
+
+/** A runner that writes for as long as somebody reads. */
   @Test
   void whoGoesAwayPaysForWhatWasSentAndTheRunnerStops() throws Exception {
     var stopped = new CountDownLatch(1);
@@ -253,6 +278,12 @@ class OpenAiClientIT {
       assertThat(answer.path("text").asText()).startsWith("on on ");
       assertThat(stopped.await(10, TimeUnit.SECONDS)).isTrue();
       assertThat(balance()).isLessThan(10_000);
+
+      long before = balance();
+      var whole = Calls.json(own.post("/v1/chat/completions", HELLO, "x-api-key", key.secret().reveal()).body());
+      assertThat(whole.at("/choices/0/finish_reason").asText()).isEqualTo("length");
+      assertThat(whole.at("/choices/0/message/content").asText()).startsWith("on ");
+      assertThat(balance()).isLessThan(before);
     } finally {
       runner.stop(0);
     }

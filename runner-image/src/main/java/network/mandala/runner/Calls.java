@@ -90,7 +90,14 @@ final class Calls {
     }
   }
 
-  private Answer infer(Question question, Consumer<String> pieces)
+  /** Asked and answered as vLLM is. */
+  void countTokens(Exchange exchange) {
+    var chat = OpenAiCall.parse(OpenAiKind.CHAT, json(exchange.body()), modelId);
+    long count = work(exchange, "tokenize", () -> backend.countTokens(chat));
+    exchange.reply(200, "application/json", JSON.createObjectNode().put("count", count).toString());
+  }
+
+private Answer infer(Question question, Consumer<String> pieces)
       throws IOException, InterruptedException {
     long start = System.nanoTime();
     var answer = backend.infer(question, pieces);

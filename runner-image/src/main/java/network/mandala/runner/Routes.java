@@ -75,7 +75,8 @@ final class Routes implements Consumer<Exchange> {
       case "GET /facts" -> exchange.reply(200, JSON_TYPE, facts());
       case "POST /infer" -> calls.infer(exchange);
       case "POST /infer/stream" -> calls.inferStream(exchange);
-      case "POST /estimate" -> reply(exchange, estimate(exchange.body()));
+      case "POST /tokenize" -> calls.countTokens(exchange);
+case "POST /estimate" -> reply(exchange, estimate(exchange.body()));
       default -> throw new Refused(404, "not-found");
     }
   }

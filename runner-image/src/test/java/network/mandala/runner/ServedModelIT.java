@@ -111,7 +111,28 @@ class ServedModelIT {
     assertThat(cachedTokens(call.formatted(""))).isZero();
   }
 
-  private static int cachedTokens(String call) {
+  @Test
+  void remembersAChatForItsProjectAndForNoOther() {
+    var call = "{\"messages\":[{\"role\":\"user\",\"content\":\"%s\"}],\"max_tokens\":1,\"cache_salt\":\"%s\"}";
+    var text = "tick tock ".repeat(100);
+    assertThat(cachedTokens(call.formatted(text, "ada"))).isZero();
+    assertThat(cachedTokens(call.formatted(text, "ada"))).isGreaterThan(100);
+
+    var tooLong = client.post("/v1/chat/completions", call.formatted(ENDLESS.repeat(2), "bob"));
+
+    assertThat(tooLong.statusCode()).isEqualTo(400);
+    assertThat(cachedTokens(call.formatted(text, "bob"))).isZero();
+  }
+
+  @Test
+  void countsTheTokensThatItWouldRead() {
+    var call = "{\"messages\":[{\"role\":\"user\",\"content\":\"tick tock\"}],\"max_tokens\":1}";
+
+    assertThat(json(client.post("/tokenize", call)).path("count").asInt()).isPositive()
+        .isEqualTo(json(client.post("/v1/chat/completions", call)).at("/usage/prompt_tokens").asInt());
+  }
+
+private static int cachedTokens(String call) {
     return json(client.post("/v1/chat/completions", call))
         .at("/usage/prompt_tokens_details/cached_tokens")
         .asInt(-1);

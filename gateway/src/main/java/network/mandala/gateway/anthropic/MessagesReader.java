@@ -28,7 +28,12 @@ public final class MessagesReader {
   /**
    * @throws ApiError with the first thing that is wrong
    */
-  public static Conversation read(String body) {
+  public static Conversation read(String body) { var conversation = readPrompt(body);
+if (conversation.maxTokens() == null) { throw ApiError.invalid("max_tokens", "is missing"); }
+return conversation; }
+
+/** The same where nothing is to be written, so that max_tokens may be missing. */
+public static Conversation readPrompt(String body) {
     var members = Members.parse(body);
     members.refuse(UNSUPPORTED);
     var messages = new ArrayList<Message>();
@@ -41,9 +46,6 @@ public final class MessagesReader {
       messages.addAll(message(given.get(i), "messages.%d".formatted(i)));
     }
     var most = members.whole("max_tokens", 1);
-    if (most == null) {
-      throw ApiError.invalid("max_tokens", "is missing");
-    }
     var choice = members.get("tool_choice");
     return new Conversation(
         members.name("model"),

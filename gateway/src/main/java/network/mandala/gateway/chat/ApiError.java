@@ -12,6 +12,7 @@ import network.mandala.gateway.call.Refused;
 public final class ApiError extends RuntimeException {
   private static final String INVALID = "invalid_request_error";
   private static final String SERVER = "server_error";
+private static final String NO_MONEY = "insufficient_quota";
 
   private final int status;
   private final String type;
@@ -87,15 +88,10 @@ public final class ApiError extends RuntimeException {
     return new ApiError(401, INVALID, "invalid_api_key", null, message);
   }
 
-  public static ApiError noSuchModel(String model) {
-    return new ApiError(
-        404,
-        INVALID,
-        "model_not_found",
-        "model",
-        "The model '%s' does not exist, or this key's project may not use it: GET /v1/models lists"
-                .formatted(model)
-            + " those that it may");
+  /** @param others a sentence about the models that there are */
+  public static ApiError noSuchModel(String model, String others) {
+    return new ApiError(404, INVALID, "model_not_found", "model",
+        "The model '%s' does not exist, or this key's project may not use it. %s".formatted(model, others));
   }
 
   public static ApiError noSuchPath(String method, String path) {
@@ -124,18 +120,23 @@ public final class ApiError extends RuntimeException {
 
   /** Theirs is 429 too, by which clients raise the error that programs look for. */
   public static ApiError noMoney(String message) {
-    return new ApiError(429, "insufficient_quota", "insufficient_quota", null, message)
+    return new ApiError(429, NO_MONEY, NO_MONEY, null, message)
         .neverAgain();
   }
 
-  public static ApiError internal() {
+  /** Agents have loops of their own, which take every 429 for a rate limit and try for ever. */
+  public ApiError forAgent() {
+    return type.equals(NO_MONEY) ? new ApiError(402, type, code, param, getMessage()).neverAgain() : this;
+  }
+
+public static ApiError internal() {
     return new ApiError(500, SERVER, "internal_error", null, "the node could not answer");
   }
 
   /** What both fronts refuse in the words of the older network. */
   public static ApiError of(Refused refused, String model) {
     return switch (refused.error()) {
-      case "model-not-found" -> noSuchModel(model);
+      case "model-not-found" -> noSuchModel(model, "GET /v1/models lists those that it may.");
       case "payment-required" -> noMoney(String.join("; ", refused.details()));
       case "capacity-exhausted", "offload-unavailable" ->
           new ApiError(
@@ -148,10 +149,8 @@ public final class ApiError extends RuntimeException {
               INVALID,
               "invalid_value",
               null,
-              "the model '%s' does not take this call: do user and assistant take turns, and does it"
-                      .formatted(model)
-                  + " make what was asked for, text or embeddings?");
-      case "runner-timeout" ->
+              refused.details().stream().reduce("the model '%s' does not take this call".formatted(model), (text, why) -> text + ": " + why));
+case "runner-timeout" ->
           new ApiError(
                   504, SERVER, "timeout", null, "the model took too long: ask for fewer tokens")
               .neverAgain();

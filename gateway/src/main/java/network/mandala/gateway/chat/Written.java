@@ -73,7 +73,7 @@ public final class Written {
       usage = event.path("usage");
     }
     var choice = event.path("choices").path(0);
-    var delta = choice.path("delta");
+    var delta = choice.has("delta") ? choice.path("delta") : choice.path("message");
     var thought = thought(delta);
     if (!thought.isEmpty()) {
       thoughts.append(thought);
@@ -146,7 +146,9 @@ public final class Written {
     return this;
   }
 
-  public String text() {
+  public boolean isEmpty() { return text.isEmpty() && thoughts.isEmpty() && calls.isEmpty(); }
+
+public String text() {
     return text.toString();
   }
 

@@ -1,5 +1,6 @@
 package network.mandala.gateway.cluster;
 
+import java.util.OptionalLong;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
 import java.util.List;
@@ -82,7 +83,9 @@ final class OnPods implements Place, Runner {
         });
   }
 
-  private <T> T call(Function<Runner, T> work) {
+  @Override public OptionalLong countTokens(JsonNode chat) { return call(runner -> runner.countTokens(chat)); }
+
+private <T> T call(Function<Runner, T> work) {
     try {
       return work.apply(open.apply(pod));
     } catch (RunnerFailed e) {

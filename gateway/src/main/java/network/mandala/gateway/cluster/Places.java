@@ -32,7 +32,10 @@ final class Places {
   /** When each project last had its turn, while anybody waits. */
   private final Map<String, Long> turns = new HashMap<>();
 
-  private long turn;
+  /** The pod that answered each project last, and so has read its chat. */
+private final Map<String, URI> lastPods = new HashMap<>();
+
+private long turn;
   private List<URI> pods = List.of();
   private int atOnce;
   private int mostWaiting;
@@ -53,7 +56,7 @@ final class Places {
     this.pods = List.copyOf(ready);
     this.atOnce = atOnce;
     this.mostWaiting = mostWaiting;
-    restsUntil.keySet().retainAll(ready);
+    restsUntil.keySet().retainAll(ready); lastPods.values().retainAll(ready);
     handOut();
   }
 
@@ -65,7 +68,7 @@ final class Places {
   }
 
   /**
-   * Takes a place on the pod with the fewest calls.
+   * Takes a place on the pod that has the project's chat, or else on that with the fewest calls.
    *
    * @param project whose call it is; empty for nobody's
    * @param atMost how long to wait for one
@@ -106,7 +109,7 @@ final class Places {
     return me.place().join();
   }
 
-  synchronized void give(URI pod, String project) {
+  synchronized void give(URI pod, String project) { if (!project.isEmpty() && pods.contains(pod)) { lastPods.put(project, pod); }
     busy.computeIfPresent(pod, (key, calls) -> calls == 1 ? null : calls - 1);
     running.computeIfPresent(project, (key, calls) -> calls == 1 ? null : calls - 1);
     handOut();
@@ -150,17 +153,28 @@ final class Places {
                       .thenComparing(waiter -> turns.getOrDefault(waiter.project(), 0L)))
               .orElseThrow();
       waiting.remove(next);
-      busy.merge(pod.get(), 1, Integer::sum);
+      var chosen = podWithChat(next.project()).orElse(pod.get()); busy.merge(chosen, 1, Integer::sum);
       running.merge(next.project(), 1, Integer::sum);
       turns.put(next.project(), ++turn);
-      next.place().complete(pod.get());
+      next.place().complete(chosen);
     }
     if (waiting.isEmpty()) {
       turns.clear();
     }
   }
 
-  private Optional<URI> free() {
+  /** Turns of a chat come one after the other; calls that come at once are spread. */
+  private Optional<URI> podWithChat(String project) {
+    return Optional.ofNullable(lastPods.get(project))
+        .filter(pod -> !running.containsKey(project))
+        .filter(pod -> busy.getOrDefault(pod, 0) < atOnce && !rests(pod, nanoTime.getAsLong()));
+  }
+
+  private boolean rests(URI pod, long now) {
+    return restsUntil.containsKey(pod) && restsUntil.get(pod) - now > 0;
+  }
+
+private Optional<URI> free() {
     return pods.stream().filter(pod -> busy.getOrDefault(pod, 0) < atOnce).min(byCalls());
   }
 
@@ -168,7 +182,7 @@ final class Places {
   private Comparator<URI> byCalls() {
     long now = nanoTime.getAsLong();
     return Comparator.<URI, Boolean>comparing(
-            pod -> restsUntil.containsKey(pod) && restsUntil.get(pod) - now > 0)
+            pod -> rests(pod, now))
         .thenComparing(pod -> busy.getOrDefault(pod, 0));
   }
 

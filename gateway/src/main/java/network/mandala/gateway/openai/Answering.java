@@ -1,5 +1,7 @@
 package network.mandala.gateway.openai;
 
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.io.UncheckedIOException;
 import java.util.List;
 import network.mandala.gateway.call.CallerGone;
@@ -48,8 +50,13 @@ final class Answering {
    * @throws ApiError if there is no answer
    */
   String whole() {
-    try (paid) {
-      paid.run(runner -> written.whole(runner.ask(call.endpoint().runnerPath(), call.body())));
+ return answer(runner -> written.whole(runner.ask(call.endpoint().runnerPath(), call.body())));
+ }
+
+ /** The same, collected from the runner's stream: nothing is lost at the time limit. */
+ String collected() { return answer(runner -> flowing(runner, piece -> {})); }
+
+ private String answer(Function<Runner, Written> work) { try (paid) { paid.run(work);
       return writer.whole(written, written.settle(paid));
     } catch (Refused e) {
       throw ApiError.of(e, call.model());
@@ -57,15 +64,14 @@ final class Answering {
   }
 
   /**
-   * AnswerDelta by piece. Whoever goes away pays for what was sent, and the runner stops.
+   * Piece by piece. Whoever goes away pays for what was sent, and the runner stops.
    *
    * @throws ApiError if there is no answer, and nothing was sent
    */
   void flow(Reply.EventSink sink) {
-    call.body().put("stream", true).putObject("stream_options").put("include_usage", true);
     try (paid) {
       try {
-        paid.run(runner -> flowing(runner, sink));
+        paid.run(runner -> flowing(runner, piece -> send(sink, piece)));
         var settled = written.settle(paid);
         begin(sink);
         send(sink, writer.end(written, settled));
@@ -82,16 +88,16 @@ final class Answering {
     }
   }
 
-  /** What a slow model has written in its time is an answer too: it was sent, and is paid. */
-  private Written flowing(Runner runner, Reply.EventSink sink) {
+  /** What a slow model has written in its time is an answer too, and is paid. */
+  private Written flowing(Runner runner, Consumer<AnswerDelta> pieces) {call.body().put("stream", true).putObject("stream_options").put("include_usage", true);
     try {
       runner.ask(
           call.endpoint().runnerPath(),
           call.body(),
-          event -> written.event(event, piece -> send(sink, piece)));
+          event -> written.event(event, pieces));
       return written.complete();
     } catch (RunnerFailed e) {
-      if (e.isTimeout() && begun) {
+      if (e.isTimeout() && !written.isEmpty()) {
         return written.cut();
       }
       throw e;

@@ -17,6 +17,14 @@ final class Sizes {
 
   private Sizes() {}
 
+  /** @throws ApiError if the text has more bytes than are sent to the model's runner */
+  static void requireBytes(ModelCall call, ServedModel model) {
+    int most = model.limits().promptBytes();
+    if (call.promptBytes() > most) {
+      throw ApiError.tooLong(call.endpoint().text(), "the text has %d bytes, and at most %d are taken".formatted(call.promptBytes(), most));
+    }
+  }
+
   /**
    * The most tokens that may be written: what was asked for, or what there is room for.
    *
@@ -25,13 +33,8 @@ final class Sizes {
   static int mostTokens(ModelCall call, ServedModel model) {
     var limits = model.limits();
     var endpoint = call.endpoint();
-    if (call.promptBytes() > limits.promptBytes()) {
-      throw ApiError.tooLong(
-          endpoint.text(),
-          "the text has %d bytes, and at most %d are taken"
-              .formatted(call.promptBytes(), limits.promptBytes()));
-    }
-    if (endpoint == Endpoint.EMBEDDINGS) {
+    requireBytes(call, model);
+if (endpoint == Endpoint.EMBEDDINGS) {
       return 0;
     }
     int window = model.contextWindow();

@@ -24,8 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class PaidCall implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(PaidCall.class);
-  private static final int INVALID = 400;
-  private static final int FULL = 429;
+  
 
   private final String nodeId;
   private final Terms terms;
@@ -72,7 +71,7 @@ public final class PaidCall implements AutoCloseable {
       log.warn("A runner failed: {}", e.getMessage());
       metrics.runnerFailed(e.isTimeout());
       metering.release(payer, terms.id());
-      throw refused(e);
+      throw e.refused();
     } catch (Refused e) {
       // Nobody had a place for it, which is no failure.
       metering.release(payer, terms.id());
@@ -80,19 +79,7 @@ public final class PaidCall implements AutoCloseable {
     }
   }
 
-  private static Refused refused(RunnerFailed e) {
-    if (e.isTimeout()) {
-      return new Refused(504, "runner-timeout");
-    }
-    return switch (e.status()) {
-      case INVALID ->
-          e.contextExceeded()
-              .map(why -> new Refused(INVALID, "context-window-exceeded", List.of(why.sentence())))
-              .orElseGet(() -> new Refused(INVALID, "runner-refused"));
-      case FULL -> new Refused(FULL, "capacity-exhausted");
-      default -> new Refused(500, "internal-error");
-    };
-  }
+  
 
   private Duration elapsed() {
     return Duration.ofNanos(System.nanoTime() - start);

@@ -8,8 +8,6 @@ import java.util.function.Consumer;
 
 /** A runner that speaks the uniform contract. */
 final class ContractRunner extends HttpRunner {
-  private static final int NOT_FOUND = 404;
-
   ContractRunner(RunnerClient client, RunnerSettings settings) {
     super(client, settings);
   }

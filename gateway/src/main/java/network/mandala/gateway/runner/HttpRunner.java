@@ -1,5 +1,6 @@
 package network.mandala.gateway.runner;
 
+import java.util.OptionalLong;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.function.Consumer;
@@ -7,7 +8,9 @@ import java.util.function.Consumer;
 /** What all runners behind HTTP have in common. */
 abstract sealed class HttpRunner implements Runner
     permits ContractRunner, LlamaCppRunner, VllmRunner {
-  final RunnerClient client;
+  static final int NOT_FOUND = 404;
+
+final RunnerClient client;
   final RunnerSettings settings;
 
   HttpRunner(RunnerClient client, RunnerSettings settings) {
@@ -25,7 +28,26 @@ abstract sealed class HttpRunner implements Runner
     client.events(path, asked(body), events);
   }
 
-  /** A chat comes again with each turn; llama.cpp reads only what is new in it, if it may. */
+  @Override
+  public OptionalLong countTokens(JsonNode chat) {
+    try {
+      var answer = tokenize(chat);
+      long count = answer.path("count").asLong(answer.path("tokens").size());
+      return count > 0 ? OptionalLong.of(count) : OptionalLong.empty();
+    } catch (RunnerFailed e) {
+      if (e.status() == NOT_FOUND) {
+        return OptionalLong.empty();
+      }
+      throw e;
+    }
+  }
+
+  /** As vLLM and the image of runners are asked. */
+  JsonNode tokenize(JsonNode chat) {
+    return client.post("/tokenize", chat);
+  }
+
+/** A chat comes again with each turn; llama.cpp reads only what is new in it, if it may. */
   private JsonNode asked(JsonNode body) {
     return settings.cachesPrompts() && (body.has("messages") || body.has("prompt"))
         ? body.<ObjectNode>deepCopy().put("cache_prompt", true)

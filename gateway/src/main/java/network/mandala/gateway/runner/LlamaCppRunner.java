@@ -74,7 +74,14 @@ final class LlamaCppRunner extends HttpRunner {
     return answer.path("eval_count").asLong(answer.path("tokens_predicted").asLong(-1));
   }
 
+  /** It takes a text, not a chat. */
   @Override
+  JsonNode tokenize(JsonNode chat) {
+    var text = client.post("/apply-template", chat).path("prompt").asText();
+    return client.post("/tokenize", JsonNodeFactory.instance.objectNode().put("content", text).put("add_special", true));
+  }
+
+@Override
   public boolean knowsTools() {
     return true;
   }

@@ -1,5 +1,6 @@
 package network.mandala.gateway.runner;
 
+import java.util.OptionalLong;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -65,7 +66,9 @@ final class MockRunner implements Runner {
     events.accept(last);
   }
 
-  private static Job job(JsonNode body) {
+  @Override public OptionalLong countTokens(JsonNode chat) { return OptionalLong.of(infer(job(chat)).inputTokens()); }
+
+private static Job job(JsonNode body) {
     var messages = body.path("messages");
     var prompt =
         body.path("prompt").asText(messages.path(messages.size() - 1).path("content").asText());

@@ -1,5 +1,6 @@
 package network.mandala.gateway.runner;
 
+import java.util.OptionalLong;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.function.Consumer;
@@ -55,5 +56,12 @@ public interface Runner {
     throw RunnerFailed.because("the runner has no OpenAI-style side");
   }
 
-  boolean isHealthy();
+  /**
+   * The tokens that the model would read of a chat in OpenAI's style; empty: it cannot count.
+   *
+   * @throws RunnerFailed if it fails or takes too long
+   */
+  default OptionalLong countTokens(JsonNode chat) { return OptionalLong.empty(); }
+
+boolean isHealthy();
 }

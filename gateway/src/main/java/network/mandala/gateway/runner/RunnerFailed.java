@@ -1,5 +1,7 @@
 package network.mandala.gateway.runner;
 
+import network.mandala.gateway.call.Refused;
+import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
 
@@ -9,25 +11,31 @@ public final class RunnerFailed extends RuntimeException {
   private static final int SILENT = 1;
   private static final int BAD_REQUEST = 400;
 
-  /** A template refuses messages; llama-server takes it for a fault of its own, with status 500. */
-  private static final String OF_TEMPLATE = "Jinja Exception";
+  private static final int FULL = 429;
 
   private final boolean timeout;
   private final int status;
-  private final ContextExceeded contextExceeded;
+  private final ContextExceeded contextExceeded; private final List<String> reasons;
 
   private RunnerFailed(String message, boolean timeout, int status, Throwable cause) {
     super(message, cause);
     this.timeout = timeout;
     this.status = status;
-    this.contextExceeded = null;
+    this.contextExceeded = null; this.reasons = List.of();
   }
 
   private RunnerFailed(ContextExceeded why) {
     super("the prompt is too long for the model");
     this.timeout = false;
     this.status = BAD_REQUEST;
-    this.contextExceeded = why;
+    this.contextExceeded = why; this.reasons = List.of(why.sentence()); }
+
+  private RunnerFailed(RefusalReason why) {
+    super("the runner refuses the call: " + why.sentence());
+    this.timeout = false;
+    this.status = BAD_REQUEST;
+    this.contextExceeded = null;
+    this.reasons = List.of(why.sentence());
   }
 
   /**
@@ -56,8 +64,9 @@ public final class RunnerFailed extends RuntimeException {
    * @param answer of which only numbers are kept: it could have a part of the prompt in it
    */
   static RunnerFailed answering(int status, JsonNode answer) {
-    if (answer.path("error").path("message").asText().contains(OF_TEMPLATE)) {
-      return answering(BAD_REQUEST);
+    // Whatever the status: llama-server takes some of these for faults of its own.
+var reason = RefusalReason.read(answer);
+if (reason.isPresent()) { return new RunnerFailed(reason.get());
     }
     var why =
         status == BAD_REQUEST ? ContextExceeded.read(answer) : Optional.<ContextExceeded>empty();
@@ -86,7 +95,7 @@ public final class RunnerFailed extends RuntimeException {
 
   /** Whether another runner may be asked: this one did not begin to answer, or has no place. */
   public boolean isElsewhereBetter() {
-    return status == SILENT || status == 429 || status == 503;
+    return status == SILENT || status == FULL || status == 503;
   }
 
   /** Present where the prompt is too long. */
@@ -94,7 +103,19 @@ public final class RunnerFailed extends RuntimeException {
     return Optional.ofNullable(contextExceeded);
   }
 
-  public boolean isTimeout() {
+  /** What the caller is told. */
+  public Refused refused() {
+    if (timeout) {
+      return new Refused(504, "runner-timeout");
+    }
+    return switch (status) {
+      case BAD_REQUEST -> new Refused(status, contextExceeded == null ? "runner-refused" : "context-window-exceeded", reasons);
+      case FULL -> new Refused(status, "capacity-exhausted");
+      default -> new Refused(500, "internal-error");
+    };
+  }
+
+public boolean isTimeout() {
     return timeout;
   }
 }

@@ -42,7 +42,18 @@ class PlacesTest {
   }
 
   @Test
-  void whoWaitsLongerGetsThePlaceThatIsGivenBack() {
+  void theNextTurnOfAChatGoesToThePodThatHasReadIt() {
+    places.set(List.of(A, B), 2, 0);
+    places.take("bob", NOT);
+    places.give(places.take("ada", NOT), "ada");
+    places.give(A, "bob");
+
+    assertThat(places.take("ada", NOT)).isEqualTo(B);
+    assertThat(places.take("ada", NOT)).as("a second call at once").isEqualTo(A);
+  }
+
+  @Test
+void whoWaitsLongerGetsThePlaceThatIsGivenBack() {
     places.set(List.of(A), 1, 2);
     places.take("busy", NOT);
     var first = waiting("one");

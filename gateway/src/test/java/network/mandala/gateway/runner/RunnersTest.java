@@ -1,5 +1,8 @@
 package network.mandala.gateway.runner;
 
+import network.mandala.gateway.chat.ApiError;
+import network.mandala.gateway.chat.Written;
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -397,7 +400,47 @@ class RunnersTest {
         .hasMessage("gone");
   }
 
-  private Runner open(RunnerKind kind, Duration timeout) {
+  @Test
+  void eachKindCountsTokensInItsOwnWayOrNotAtAll() {
+    var chat = JsonNodeFactory.instance.objectNode();
+    var time = Duration.ofSeconds(30);
+    assertThat(open(RunnerKind.HTTP, time).countTokens(chat)).isEmpty();
+
+    answer("/apply-template", "{\"prompt\":\"<user>hi\"}");
+    answer("/tokenize", "{\"tokens\":[1,7,9]}");
+    assertThat(open(RunnerKind.LLAMA_CPP, time).countTokens(chat)).hasValue(3);
+    assertThat(requests.getLast()).contains("<user>hi");
+
+    server.removeContext("/tokenize");
+    answer("/tokenize", "{\"count\":2,\"max_model_len\":8,\"tokens\":[1,7]}");
+    assertThat(open(RunnerKind.VLLM, time).countTokens(chat)).hasValue(2);
+  }
+
+  @Test
+  void theAnswerOfAServerThatDoesNotStreamIsOneEvent() {
+    answer("/v1/chat/completions", "{\"choices\":[{\"message\":{\"content\":\"Paris\"},\n\"finish_reason\":\"stop\"}]}");
+    var written = new Written("call_", false);
+
+    open(RunnerKind.VLLM, Duration.ofSeconds(30)).ask("/v1/chat/completions", JsonNodeFactory.instance.objectNode(), event -> written.event(event, piece -> {}));
+
+    assertThat(written.complete().text()).isEqualTo("Paris");
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock =
+          """
+          400 | {"error":"unsupported","details":["this model makes no embeddings"]}   | it makes no embeddings
+          400 | {"error":"unsupported","details":["this model makes embeddings only"]} | ask at /v1/embeddings
+          500 | {"error":{"message":"Jinja Exception: a secret"}}                      | take turns?
+          400 | {"error":{"message":"a secret"}}                                       | does not take this call
+          """)
+  void theReasonOfARefusalReachesTheCallerAndNoneIsGuessed(int status, String said, String told) throws IOException {
+    var refused = RunnerFailed.answering(status, new ObjectMapper().readTree(said)).refused();
+
+    assertThat(ApiError.of(refused, "a-model").getMessage()).endsWith(told).doesNotContain("secret");
+  }
+
+private Runner open(RunnerKind kind, Duration timeout) {
     var url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/");
     return Runners.open(
         new RunnerSettings(kind, url, "", 2048, timeout, ApiKey.NONE),

@@ -1,5 +1,6 @@
 package network.mandala.runner.backend;
 
+import network.mandala.runner.call.Refused;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.function.Consumer;
@@ -9,7 +10,7 @@ import network.mandala.runner.call.Question;
 
 /**
  * Runs one model. Used by many threads; to interrupt one ends its work. Calls throw {@link
- * network.mandala.runner.call.Refused} for what their caller should change, and an IOException when
+ * Refused} for what their caller should change, and an IOException when
  * the work broke off.
  */
 public interface Backend extends AutoCloseable {
@@ -38,6 +39,11 @@ public interface Backend extends AutoCloseable {
   JsonNode answer(OpenAiCall call, Consumer<JsonNode> events)
       throws IOException, InterruptedException;
 
-  @Override
+  /** The tokens that the model would read of a chat, with those of its template. */
+  default long countTokens(OpenAiCall chat) throws IOException, InterruptedException {
+    throw new Refused(404, "not-found");
+  }
+
+@Override
   void close();
 }

@@ -6,7 +6,7 @@ import java.util.Set;
 
 /** The calls in OpenAI's style, and what may be said in them. */
 public enum OpenAiKind {
-  COMPLETION("/v1/completions", "prompt", "max_tokens", "cache_prompt"),
+  COMPLETION("/v1/completions", "prompt", "max_tokens", "cache_prompt", "cache_salt"),
   CHAT(
       "/v1/chat/completions",
       "messages",
@@ -15,7 +15,7 @@ public enum OpenAiKind {
       "tools",
       "tool_choice",
       "response_format",
-      "cache_prompt",
+      "cache_prompt", "cache_salt",
       "reasoning_effort",
       "chat_template_kwargs"),
   EMBEDDING("/v1/embeddings", "input", "encoding_format");

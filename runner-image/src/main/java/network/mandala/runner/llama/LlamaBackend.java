@@ -40,7 +40,8 @@ public final class LlamaBackend implements Backend {
           .connectTimeout(Duration.ofSeconds(5))
           .build();
   private final LlamaClient client = new LlamaClient(http);
-  private volatile Facts facts;
+  private final Slots slots;
+private volatile Facts facts;
   private volatile LlamaServer server;
 
   /**
@@ -66,7 +67,7 @@ public final class LlamaBackend implements Backend {
   public LlamaBackend(Wish wish, LlamaProgram program, Consumer<Unservable> giveUp) {
     this.wish = wish;
     this.program = program;
-    this.giveUp = giveUp;
+    this.giveUp = giveUp; this.slots = new Slots(wish.callers());
   }
 
   @Override
@@ -117,9 +118,7 @@ public final class LlamaBackend implements Backend {
       throws IOException, InterruptedException {
     var output = new StringBuilder();
     var last = new JsonNode[] {JsonNodeFactory.instance.objectNode()};
-    client.follow(
-        at("/completion"),
-        body(question),
+    try (var lease = slots.take("", "")) { client.follow(at("/completion"), body(question).put("id_slot", lease.slot()),
         event -> {
           last[0] = event;
           var piece = event.path("content").asText("");
@@ -128,7 +127,8 @@ public final class LlamaBackend implements Backend {
             pieces.accept(piece);
           }
         });
-    if (!last[0].path("stop").asBoolean()) {
+    }
+if (!last[0].path("stop").asBoolean()) {
       throw new IOException("the answer of llama-server broke off");
     }
     return new Answer(
@@ -168,7 +168,32 @@ public final class LlamaBackend implements Backend {
           "unsupported",
           embeds ? "this model makes embeddings only" : "this model makes no embeddings");
     }
-    if (!call.streams()) {
+    if (embeds) {
+      return ask(call, events);
+    }
+    var body = call.body();
+    var prompt = body.path("tools").toString() + body.path("messages") + body.path("prompt");
+    try (var lease = slots.take(body.path("cache_salt").asText(""), prompt)) {
+      body.put("id_slot", lease.slot());
+      // Where all callers are of one project, the gateway has set it already.
+      if (lease.mayReuse()) {
+        body.put("cache_prompt", true);
+      }
+      var answer = ask(call, events.andThen(event -> lease.markRead()));
+      lease.markRead();
+      return answer;
+    }
+  }
+
+  @Override
+  public long countTokens(OpenAiCall chat) throws IOException, InterruptedException {
+    var text = JsonNodeFactory.instance.objectNode().put("add_special", true);
+    text.put("content", client.ask(at("/apply-template"), chat.body()).path("prompt").asText());
+    return client.ask(at("/tokenize"), text).path("tokens").size();
+  }
+
+  private JsonNode ask(OpenAiCall call, Consumer<JsonNode> events) throws IOException, InterruptedException {
+if (!call.streams()) {
       return plain(client.ask(at(call.kind().path()), call.body()));
     }
     var body = call.body().put("stream", true);

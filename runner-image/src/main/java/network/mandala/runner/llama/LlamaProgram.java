@@ -61,8 +61,8 @@ public record LlamaProgram(List<String> command, Map<String, String> environment
             // For us: it is answered by the thread that does the work, so it shows whether that
             // hangs.
             "--metrics",
-            // Nobody learns from the time of an answer what others have asked before. Where all
-            // callers are of one project, the gateway asks for it with cache_prompt.
+            // Nobody learns from the time of an answer what others have asked before. Calls that
+// may reuse a slot say so: see Slots.
             "--no-cache-prompt",
             "--cache-ram",
             "0",
