@@ -1,5 +1,6 @@
 package network.mandala.bridge;
 
+import network.mandala.bridge.project.ProjectBalances;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
@@ -290,7 +291,7 @@ public final class BridgeProcess implements Running {
             registered,
             new ProjectAccess(registered, projects),
             new ProjectEndpoints(
-                projects, creation, domains, deploy.shown(), deploy.funding(), clock),
+                projects, creation, domains, deploy.shown(), deploy.funding(), new ProjectBalances(ledger.accounts()), clock),
             new AdminEndpoints(projects, users),
             new LogEndpoints(logs, deploy.store()::has),
             new PodEndpoints(client, output, restart, logs),

@@ -28,7 +28,7 @@ public final class ProjectEndpoints {
   private final ProjectCreation creation;
   private final CustomHosts hosts;
   private final ProjectDeployments deployments;
-  private final ProjectKeyring keyring;
+  private final ProjectKeyring keyring; private final ProjectBalances balances;
   private final Clock clock;
 
   public ProjectEndpoints(
@@ -36,13 +36,13 @@ public final class ProjectEndpoints {
       ProjectCreation creation,
       CustomHosts hosts,
       ProjectDeployments deployments,
-      ProjectKeyring keyring,
+      ProjectKeyring keyring, ProjectBalances balances,
       Clock clock) {
     this.projects = projects;
     this.creation = creation;
     this.hosts = hosts;
     this.deployments = deployments;
-    this.keyring = keyring;
+    this.keyring = keyring; this.balances = balances;
     this.clock = clock;
   }
 
@@ -90,7 +90,7 @@ public final class ProjectEndpoints {
           .put("name", name(project))
           .put("network", network(project))
           // A decimal of their database: a string with eight places.
-          .put("balance", balance(project) + ".00000000")
+          .put("balance", balances.of(project) + ".00000000")
           .put("created_at", project.getMetadata().getCreationTimestamp());
     }
     return Reply.ok(reply);
@@ -109,7 +109,7 @@ public final class ProjectEndpoints {
     status.put("lastChecked", clock.instant().truncatedTo(ChronoUnit.MILLIS).toString());
     domains(status.putObject("domains"), agents);
     status.put("deploymentId", serving.deploymentId());
-    reply.putObject("billing").put("balance", balance(project));
+    reply.putObject("billing").put("balance", balances.of(project));
     reply.put("sslEnabled", status.path("domains").path("ssl").booleanValue());
     var custom = hosts.of(project.getMetadata().getName());
     reply
@@ -165,12 +165,5 @@ public final class ProjectEndpoints {
 
   private static String network(Project project) {
     return project.getSpec().network() == Network.TEST ? "testnet" : "mainnet";
-  }
-
-  private static long balance(Project project) {
-    var status = project.getStatus();
-    return status == null || status.balance() == null || status.balance().satoshis() == null
-        ? 0
-        : status.balance().satoshis();
   }
 }

@@ -1,0 +1,19 @@
+package network.mandala.bridge.project;
+
+import network.mandala.ledger.project.UnknownProject;
+import network.mandala.ledger.account.Accounts;
+import network.mandala.crds.project.Project;
+
+/** What projects have now. Their status follows the ledger only after some seconds. */
+public record ProjectBalances(Accounts accounts) {
+
+  /** Satoshis; 0 until the project has its account. */
+  public long of(Project project) {
+    var status = project.getStatus();
+    try {
+      return status == null || status.projectId() == null ? 0 : accounts.balance(status.projectId()).value();
+    } catch (UnknownProject notYet) {
+      return 0;
+    }
+  }
+}
