@@ -32,7 +32,7 @@ spec:
         - name: "STYLE"
           value: "short"
         image: "registry/demo/sum:1"
-        imagePullPolicy: "IfNotPresent"
+        imagePullPolicy: "Always"
         name: "program"
         resources:
           limits:

@@ -1,5 +1,6 @@
 package network.mandala.operator.program;
 
+import network.mandala.operator.image.PullPolicy;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -94,7 +95,7 @@ public final class ProgramJob {
             .withAutomountServiceAccountToken(false)
             .withEnableServiceLinks(false)
             .withSecurityContext(Unprivileged.pod().withRunAsNonRoot(true).build())
-            .withContainers(program(program), output(settings))
+            .withContainers(program(program, settings), output(settings))
             .withVolumes(input(input), written());
     var runtimeClass = GpuPod.runtimeClass(runtimeClassName, gpu, settings.gpuRuntimeClassName());
     if (!runtimeClass.isEmpty()) {
@@ -106,11 +107,11 @@ public final class ProgramJob {
     return pod.build();
   }
 
-  private static Container program(Program program) {
+  private static Container program(Program program, ProgramSettings settings) {
     return new ContainerBuilder()
         .withName(PROGRAM)
         .withImage(program.image())
-        .withImagePullPolicy("IfNotPresent")
+        .withImagePullPolicy(PullPolicy.ofNamed(program.image(), settings.registryHost()))
         .withCommand(program.command())
         .withArgs(program.args())
         .withEnv(environment(program))
@@ -136,7 +137,7 @@ public final class ProgramJob {
     return new ContainerBuilder()
         .withName(OUTPUT)
         .withImage(settings.outputImage())
-        .withImagePullPolicy("IfNotPresent")
+        .withImagePullPolicy(PullPolicy.IF_NOT_PRESENT)
         .withCommand(
             "/opt/java/bin/java",
             "-XX:+UseSerialGC",

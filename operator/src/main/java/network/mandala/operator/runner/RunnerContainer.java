@@ -1,5 +1,6 @@
 package network.mandala.operator.runner;
 
+import network.mandala.operator.image.PullPolicy;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -44,7 +45,7 @@ final class RunnerContainer {
     return new ContainerBuilder()
         .withName(NAME)
         .withImage(image.reference())
-        .withImagePullPolicy("IfNotPresent")
+        .withImagePullPolicy(image.reference().equals(seen.spec().image()) ? PullPolicy.ofNamed(image.reference(), seen.settings().registryHost()) : PullPolicy.IF_NOT_PRESENT)
         .addNewPort()
         .withName(PORT)
         .withContainerPort(RunnerLabels.PORT)

@@ -12,6 +12,7 @@ import network.mandala.operator.funding.FundingSettings;
  *
  * @param build what who fetches a model may use
  * @param builderImage image that fetches models
+ * @param registryHost of the installation's registry
  * @param gpuRuntimeClassName of pods with GPUs; empty: the usual one
  * @param operatorNamespace where this process runs, which asks the pods how busy they are
  * @param operatorPodLabels which its pods have
@@ -22,7 +23,7 @@ import network.mandala.operator.funding.FundingSettings;
 record RunnerSettings(
     InferenceConfig inference,
     BuildLimits build,
-    String builderImage,
+    String builderImage, String registryHost,
     String gpuRuntimeClassName,
     String operatorNamespace,
     Map<String, String> operatorPodLabels,
@@ -34,7 +35,7 @@ record RunnerSettings(
     return new RunnerSettings(
         config.inference(),
         BuildLimits.of(config),
-        config.images().builder(),
+        config.images().builder(), config.registry().host(),
         config.gpu().runtimeClassName(),
         config.registry().namespace(),
         config.registry().tokenPodLabels(),

@@ -472,21 +472,21 @@ class JobsOnTheApiServerIT {
   @Test
   @Order(20)
   void receiptsOfMoreWindowsThanOneSecretHoldsAreKept() throws JsonProcessingException {
-    ada.applySpec("long", "{model: none, input: {text: a}, mode: session, session: {sessionId: %s}}".formatted("語".repeat(200)));
+    ada.applySpec("long", "{model: none, input: {text: a}, mode: session, session: {sessionId: %s}}".formatted("s".repeat(200)));
     var job = ada.get("long");
     var key = Ed25519PrivateKey.parse("09".repeat(32));
     var piece = new Piece(Ending.hash("x"), 0, 1, Instant.EPOCH, Instant.EPOCH, 0);
-    var windows = IntStream.rangeClosed(1, 1000).mapToObj(sequence -> Ending.ofWindow(job, "tiny", 0, sequence, piece, 1, key)).toList();
+    var windows = IntStream.rangeClosed(1, 1400).mapToObj(sequence -> Ending.ofWindow(job, "tiny", 0, sequence, piece, 1, key)).toList();
     int first = ReceiptPages.of(windows).getFirst().size();
     var secrets = new JobSecrets(api.client(), key);
     secrets.store(job, new Progress("x".repeat(first), windows.subList(0, first)));
-    secrets.store(job, new Progress("x".repeat(1000), windows));
+    secrets.store(job, new Progress("x".repeat(1400), windows));
 
     api.client().resource(job).patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\":{\"cancel\":true}}");
     ada.await("long", InferenceJobReason.CANCELLED);
 
-    assertThat(receipt(ada, "long").members()).containsEntry("windows", 1000);
-    assertThat(ada.secret("long-receipt-2", "receipt-01000.json")).isEqualTo(windows.getLast().json());
+    assertThat(receipt(ada, "long").members()).containsEntry("windows", 1400);
+    assertThat(ada.secret("long-receipt-2", "receipt-01400.json")).isEqualTo(windows.getLast().json());
   }
 
   @Test

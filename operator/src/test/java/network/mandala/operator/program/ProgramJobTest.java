@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class ProgramJobTest {
 
   private static final ProgramSettings SETTINGS =
-      new ProgramSettings("registry/mandala/builder:1", "nvidia");
+      new ProgramSettings("registry/mandala/builder:1", "nvidia", "registry");
 
   private static final SecretKey PROMPT = new SecretKey("sum-input", "prompt");
 

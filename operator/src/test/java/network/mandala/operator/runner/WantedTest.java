@@ -24,4 +24,13 @@ class WantedTest {
         .singleElement()
         .satisfies(container -> assertThat(container.getImage()).isEqualTo(image));
   }
+
+  @ParameterizedTest
+  @CsvSource({"registry/other/server:1, Always", "registry/mandala/runner:2, IfNotPresent", "null, IfNotPresent"})
+  void anImageThatATenantNamesIsPulledAtEachStart(String image, String policy) {
+    var course = (Course.Run) ARunner.asking("backend: mock, model: {id: a}, image: " + image).course();
+
+    var container = course.pods().getSpec().getTemplate().getSpec().getContainers().getFirst();
+    assertThat(container.getImagePullPolicy()).isEqualTo(policy);
+  }
 }
