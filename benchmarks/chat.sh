@@ -7,4 +7,5 @@ model=${1:-$("$CHECKOUT/gateway/src/test/clients/model.sh" smol)}
 model=$(realpath "$model")
 cd "$CHECKOUT"
 echo "load of the machine before: $(cut -d' ' -f1-3 /proc/loadavg), $(nproc) cores"
+# shellcheck disable=SC2086 # one word per option
 mvn -q ${MAVEN_OPTIONS:-} -pl benchmarks -am test -Dtest=ChatBenchmark -Dchat.model="$model" -Dsurefire.failIfNoSpecifiedTests=false

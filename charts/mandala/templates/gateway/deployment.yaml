@@ -144,6 +144,15 @@ spec:
             pathType: Prefix
             backend: {service: {name: mandala-gateway, port: {name: http}}}
           {{- end }}
+    {{- if eq (include "mandala.gateway.host" .) "infer.localhost" }}
+    # Browsers and curl find names below localhost by themselves; Python and Node.js often do not.
+    - host: localhost
+      http:
+        paths:
+          - path: /v1
+            pathType: Prefix
+            backend: {service: {name: mandala-gateway, port: {name: http}}}
+    {{- end }}
 {{- end }}
 {{- if .Values.networkPolicy.enabled }}
 ---

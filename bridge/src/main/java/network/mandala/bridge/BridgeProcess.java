@@ -1,6 +1,5 @@
 package network.mandala.bridge;
 
-import network.mandala.bridge.project.ProjectBalances;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
@@ -52,6 +51,7 @@ import network.mandala.bridge.project.JdbiNewProjects;
 import network.mandala.bridge.project.KubernetesProjects;
 import network.mandala.bridge.project.NewProjects;
 import network.mandala.bridge.project.ProjectAccess;
+import network.mandala.bridge.project.ProjectBalances;
 import network.mandala.bridge.project.ProjectCreation;
 import network.mandala.bridge.project.ProjectEndpoints;
 import network.mandala.bridge.project.ProjectRemoval;
@@ -291,7 +291,13 @@ public final class BridgeProcess implements Running {
             registered,
             new ProjectAccess(registered, projects),
             new ProjectEndpoints(
-                projects, creation, domains, deploy.shown(), deploy.funding(), new ProjectBalances(ledger.accounts()), clock),
+                projects,
+                creation,
+                domains,
+                deploy.shown(),
+                deploy.funding(),
+                new ProjectBalances(ledger.accounts()),
+                clock),
             new AdminEndpoints(projects, users),
             new LogEndpoints(logs, deploy.store()::has),
             new PodEndpoints(client, output, restart, logs),

@@ -207,18 +207,23 @@ class OpenAiClientIT {
   @Test
   void aModelThatIsNotThereIsAnsweredWithThoseThatAreAndTheirPrices() throws IOException {
     assertThat(ask("chat", HELLO.replace("mock-model", "gpt-9")).path("message").asText())
-        .endsWith("It may use mock-model (100 satoshis for 1000 tokens read, 1000 for 1000 written).");
+        .endsWith(
+            "It may use mock-model (100 satoshis for 1000 tokens read, 1000 for 1000 written).");
   }
 
   @Test
   void tokensAreCountedForNothingAlsoBeyondTheContext() {
-    var counted = post("/v1/messages/count_tokens?beta=true", HELLO.replace("hello", "four".repeat(4100)), key.secret().reveal());
+    var counted =
+        post(
+            "/v1/messages/count_tokens?beta=true",
+            HELLO.replace("hello", "four".repeat(4100)),
+            key.secret().reveal());
 
     assertThat(counted.body()).isEqualTo("{\"input_tokens\":4100}");
     assertThat(balance()).isEqualTo(10_000);
   }
 
-/** A runner that writes for as long as somebody reads. */
+  /** A runner that writes for as long as somebody reads. */
   @Test
   void whoGoesAwayPaysForWhatWasSentAndTheRunnerStops() throws Exception {
     var stopped = new CountDownLatch(1);
@@ -280,7 +285,9 @@ class OpenAiClientIT {
       assertThat(balance()).isLessThan(10_000);
 
       long before = balance();
-      var whole = Calls.json(own.post("/v1/chat/completions", HELLO, "x-api-key", key.secret().reveal()).body());
+      var whole =
+          Calls.json(
+              own.post("/v1/chat/completions", HELLO, "x-api-key", key.secret().reveal()).body());
       assertThat(whole.at("/choices/0/finish_reason").asText()).isEqualTo("length");
       assertThat(whole.at("/choices/0/message/content").asText()).startsWith("on ");
       assertThat(balance()).isLessThan(before);

@@ -97,7 +97,7 @@ final class Calls {
     exchange.reply(200, "application/json", JSON.createObjectNode().put("count", count).toString());
   }
 
-private Answer infer(Question question, Consumer<String> pieces)
+  private Answer infer(Question question, Consumer<String> pieces)
       throws IOException, InterruptedException {
     long start = System.nanoTime();
     var answer = backend.infer(question, pieces);

@@ -76,7 +76,7 @@ final class Routes implements Consumer<Exchange> {
       case "POST /infer" -> calls.infer(exchange);
       case "POST /infer/stream" -> calls.inferStream(exchange);
       case "POST /tokenize" -> calls.countTokens(exchange);
-case "POST /estimate" -> reply(exchange, estimate(exchange.body()));
+      case "POST /estimate" -> reply(exchange, estimate(exchange.body()));
       default -> throw new Refused(404, "not-found");
     }
   }

@@ -113,7 +113,8 @@ class ServedModelIT {
 
   @Test
   void remembersAChatForItsProjectAndForNoOther() {
-    var call = "{\"messages\":[{\"role\":\"user\",\"content\":\"%s\"}],\"max_tokens\":1,\"cache_salt\":\"%s\"}";
+    var call =
+        "{\"messages\":[{\"role\":\"user\",\"content\":\"%s\"}],\"max_tokens\":1,\"cache_salt\":\"%s\"}";
     var text = "tick tock ".repeat(100);
     assertThat(cachedTokens(call.formatted(text, "ada"))).isZero();
     assertThat(cachedTokens(call.formatted(text, "ada"))).isGreaterThan(100);
@@ -128,11 +129,13 @@ class ServedModelIT {
   void countsTheTokensThatItWouldRead() {
     var call = "{\"messages\":[{\"role\":\"user\",\"content\":\"tick tock\"}],\"max_tokens\":1}";
 
-    assertThat(json(client.post("/tokenize", call)).path("count").asInt()).isPositive()
-        .isEqualTo(json(client.post("/v1/chat/completions", call)).at("/usage/prompt_tokens").asInt());
+    assertThat(json(client.post("/tokenize", call)).path("count").asInt())
+        .isPositive()
+        .isEqualTo(
+            json(client.post("/v1/chat/completions", call)).at("/usage/prompt_tokens").asInt());
   }
 
-private static int cachedTokens(String call) {
+  private static int cachedTokens(String call) {
     return json(client.post("/v1/chat/completions", call))
         .at("/usage/prompt_tokens_details/cached_tokens")
         .asInt(-1);

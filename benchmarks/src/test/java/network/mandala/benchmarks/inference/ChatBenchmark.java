@@ -1,39 +1,28 @@
 package network.mandala.benchmarks.inference;
 
-import network.mandala.ledger.usage.MeterItem;
-import network.mandala.ledger.usage.Meter;
-import network.mandala.ledger.testing.MySqlServer;
-import network.mandala.ledger.project.LedgerProject;
-import network.mandala.ledger.project.Contacts;
-import network.mandala.ledger.money.Satoshis;
-import network.mandala.ledger.money.Millisatoshis;
-import network.mandala.ledger.apikey.NewApiKey;
-import network.mandala.ledger.apikey.KeyLimits;
-import network.mandala.ledger.Ledger;
-import network.mandala.gateway.testing.PlayGateway;
-import network.mandala.gateway.testing.Calls;
-import network.mandala.crds.project.Network;
-import network.mandala.bridge.testing.NodeProgram;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.Executors;
-import java.util.concurrent.CountDownLatch;
-import java.util.UUID;
-import java.util.Map;
-import java.util.List;
-import java.time.Instant;
-import java.nio.charset.StandardCharsets;
-import java.net.http.HttpResponse;
-import java.net.InetSocketAddress;
-import java.io.IOException;
-import com.sun.net.httpserver.HttpServer;
 import com.fasterxml.jackson.databind.JsonNode;
-import network.mandala.runner.PlayRunner;
-import network.mandala.gateway.LlamaServer;
-import java.util.Locale;
-import java.util.ArrayList;
+import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import network.mandala.bridge.testing.NodeProgram;
+import network.mandala.crds.project.Network;
+import network.mandala.gateway.LlamaServer;
+import network.mandala.ledger.Ledger;
+import network.mandala.ledger.apikey.KeyLimits;
+import network.mandala.ledger.money.Millisatoshis;
+import network.mandala.ledger.money.Satoshis;
+import network.mandala.ledger.project.Contacts;
+import network.mandala.ledger.project.LedgerProject;
+import network.mandala.ledger.testing.MySqlServer;
+import network.mandala.ledger.usage.Meter;
+import network.mandala.ledger.usage.MeterItem;
+import network.mandala.runner.PlayRunner;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The published client of OpenAI holds one chat with the gateway and one with a llama-server of its
@@ -43,9 +32,16 @@ class ChatBenchmark {
   private static final String MODEL = "chat";
   private static final int TOKENS_OF_A_TURN = Integer.getInteger("chat.tokens", 150);
   private static final int WARM_UP_CALLS = 5;
-  private static final List<String> QUESTIONS = List.of(
-      "Tell me about the capital of France.", "What can I see there in three days?", "Describe the food that I should try.",
-      "How do I get around the city?", "Tell me about its history.", "Which day trips are worth it?", "What should I pack for spring?", "Sum up your advice.");
+  private static final List<String> QUESTIONS =
+      List.of(
+          "Tell me about the capital of France.",
+          "What can I see there in three days?",
+          "Describe the food that I should try.",
+          "How do I get around the city?",
+          "Tell me about its history.",
+          "Which day trips are worth it?",
+          "What should I pack for spring?",
+          "Sum up your advice.");
 
   @TempDir Path folder;
 
@@ -54,8 +50,20 @@ class ChatBenchmark {
     var model = Path.of(System.getProperty("chat.model"));
     try (var mysql = MySqlServer.durable();
         var llama = LlamaServer.start(model);
-        var runner = PlayRunner.start(Map.of("RUNNER_BACKEND", "llama_cpp", "RUNNER_MODEL_ID", MODEL, "RUNNER_MODEL_FILE", model.toString(), "RUNNER_CONTEXT_WINDOW", "4096"));
-        var gateway = GatewayProgram.start(folder, mysql.settings(), 4, Map.of("kind", "http", "url", runner.url()));
+        var runner =
+            PlayRunner.start(
+                Map.of(
+                    "RUNNER_BACKEND",
+                    "llama_cpp",
+                    "RUNNER_MODEL_ID",
+                    MODEL,
+                    "RUNNER_MODEL_FILE",
+                    model.toString(),
+                    "RUNNER_CONTEXT_WINDOW",
+                    "4096"));
+        var gateway =
+            GatewayProgram.start(
+                folder, mysql.settings(), 4, Map.of("kind", "http", "url", runner.url()));
         var client = NodeProgram.ofModule("gateway", "openai.mjs")) {
       var key = key(mysql.ledger());
       for (int i = 0; i < WARM_UP_CALLS; i++) {
@@ -71,16 +79,30 @@ class ChatBenchmark {
       }
       compare("first words", direct.sum("firstMillis"), through.sum("firstMillis"));
       compare("whole answers", direct.sum("millis"), through.sum("millis"));
-      System.out.println("a prompt that is too long: " + new Chat(client, gateway.url(), key).say("1 2 3 4 5 6 7 8 9 ".repeat(300), 1));
+      System.out.println(
+          "a prompt that is too long: "
+              + new Chat(client, gateway.url(), key).say("1 2 3 4 5 6 7 8 9 ".repeat(300), 1));
     }
   }
 
   private static String key(Ledger ledger) {
     var id = "c".repeat(32);
-    ledger.projects().register(new LedgerProject(id, "chat", "ns", "Chat", Network.TEST, List.of(), Contacts.NONE));
+    ledger
+        .projects()
+        .register(
+            new LedgerProject(id, "chat", "ns", "Chat", Network.TEST, List.of(), Contacts.NONE));
     ledger.journal().credit(id, Satoshis.of(1_000_000), "credit", "paid", "tenant");
     var price = Millisatoshis.of(100_000);
-    ledger.prices().publish(Map.of(MeterItem.of(Meter.TOKENS_IN, MODEL), price, MeterItem.of(Meter.TOKENS_OUT, MODEL), price), Instant.EPOCH, "prices");
+    ledger
+        .prices()
+        .publish(
+            Map.of(
+                MeterItem.of(Meter.TOKENS_IN, MODEL),
+                price,
+                MeterItem.of(Meter.TOKENS_OUT, MODEL),
+                price),
+            Instant.EPOCH,
+            "prices");
     return ledger.apiKeys().create(id, "", KeyLimits.NONE, null).secret().reveal();
   }
 
@@ -88,21 +110,39 @@ class ChatBenchmark {
     if (turn.has("raised")) {
       throw new IllegalStateException(way + " did not answer: " + turn);
     }
-    System.out.printf(Locale.ROOT, "  %-12s first word %6d ms, all %6d ms  %.60s%n", way, turn.path("firstMillis").asLong(), turn.path("millis").asLong(), turn.path("text"));
+    System.out.printf(
+        Locale.ROOT,
+        "  %-12s first word %6d ms, all %6d ms  %.60s%n",
+        way,
+        turn.path("firstMillis").asLong(),
+        turn.path("millis").asLong(),
+        turn.path("text"));
   }
 
   private static void compare(String what, double directMillis, double throughMillis) {
-    System.out.printf(Locale.ROOT, "%s: llama-server %.0f ms, gateway %.0f ms: %.2f times%n", what, directMillis, throughMillis, throughMillis / directMillis);
+    System.out.printf(
+        Locale.ROOT,
+        "%s: llama-server %.0f ms, gateway %.0f ms: %.2f times%n",
+        what,
+        directMillis,
+        throughMillis,
+        throughMillis / directMillis);
   }
 
-  private record Chat(NodeProgram client, String url, String key, List<Map<String, String>> messages, List<JsonNode> turns) {
+  private record Chat(
+      NodeProgram client,
+      String url,
+      String key,
+      List<Map<String, String>> messages,
+      List<JsonNode> turns) {
     Chat(NodeProgram client, String url, String key) {
       this(client, url, key, new ArrayList<>(), new ArrayList<>());
     }
 
     JsonNode say(String text, int mostTokens) throws IOException {
       messages.add(Map.of("role", "user", "content", text));
-      var body = Map.of("model", MODEL, "messages", messages, "max_tokens", mostTokens, "temperature", 0);
+      var body =
+          Map.of("model", MODEL, "messages", messages, "max_tokens", mostTokens, "temperature", 0);
       client.write(Map.of("op", "timedChat", "url", url, "key", key, "body", body));
       turns.add(client.read());
       messages.add(Map.of("role", "assistant", "content", turns.getLast().path("text").asText()));

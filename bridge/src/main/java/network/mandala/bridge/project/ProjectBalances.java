@@ -1,8 +1,8 @@
 package network.mandala.bridge.project;
 
-import network.mandala.ledger.project.UnknownProject;
-import network.mandala.ledger.account.Accounts;
 import network.mandala.crds.project.Project;
+import network.mandala.ledger.account.Accounts;
+import network.mandala.ledger.project.UnknownProject;
 
 /** What projects have now. Their status follows the ledger only after some seconds. */
 public record ProjectBalances(Accounts accounts) {
@@ -11,7 +11,9 @@ public record ProjectBalances(Accounts accounts) {
   public long of(Project project) {
     var status = project.getStatus();
     try {
-      return status == null || status.projectId() == null ? 0 : accounts.balance(status.projectId()).value();
+      return status == null || status.projectId() == null
+          ? 0
+          : accounts.balance(status.projectId()).value();
     } catch (UnknownProject notYet) {
       return 0;
     }

@@ -28,7 +28,8 @@ public final class ProjectEndpoints {
   private final ProjectCreation creation;
   private final CustomHosts hosts;
   private final ProjectDeployments deployments;
-  private final ProjectKeyring keyring; private final ProjectBalances balances;
+  private final ProjectKeyring keyring;
+  private final ProjectBalances balances;
   private final Clock clock;
 
   public ProjectEndpoints(
@@ -36,13 +37,15 @@ public final class ProjectEndpoints {
       ProjectCreation creation,
       CustomHosts hosts,
       ProjectDeployments deployments,
-      ProjectKeyring keyring, ProjectBalances balances,
+      ProjectKeyring keyring,
+      ProjectBalances balances,
       Clock clock) {
     this.projects = projects;
     this.creation = creation;
     this.hosts = hosts;
     this.deployments = deployments;
-    this.keyring = keyring; this.balances = balances;
+    this.keyring = keyring;
+    this.balances = balances;
     this.clock = clock;
   }
 

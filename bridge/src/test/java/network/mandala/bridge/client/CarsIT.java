@@ -282,7 +282,7 @@ class CarsIT {
     assertThat(run.said()).contains("✅ Balance topped up by 1000 sats.");
     assertThat(wallet.nextPayment().satoshis()).isEqualTo(1000);
     assertThat(mysql.ledger().accounts().balance(project)).isEqualTo(Satoshis.of(1000));
-assertThat(cars.run("project", "ls", "0").said()).contains("1000.00000000");
+    assertThat(cars.run("project", "ls", "0").said()).contains("1000.00000000");
     assertThat(cars.run("project", "billing-stats", "0").said())
         .containsPattern("credit +│ 1000\\.00000000 +│ 1000\\.00000000")
         .containsOnlyOnce("credit ");

@@ -88,7 +88,9 @@ final class Demo {
                 null,
                 MSAT_IN,
                 MSAT_OUT,
-                pushed.jobType(), null, null);
+                pushed.jobType(),
+                null,
+                null);
         return new Runners(client, console).apply(MODELS, MODEL, wish);
       } finally {
         Files.delete(file);

@@ -76,7 +76,9 @@ record ModelFiles(Backend backend, Path named, SequencedMap<String, Path> files)
       }
       throw new Failure(
           models.isEmpty()
-              ? "there is no GGUF or ONNX file in " + folder + ": convert safetensors with convert_hf_to_gguf.py of llama.cpp"
+              ? "there is no GGUF or ONNX file in "
+                  + folder
+                  + ": convert safetensors with convert_hf_to_gguf.py of llama.cpp"
               : "%s has several models: name one of %s"
                   .formatted(
                       folder, String.join(", ", models.stream().map(Path::toString).toList())));

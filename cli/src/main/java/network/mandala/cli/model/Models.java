@@ -102,7 +102,7 @@ public final class Models {
     try (var registry =
         new RegistryClient(access.host(), access.credentials(), access.transport())) {
       console.progress("reading the file for its SHA-256");
-var layer = ModelLayer.of(files.files());
+      var layer = ModelLayer.of(files.files());
       var artifact =
           new ModelStore(registry)
               .push(layer, access.model(project, name), TransferProgress.uploading(console));

@@ -79,10 +79,18 @@ final class CreateCommand implements Runnable {
   @Option(names = "--gpu", paramLabel = "COUNT", description = "GPUs of each pod (default 0).")
   private Integer gpu;
 
-  @Option(names = "--context", paramLabel = "TOKENS", description = "Tokens of prompt and answer together (default: what the model is made for, or less where" + " --memory does not hold that for all callers).")
+  @Option(
+      names = "--context",
+      paramLabel = "TOKENS",
+      description =
+          "Tokens of prompt and answer together (default: what the model is made for, or less where"
+              + " --memory does not hold that for all callers).")
   private Integer context;
 
-  @Option(names = "--callers", paramLabel = "COUNT", description = "Calls that each pod answers at once; more wait (default 4).")
+  @Option(
+      names = "--callers",
+      paramLabel = "COUNT",
+      description = "Calls that each pod answers at once; more wait (default 4).")
   private Integer callers;
 
   @Option(
@@ -107,7 +115,8 @@ final class CreateCommand implements Runnable {
       new Projects(client, console).requireReady(project.name());
       var runners = new Runners(client, console);
       var written = runners.apply(project.name(), name, wish(client, console));
-      var runner = noWait ? written : runners.awaitFacts(runners.awaitReady(written, timeout.duration()));
+      var runner =
+          noWait ? written : runners.awaitFacts(runners.awaitReady(written, timeout.duration()));
       console.answer(
           () ->
               noWait
@@ -133,6 +142,8 @@ final class CreateCommand implements Runnable {
         gpu,
         priceIn,
         priceOut,
-        served.jobType(), context, callers);
+        served.jobType(),
+        context,
+        callers);
   }
 }

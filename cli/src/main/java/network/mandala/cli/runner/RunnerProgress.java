@@ -1,7 +1,7 @@
 package network.mandala.cli.runner;
 
-import java.util.regex.Pattern;
 import java.util.Map;
+import java.util.regex.Pattern;
 import network.mandala.cli.follow.Conditions;
 import network.mandala.cli.follow.Progress;
 import network.mandala.crds.condition.Actor;
@@ -12,17 +12,18 @@ import network.mandala.crds.runner.RunnerReason;
 /** Reads from a Runner's status how far it is. Pure. */
 final class RunnerProgress {
   private static final Pattern FIELD = Pattern.compile("spec(\\.\\w+)+");
-  private static final Map<String, String> OPTIONS = Map.of(
-    "spec.backend", "--backend",
-    "spec.limits.maxConcurrent", "--callers",
-    "spec.model.contextWindow", "--context",
-    "spec.model.sha256", "--sha256",
-    "spec.model.source", "--model",
-    "spec.resources", "--cpu, --memory, --gpu",
-    "spec.resources.gpu", "--gpu",
-    "spec.resources.memory", "--memory");
+  private static final Map<String, String> OPTIONS =
+      Map.of(
+          "spec.backend", "--backend",
+          "spec.limits.maxConcurrent", "--callers",
+          "spec.model.contextWindow", "--context",
+          "spec.model.sha256", "--sha256",
+          "spec.model.source", "--model",
+          "spec.resources", "--cpu, --memory, --gpu",
+          "spec.resources.gpu", "--gpu",
+          "spec.resources.memory", "--memory");
 
-private RunnerProgress() {}
+  private RunnerProgress() {}
 
   /**
    * Until it serves.
@@ -46,7 +47,8 @@ private RunnerProgress() {}
             .toList();
     var stuck = unwell.stream().filter(condition -> needsTenant(condition.getReason())).findFirst();
     if (stuck.isPresent()) {
-      return new Progress.Stuck(stuck.get().getReason() + ": " + withOptions(Conditions.words(stuck.get())));
+      return new Progress.Stuck(
+          stuck.get().getReason() + ": " + withOptions(Conditions.words(stuck.get())));
     }
     // One that is ready may still wait for more pods.
     if (unwell.isEmpty() && Conditions.isTrue(status.conditions(), "Ready")) {
@@ -55,16 +57,23 @@ private RunnerProgress() {}
     return new Progress.Underway(
         unwell.stream()
             .findFirst()
-            .map(Conditions::words).map(RunnerProgress::withOptions)
+            .map(Conditions::words)
+            .map(RunnerProgress::withOptions)
             .orElse("the operator works on the runner"));
   }
 
   /** The operator speaks of fields; who runs the command knows them as options. */
   private static String withOptions(String message) {
-    return FIELD.matcher(message).replaceAll(field -> OPTIONS.containsKey(field.group()) ? "$0 (" + OPTIONS.get(field.group()) + ")" : "$0");
+    return FIELD
+        .matcher(message)
+        .replaceAll(
+            field ->
+                OPTIONS.containsKey(field.group())
+                    ? "$0 (" + OPTIONS.get(field.group()) + ")"
+                    : "$0");
   }
 
-/** What no waiting changes. */
+  /** What no waiting changes. */
   private static boolean needsTenant(String word) {
     return ConditionReason.parse(RunnerReason.class, word)
         .filter(reason -> reason.actor() == Actor.TENANT)

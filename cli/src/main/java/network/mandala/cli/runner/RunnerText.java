@@ -21,8 +21,10 @@ final class RunnerText {
             .formatted(runner.getMetadata().getName(), runner.getSpec().model().id());
     var context = context(runner.getStatus());
     int callers = runner.getSpec().limits().maxConcurrent();
-var atOnce = callers == 1 ? "1 caller at a time" : callers + " callers at once";
-return context == null ? serves + ": " + atOnce : serves + ": %d tokens for prompt and answer together, %s".formatted(context, atOnce);
+    var atOnce = callers == 1 ? "1 caller at a time" : callers + " callers at once";
+    return context == null
+        ? serves + ": " + atOnce
+        : serves + ": %d tokens for prompt and answer together, %s".formatted(context, atOnce);
   }
 
   /** Null where it is not known, or there is none. */

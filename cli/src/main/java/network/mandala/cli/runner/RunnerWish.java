@@ -28,14 +28,17 @@ public record RunnerWish(
     Integer gpu,
     Long priceIn,
     Long priceOut,
-    JobType jobType, Integer contextWindow, Integer callers) {
+    JobType jobType,
+    Integer contextWindow,
+    Integer callers) {
 
   /** The fields of the Runner that the command line writes. */
   Map<String, Object> spec() {
     var model = new LinkedHashMap<String, Object>();
     model.put("id", modelId);
     put(model, "source", source);
-    put(model, "sha256", sha256); put(model, "contextWindow", contextWindow);
+    put(model, "sha256", sha256);
+    put(model, "contextWindow", contextWindow);
     var resources = new LinkedHashMap<String, Object>();
     put(resources, "cpu", cpu);
     put(resources, "memory", memory);
@@ -47,7 +50,8 @@ public record RunnerWish(
     spec.put("backend", backend.name().toLowerCase(Locale.ROOT));
     spec.put("model", model);
     put(spec, "resources", resources);
-    put(spec, "pricing", pricing); put(spec, "limits", callers == null ? null : Map.of("maxConcurrent", callers));
+    put(spec, "pricing", pricing);
+    put(spec, "limits", callers == null ? null : Map.of("maxConcurrent", callers));
     put(spec, "jobTypes", jobType == null ? null : List.of(jobType.name()));
     return spec;
   }

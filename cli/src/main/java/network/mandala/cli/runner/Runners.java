@@ -1,12 +1,12 @@
 package network.mandala.cli.runner;
 
-import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
-import java.util.concurrent.TimeUnit;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import network.mandala.cli.connection.ServerSideApply;
 import network.mandala.cli.console.Console;
 import network.mandala.cli.console.Failure;
@@ -17,7 +17,7 @@ import network.mandala.crds.runner.Runner;
 /** The Runners of a cluster, as the command line reads and writes them. */
 public final class Runners {
   private static final String NAMESPACE = "mandala-project-";
-private static final int FACTS_SECONDS = 10;
+  private static final int FACTS_SECONDS = 10;
 
   private final KubernetesClient client;
   private final Console console;
@@ -54,8 +54,12 @@ private static final int FACTS_SECONDS = 10;
   /** Pods tell of their model a moment after they are ready; those of other images may never. */
   Runner awaitFacts(Runner ready) {
     try {
-      var told = resource(project(ready), ready.getMetadata().getName())
-          .waitUntilCondition(runner -> runner == null || runner.getStatus().model() != null, FACTS_SECONDS, TimeUnit.SECONDS);
+      var told =
+          resource(project(ready), ready.getMetadata().getName())
+              .waitUntilCondition(
+                  runner -> runner == null || runner.getStatus().model() != null,
+                  FACTS_SECONDS,
+                  TimeUnit.SECONDS);
       return told == null ? ready : told;
     } catch (KubernetesClientTimeoutException untold) {
       return ready;

@@ -18,7 +18,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RunnerTest {
   @Test
   void onlyWhatWasSaidIsWritten() {
-    var wish = new RunnerWish(Backend.MOCK, "tiny", null, null, null, null, null, null, null, null, null, null);
+    var wish =
+        new RunnerWish(
+            Backend.MOCK, "tiny", null, null, null, null, null, null, null, null, null, null);
     var all =
         new RunnerWish(
             Backend.LLAMA_CPP,
@@ -30,7 +32,9 @@ class RunnerTest {
             1,
             10L,
             20L,
-            JobType.EMBEDDING, 8192, 2);
+            JobType.EMBEDDING,
+            8192,
+            2);
 
     assertThat(wish.spec()).isEqualTo(Map.of("backend", "mock", "model", Map.of("id", "tiny")));
     assertThat(all.spec())
@@ -39,7 +43,9 @@ class RunnerTest {
                 "backend",
                 "llama_cpp",
                 "model",
-                Map.of("id", "tiny", "source", "oci:///a@b", "sha256", "c", "contextWindow", 8192), "limits", Map.of("maxConcurrent", 2),
+                Map.of("id", "tiny", "source", "oci:///a@b", "sha256", "c", "contextWindow", 8192),
+                "limits",
+                Map.of("maxConcurrent", 2),
                 "resources",
                 Map.of("cpu", "1", "memory", "2Gi", "gpu", 1),
                 "pricing",
@@ -94,7 +100,8 @@ class RunnerTest {
             "{\"type\": \"Ready\", \"status\": \"False\", \"reason\": \"ModelTooLarge\","
                 + " \"message\": \"Raise spec.resources.memory.\"}");
 
-    assertThat(RunnerProgress.serving(refused, 1)).isEqualTo(new Stuck("ModelTooLarge: Raise spec.resources.memory (--memory)."));
+    assertThat(RunnerProgress.serving(refused, 1))
+        .isEqualTo(new Stuck("ModelTooLarge: Raise spec.resources.memory (--memory)."));
     assertThat(RunnerProgress.serving(null, 1)).isInstanceOf(Stuck.class);
   }
 
@@ -111,7 +118,8 @@ class RunnerTest {
             Runner.class);
 
     assertThat(RunnerText.serves(runner))
-        .isEqualTo("runner smol serves tiny: 4096 tokens for prompt and answer together, 4 callers at once");
+        .isEqualTo(
+            "runner smol serves tiny: 4096 tokens for prompt and answer together, 4 callers at once");
     assertThat(RunnerText.table(List.of(runner)).lines().toList())
         .satisfiesExactly(
             head -> assertThat(head).contains("CONTEXT"), row -> assertThat(row).contains("4096"));

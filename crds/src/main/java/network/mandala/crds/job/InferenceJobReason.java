@@ -103,8 +103,12 @@ public enum InferenceJobReason implements ConditionReason {
       Actor.TENANT,
       "The namespace does not belong to a Project.",
       "Create the InferenceJob in the namespace of a Project."),
-  TOO_MANY_WINDOWS("TooManyWindows", Actor.TENANT, "The session has 10,000 windows, which is the most.", "Make another job with larger windows in spec.session."),
-INVALID_SPEC(
+  TOO_MANY_WINDOWS(
+      "TooManyWindows",
+      Actor.TENANT,
+      "The session has 10,000 windows, which is the most.",
+      "Make another job with larger windows in spec.session."),
+  INVALID_SPEC(
       "InvalidSpec",
       Actor.TENANT,
       "The spec contradicts itself or the configuration of the node; the message names the field.",

@@ -28,12 +28,16 @@ public final class MessagesReader {
   /**
    * @throws ApiError with the first thing that is wrong
    */
-  public static Conversation read(String body) { var conversation = readPrompt(body);
-if (conversation.maxTokens() == null) { throw ApiError.invalid("max_tokens", "is missing"); }
-return conversation; }
+  public static Conversation read(String body) {
+    var conversation = readPrompt(body);
+    if (conversation.maxTokens() == null) {
+      throw ApiError.invalid("max_tokens", "is missing");
+    }
+    return conversation;
+  }
 
-/** The same where nothing is to be written, so that max_tokens may be missing. */
-public static Conversation readPrompt(String body) {
+  /** The same where nothing is to be written, so that max_tokens may be missing. */
+  public static Conversation readPrompt(String body) {
     var members = Members.parse(body);
     members.refuse(UNSUPPORTED);
     var messages = new ArrayList<Message>();

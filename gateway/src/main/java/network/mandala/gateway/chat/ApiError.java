@@ -12,7 +12,7 @@ import network.mandala.gateway.call.Refused;
 public final class ApiError extends RuntimeException {
   private static final String INVALID = "invalid_request_error";
   private static final String SERVER = "server_error";
-private static final String NO_MONEY = "insufficient_quota";
+  private static final String NO_MONEY = "insufficient_quota";
 
   private final int status;
   private final String type;
@@ -88,10 +88,17 @@ private static final String NO_MONEY = "insufficient_quota";
     return new ApiError(401, INVALID, "invalid_api_key", null, message);
   }
 
-  /** @param others a sentence about the models that there are */
+  /**
+   * @param others a sentence about the models that there are
+   */
   public static ApiError noSuchModel(String model, String others) {
-    return new ApiError(404, INVALID, "model_not_found", "model",
-        "The model '%s' does not exist, or this key's project may not use it. %s".formatted(model, others));
+    return new ApiError(
+        404,
+        INVALID,
+        "model_not_found",
+        "model",
+        "The model '%s' does not exist, or this key's project may not use it. %s"
+            .formatted(model, others));
   }
 
   public static ApiError noSuchPath(String method, String path) {
@@ -120,16 +127,17 @@ private static final String NO_MONEY = "insufficient_quota";
 
   /** Theirs is 429 too, by which clients raise the error that programs look for. */
   public static ApiError noMoney(String message) {
-    return new ApiError(429, NO_MONEY, NO_MONEY, null, message)
-        .neverAgain();
+    return new ApiError(429, NO_MONEY, NO_MONEY, null, message).neverAgain();
   }
 
   /** Agents have loops of their own, which take every 429 for a rate limit and try for ever. */
   public ApiError forAgent() {
-    return type.equals(NO_MONEY) ? new ApiError(402, type, code, param, getMessage()).neverAgain() : this;
+    return type.equals(NO_MONEY)
+        ? new ApiError(402, type, code, param, getMessage()).neverAgain()
+        : this;
   }
 
-public static ApiError internal() {
+  public static ApiError internal() {
     return new ApiError(500, SERVER, "internal_error", null, "the node could not answer");
   }
 
@@ -149,8 +157,11 @@ public static ApiError internal() {
               INVALID,
               "invalid_value",
               null,
-              refused.details().stream().reduce("the model '%s' does not take this call".formatted(model), (text, why) -> text + ": " + why));
-case "runner-timeout" ->
+              refused.details().stream()
+                  .reduce(
+                      "the model '%s' does not take this call".formatted(model),
+                      (text, why) -> text + ": " + why));
+      case "runner-timeout" ->
           new ApiError(
                   504, SERVER, "timeout", null, "the model took too long: ask for fewer tokens")
               .neverAgain();

@@ -146,9 +146,11 @@ public final class Written {
     return this;
   }
 
-  public boolean isEmpty() { return text.isEmpty() && thoughts.isEmpty() && calls.isEmpty(); }
+  public boolean isEmpty() {
+    return text.isEmpty() && thoughts.isEmpty() && calls.isEmpty();
+  }
 
-public String text() {
+  public String text() {
     return text.toString();
   }
 

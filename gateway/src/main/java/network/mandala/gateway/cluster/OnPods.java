@@ -1,9 +1,9 @@
 package network.mandala.gateway.cluster;
 
-import java.util.OptionalLong;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -83,9 +83,12 @@ final class OnPods implements Place, Runner {
         });
   }
 
-  @Override public OptionalLong countTokens(JsonNode chat) { return call(runner -> runner.countTokens(chat)); }
+  @Override
+  public OptionalLong countTokens(JsonNode chat) {
+    return call(runner -> runner.countTokens(chat));
+  }
 
-private <T> T call(Function<Runner, T> work) {
+  private <T> T call(Function<Runner, T> work) {
     try {
       return work.apply(open.apply(pod));
     } catch (RunnerFailed e) {

@@ -33,9 +33,9 @@ final class Places {
   private final Map<String, Long> turns = new HashMap<>();
 
   /** The pod that answered each project last, and so has read its chat. */
-private final Map<String, URI> lastPods = new HashMap<>();
+  private final Map<String, URI> lastPods = new HashMap<>();
 
-private long turn;
+  private long turn;
   private List<URI> pods = List.of();
   private int atOnce;
   private int mostWaiting;
@@ -56,7 +56,8 @@ private long turn;
     this.pods = List.copyOf(ready);
     this.atOnce = atOnce;
     this.mostWaiting = mostWaiting;
-    restsUntil.keySet().retainAll(ready); lastPods.values().retainAll(ready);
+    restsUntil.keySet().retainAll(ready);
+    lastPods.values().retainAll(ready);
     handOut();
   }
 
@@ -109,7 +110,10 @@ private long turn;
     return me.place().join();
   }
 
-  synchronized void give(URI pod, String project) { if (!project.isEmpty() && pods.contains(pod)) { lastPods.put(project, pod); }
+  synchronized void give(URI pod, String project) {
+    if (!project.isEmpty() && pods.contains(pod)) {
+      lastPods.put(project, pod);
+    }
     busy.computeIfPresent(pod, (key, calls) -> calls == 1 ? null : calls - 1);
     running.computeIfPresent(project, (key, calls) -> calls == 1 ? null : calls - 1);
     handOut();
@@ -153,7 +157,8 @@ private long turn;
                       .thenComparing(waiter -> turns.getOrDefault(waiter.project(), 0L)))
               .orElseThrow();
       waiting.remove(next);
-      var chosen = podWithChat(next.project()).orElse(pod.get()); busy.merge(chosen, 1, Integer::sum);
+      var chosen = podWithChat(next.project()).orElse(pod.get());
+      busy.merge(chosen, 1, Integer::sum);
       running.merge(next.project(), 1, Integer::sum);
       turns.put(next.project(), ++turn);
       next.place().complete(chosen);
@@ -174,15 +179,14 @@ private long turn;
     return restsUntil.containsKey(pod) && restsUntil.get(pod) - now > 0;
   }
 
-private Optional<URI> free() {
+  private Optional<URI> free() {
     return pods.stream().filter(pod -> busy.getOrDefault(pod, 0) < atOnce).min(byCalls());
   }
 
   /** One that could not be reached would otherwise have the fewest for ever. */
   private Comparator<URI> byCalls() {
     long now = nanoTime.getAsLong();
-    return Comparator.<URI, Boolean>comparing(
-            pod -> rests(pod, now))
+    return Comparator.<URI, Boolean>comparing(pod -> rests(pod, now))
         .thenComparing(pod -> busy.getOrDefault(pod, 0));
   }
 

@@ -1,9 +1,9 @@
 package network.mandala.gateway.openai;
 
-import java.util.function.Consumer;
-import java.util.function.Function;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import network.mandala.gateway.call.CallerGone;
 import network.mandala.gateway.call.Refused;
 import network.mandala.gateway.chat.AnswerDelta;
@@ -50,13 +50,17 @@ final class Answering {
    * @throws ApiError if there is no answer
    */
   String whole() {
- return answer(runner -> written.whole(runner.ask(call.endpoint().runnerPath(), call.body())));
- }
+    return answer(runner -> written.whole(runner.ask(call.endpoint().runnerPath(), call.body())));
+  }
 
- /** The same, collected from the runner's stream: nothing is lost at the time limit. */
- String collected() { return answer(runner -> flowing(runner, piece -> {})); }
+  /** The same, collected from the runner's stream: nothing is lost at the time limit. */
+  String collected() {
+    return answer(runner -> flowing(runner, piece -> {}));
+  }
 
- private String answer(Function<Runner, Written> work) { try (paid) { paid.run(work);
+  private String answer(Function<Runner, Written> work) {
+    try (paid) {
+      paid.run(work);
       return writer.whole(written, written.settle(paid));
     } catch (Refused e) {
       throw ApiError.of(e, call.model());
@@ -89,12 +93,10 @@ final class Answering {
   }
 
   /** What a slow model has written in its time is an answer too, and is paid. */
-  private Written flowing(Runner runner, Consumer<AnswerDelta> pieces) {call.body().put("stream", true).putObject("stream_options").put("include_usage", true);
+  private Written flowing(Runner runner, Consumer<AnswerDelta> pieces) {
+    call.body().put("stream", true).putObject("stream_options").put("include_usage", true);
     try {
-      runner.ask(
-          call.endpoint().runnerPath(),
-          call.body(),
-          event -> written.event(event, pieces));
+      runner.ask(call.endpoint().runnerPath(), call.body(), event -> written.event(event, pieces));
       return written.complete();
     } catch (RunnerFailed e) {
       if (e.isTimeout() && !written.isEmpty()) {

@@ -50,12 +50,14 @@ record ModelCall(
         conversation);
   }
 
-  /** Whether a part of the answer is of use: half a call of a tool, or half of some JSON, is not. */
+  /**
+   * Whether a part of the answer is of use: half a call of a tool, or half of some JSON, is not.
+   */
   boolean wantsPlainText() {
     return conversation == null || (conversation.tools().isEmpty() && conversation.json() == null);
   }
 
-int promptBytes() {
+  int promptBytes() {
     return texts.stream().mapToInt(text -> text.getBytes(StandardCharsets.UTF_8).length).sum();
   }
 

@@ -1,28 +1,33 @@
 package network.mandala.gateway.openai;
 
-import network.mandala.crds.runner.Payment;
-import network.mandala.gateway.metering.Rates;
-import java.util.stream.Collectors;
-import java.math.BigDecimal;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.math.BigDecimal;
 import java.util.List;
+import java.util.stream.Collectors;
+import network.mandala.crds.runner.Payment;
+import network.mandala.gateway.metering.Rates;
 import network.mandala.gateway.pool.ServedModel;
 
 /** What {@code /v1/models} says. Pure. */
 final class Models {
   private static final int MOST_NAMED = 20;
 
-private Models() {}
+  private Models() {}
 
   /** For who has asked for another one: the models with their prices, in a sentence. */
   static String offer(List<ServedModel> models) {
     if (models.isEmpty()) {
       return "No model answers for it now: ask the provider, or serve one with 'mandala runner create'.";
     }
-    return models.stream().limit(MOST_NAMED)
+    return models.stream()
+        .limit(MOST_NAMED)
         .map(model -> "%s (%s)".formatted(model.id(), price(model)))
-        .collect(Collectors.joining(", ", "It may use ", models.size() > MOST_NAMED ? " and more: see GET /v1/models." : "."));
+        .collect(
+            Collectors.joining(
+                ", ",
+                "It may use ",
+                models.size() > MOST_NAMED ? " and more: see GET /v1/models." : "."));
   }
 
   private static String price(ServedModel model) {
@@ -32,7 +37,8 @@ private Models() {}
     }
     return rates.timeMillisatoshis() > 0
         ? "%s satoshis for 1000 seconds".formatted(satoshis(rates.timeMillisatoshis()))
-        : "%s satoshis for 1000 tokens read, %s for 1000 written".formatted(satoshis(rates.inputMillisatoshis()), satoshis(rates.outputMillisatoshis()));
+        : "%s satoshis for 1000 tokens read, %s for 1000 written"
+            .formatted(satoshis(rates.inputMillisatoshis()), satoshis(rates.outputMillisatoshis()));
   }
 
   private static String satoshis(long millisatoshis) {

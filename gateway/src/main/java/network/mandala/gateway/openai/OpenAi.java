@@ -1,9 +1,6 @@
 package network.mandala.gateway.openai;
 
-import network.mandala.gateway.anthropic.MessagesReader;
-import network.mandala.gateway.runner.RunnerFailed;
 import java.nio.charset.StandardCharsets;
-import network.mandala.identity.Sha256;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
@@ -12,6 +9,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 import network.mandala.crds.runner.JobType;
 import network.mandala.gateway.anthropic.AnthropicError;
+import network.mandala.gateway.anthropic.MessagesReader;
 import network.mandala.gateway.anthropic.MessagesWriter;
 import network.mandala.gateway.call.RateLimit;
 import network.mandala.gateway.call.Refused;
@@ -25,7 +23,9 @@ import network.mandala.gateway.paid.PaidCalls;
 import network.mandala.gateway.paid.Terms;
 import network.mandala.gateway.pool.Pools;
 import network.mandala.gateway.pool.ServedModel;
+import network.mandala.gateway.runner.RunnerFailed;
 import network.mandala.gateway.trace.CallSpan;
+import network.mandala.identity.Sha256;
 import network.mandala.ledger.apikey.ApiKey;
 import network.mandala.ledger.apikey.ApiKeys;
 import network.mandala.ledger.database.LedgerUnavailable;
@@ -37,7 +37,7 @@ public final class OpenAi {
   private static final Logger log = LoggerFactory.getLogger(OpenAi.class);
   private static final String JSON = "application/json";
   private static final String MODELS = "/v1/models";
-private static final String COUNT_TOKENS = "/v1/messages/count_tokens";
+  private static final String COUNT_TOKENS = "/v1/messages/count_tokens";
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final int ID_BYTES = 32;
 
@@ -100,10 +100,11 @@ private static final String COUNT_TOKENS = "/v1/messages/count_tokens";
       return Reply.json(200, Models.one(model).toString());
     }
     if (request.method().equals("POST") && path.equals(COUNT_TOKENS)) {
-  callers.count(key);
-  return countTokens(key, ModelCall.of(Endpoint.MESSAGES, MessagesReader.readPrompt(request.body()), false));
-}
-var endpoint =
+      callers.count(key);
+      return countTokens(
+          key, ModelCall.of(Endpoint.MESSAGES, MessagesReader.readPrompt(request.body()), false));
+    }
+    var endpoint =
         Arrays.stream(Endpoint.values())
             .filter(known -> request.method().equals("POST") && known.path().equals(path))
             .findFirst()
@@ -125,21 +126,31 @@ var endpoint =
   }
 
   /** The model of a call that it can answer, and that is not one too many. */
-private ServedModel admit(ApiKey key, ModelCall call) { var model = model(call.model(), Optional.of(key.project()));
+  private ServedModel admit(ApiKey key, ModelCall call) {
+    var model = model(call.model(), Optional.of(key.project()));
     requireAble(call, model);
     int perMinute = model.limits().perMinute();
     if (!ofModels.allows(key.id() + " " + model.id(), perMinute, clock.instant())) {
       throw ApiError.tooOften(perMinute, MINUTE);
     }
-    return model; }
+    return model;
+  }
 
   /** Costs nothing, but waits for a place as any call does. */
   private Reply countTokens(ApiKey key, ModelCall call) {
     var model = admit(key, call);
     Sizes.requireBytes(call, model);
     try (var place = pools.take(model.id(), Optional.of(key.project()))) {
-      long tokens = place.runner().countTokens(call.body())
-          .orElseThrow(() -> ApiError.unsupportedBut("count_tokens", "the runner of the model '%s' cannot count; read usage in its answers".formatted(model.id())));
+      long tokens =
+          place
+              .runner()
+              .countTokens(call.body())
+              .orElseThrow(
+                  () ->
+                      ApiError.unsupportedBut(
+                          "count_tokens",
+                          "the runner of the model '%s' cannot count; read usage in its answers"
+                              .formatted(model.id())));
       return Reply.json(200, "{\"input_tokens\":" + tokens + "}");
     } catch (RunnerFailed e) {
       log.warn("A runner did not count tokens: {}", e.getMessage());
@@ -149,8 +160,10 @@ private ServedModel admit(ApiKey key, ModelCall call) { var model = model(call.m
     }
   }
 
-private Reply ask(ApiKey key, ModelCall call) { var project = Optional.of(key.project()); var model = admit(key, call);
-int most = Sizes.mostTokens(call, model);
+  private Reply ask(ApiKey key, ModelCall call) {
+    var project = Optional.of(key.project());
+    var model = admit(key, call);
+    int most = Sizes.mostTokens(call, model);
     var id = new byte[ID_BYTES];
     random.nextBytes(id);
     var answerId = call.endpoint().prefix() + HexFormat.of().formatHex(id, 0, ID_BYTES / 2);
@@ -167,7 +180,10 @@ int most = Sizes.mostTokens(call, model);
     PaidCall paid;
     try {
       var payer = calls.balance(terms, model, key);
-      paid = calls.begin(terms, model, payer, project); } catch (Refused e) { var error = ApiError.of(e, call.model()); throw key.agent().isEmpty() ? error : error.forAgent();
+      paid = calls.begin(terms, model, payer, project);
+    } catch (Refused e) {
+      var error = ApiError.of(e, call.model());
+      throw key.agent().isEmpty() ? error : error.forAgent();
     }
     if (call.endpoint() == Endpoint.EMBEDDINGS) {
       return embeddings(call, paid);
@@ -175,11 +191,16 @@ int most = Sizes.mostTokens(call, model);
     call.body().put("max_tokens", most).put("cache_salt", cacheSalt(key));
     var answering = new Answering(call, paid, writer(call, answerId), answerId);
     // Runners that know tools, llama.cpp and vLLM, are known to stream too.
-return call.stream()
+    return call.stream()
         ? new Reply.Flow(sink -> flow(answering, sink, call.endpoint()))
-        : Reply.json(200, model.tools() && call.wantsPlainText() ? answering.collected() : answering.whole()); }
+        : Reply.json(
+            200,
+            model.tools() && call.wantsPlainText() ? answering.collected() : answering.whole());
+  }
 
-  /** Runners reuse what they have read only between calls with the same salt: those of a project. */
+  /**
+   * Runners reuse what they have read only between calls with the same salt: those of a project.
+   */
   private static String cacheSalt(ApiKey key) {
     return HexFormat.of().formatHex(Sha256.of(key.projectId().getBytes(StandardCharsets.UTF_8)));
   }

@@ -17,11 +17,15 @@ final class Sizes {
 
   private Sizes() {}
 
-  /** @throws ApiError if the text has more bytes than are sent to the model's runner */
+  /**
+   * @throws ApiError if the text has more bytes than are sent to the model's runner
+   */
   static void requireBytes(ModelCall call, ServedModel model) {
     int most = model.limits().promptBytes();
     if (call.promptBytes() > most) {
-      throw ApiError.tooLong(call.endpoint().text(), "the text has %d bytes, and at most %d are taken".formatted(call.promptBytes(), most));
+      throw ApiError.tooLong(
+          call.endpoint().text(),
+          "the text has %d bytes, and at most %d are taken".formatted(call.promptBytes(), most));
     }
   }
 
@@ -34,7 +38,7 @@ final class Sizes {
     var limits = model.limits();
     var endpoint = call.endpoint();
     requireBytes(call, model);
-if (endpoint == Endpoint.EMBEDDINGS) {
+    if (endpoint == Endpoint.EMBEDDINGS) {
       return 0;
     }
     int window = model.contextWindow();

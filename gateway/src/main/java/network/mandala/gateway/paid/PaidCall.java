@@ -3,7 +3,6 @@ package network.mandala.gateway.paid;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.List;
 import java.util.function.Function;
 import network.mandala.gateway.call.Refused;
 import network.mandala.gateway.metering.JdbiMetering;
@@ -24,7 +23,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class PaidCall implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(PaidCall.class);
-  
 
   private final String nodeId;
   private final Terms terms;
@@ -78,8 +76,6 @@ public final class PaidCall implements AutoCloseable {
       throw e;
     }
   }
-
-  
 
   private Duration elapsed() {
     return Duration.ofNanos(System.nanoTime() - start);

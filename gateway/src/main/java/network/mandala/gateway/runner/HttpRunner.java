@@ -1,8 +1,8 @@
 package network.mandala.gateway.runner;
 
-import java.util.OptionalLong;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /** What all runners behind HTTP have in common. */
@@ -10,7 +10,7 @@ abstract sealed class HttpRunner implements Runner
     permits ContractRunner, LlamaCppRunner, VllmRunner {
   static final int NOT_FOUND = 404;
 
-final RunnerClient client;
+  final RunnerClient client;
   final RunnerSettings settings;
 
   HttpRunner(RunnerClient client, RunnerSettings settings) {
@@ -47,7 +47,7 @@ final RunnerClient client;
     return client.post("/tokenize", chat);
   }
 
-/** A chat comes again with each turn; llama.cpp reads only what is new in it, if it may. */
+  /** A chat comes again with each turn; llama.cpp reads only what is new in it, if it may. */
   private JsonNode asked(JsonNode body) {
     return settings.cachesPrompts() && (body.has("messages") || body.has("prompt"))
         ? body.<ObjectNode>deepCopy().put("cache_prompt", true)

@@ -78,10 +78,12 @@ final class LlamaCppRunner extends HttpRunner {
   @Override
   JsonNode tokenize(JsonNode chat) {
     var text = client.post("/apply-template", chat).path("prompt").asText();
-    return client.post("/tokenize", JsonNodeFactory.instance.objectNode().put("content", text).put("add_special", true));
+    return client.post(
+        "/tokenize",
+        JsonNodeFactory.instance.objectNode().put("content", text).put("add_special", true));
   }
 
-@Override
+  @Override
   public boolean knowsTools() {
     return true;
   }

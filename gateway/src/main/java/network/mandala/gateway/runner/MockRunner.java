@@ -1,10 +1,10 @@
 package network.mandala.gateway.runner;
 
-import java.util.OptionalLong;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /** Runs nothing: the older node's stand-in, for trying out and for tests. */
@@ -66,9 +66,12 @@ final class MockRunner implements Runner {
     events.accept(last);
   }
 
-  @Override public OptionalLong countTokens(JsonNode chat) { return OptionalLong.of(infer(job(chat)).inputTokens()); }
+  @Override
+  public OptionalLong countTokens(JsonNode chat) {
+    return OptionalLong.of(infer(job(chat)).inputTokens());
+  }
 
-private static Job job(JsonNode body) {
+  private static Job job(JsonNode body) {
     var messages = body.path("messages");
     var prompt =
         body.path("prompt").asText(messages.path(messages.size() - 1).path("content").asText());

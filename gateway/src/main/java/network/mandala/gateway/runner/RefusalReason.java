@@ -1,13 +1,15 @@
 package network.mandala.gateway.runner;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.regex.Pattern;
-import java.util.Optional;
 import java.util.Arrays;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Why a runner refuses a call. Its own sentence is not passed on: it could quote the prompt. */
 enum RefusalReason {
-  TEMPLATE("Jinja Exception|template does not take", "its template does not take these messages: do user and assistant take turns?"),
+  TEMPLATE(
+      "Jinja Exception|template does not take",
+      "its template does not take these messages: do user and assistant take turns?"),
   NO_EMBEDDINGS("makes no embeddings|does not support [Ee]mbeddings", "it makes no embeddings"),
   EMBEDDINGS_ONLY("makes embeddings only", "it makes embeddings only: ask at /v1/embeddings"),
   LABELS_ONLY("makes labels only", "it makes labels only: ask at /infer");

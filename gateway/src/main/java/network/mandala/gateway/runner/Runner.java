@@ -1,8 +1,8 @@
 package network.mandala.gateway.runner;
 
-import java.util.OptionalLong;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /** A program that runs models. Safe for any number of threads. */
@@ -61,7 +61,9 @@ public interface Runner {
    *
    * @throws RunnerFailed if it fails or takes too long
    */
-  default OptionalLong countTokens(JsonNode chat) { return OptionalLong.empty(); }
+  default OptionalLong countTokens(JsonNode chat) {
+    return OptionalLong.empty();
+  }
 
-boolean isHealthy();
+  boolean isHealthy();
 }

@@ -1,9 +1,9 @@
 package network.mandala.gateway.runner;
 
-import java.io.BufferedInputStream;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -83,17 +83,24 @@ public final class RunnerClient {
     return post(path, body, RunnerClient::json);
   }
 
-  /** Passes on each event's data of a stream of server-sent events, until it ends. The answer of a server that does not stream is one event. */
+  /**
+   * Passes on each event's data of a stream of server-sent events, until it ends. The answer of a
+   * server that does not stream is one event.
+   */
   public void events(String path, JsonNode body, Consumer<JsonNode> events) {
     post(
         path,
         body,
         in -> {
           var peeked = new BufferedInputStream(in);
-peeked.mark(1);
-boolean isWhole = peeked.read() == '{';
-peeked.reset();
-if (isWhole) { events.accept(json(peeked)); } else { read(peeked, events); }
+          peeked.mark(1);
+          boolean isWhole = peeked.read() == '{';
+          peeked.reset();
+          if (isWhole) {
+            events.accept(json(peeked));
+          } else {
+            read(peeked, events);
+          }
           return true;
         });
   }

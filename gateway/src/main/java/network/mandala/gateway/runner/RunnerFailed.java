@@ -1,9 +1,9 @@
 package network.mandala.gateway.runner;
 
-import network.mandala.gateway.call.Refused;
-import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
 import java.util.Optional;
+import network.mandala.gateway.call.Refused;
 
 /** A runner did not answer as it should. The message has nothing of what it said. */
 public final class RunnerFailed extends RuntimeException {
@@ -15,20 +15,24 @@ public final class RunnerFailed extends RuntimeException {
 
   private final boolean timeout;
   private final int status;
-  private final ContextExceeded contextExceeded; private final List<String> reasons;
+  private final ContextExceeded contextExceeded;
+  private final List<String> reasons;
 
   private RunnerFailed(String message, boolean timeout, int status, Throwable cause) {
     super(message, cause);
     this.timeout = timeout;
     this.status = status;
-    this.contextExceeded = null; this.reasons = List.of();
+    this.contextExceeded = null;
+    this.reasons = List.of();
   }
 
   private RunnerFailed(ContextExceeded why) {
     super("the prompt is too long for the model");
     this.timeout = false;
     this.status = BAD_REQUEST;
-    this.contextExceeded = why; this.reasons = List.of(why.sentence()); }
+    this.contextExceeded = why;
+    this.reasons = List.of(why.sentence());
+  }
 
   private RunnerFailed(RefusalReason why) {
     super("the runner refuses the call: " + why.sentence());
@@ -65,8 +69,9 @@ public final class RunnerFailed extends RuntimeException {
    */
   static RunnerFailed answering(int status, JsonNode answer) {
     // Whatever the status: llama-server takes some of these for faults of its own.
-var reason = RefusalReason.read(answer);
-if (reason.isPresent()) { return new RunnerFailed(reason.get());
+    var reason = RefusalReason.read(answer);
+    if (reason.isPresent()) {
+      return new RunnerFailed(reason.get());
     }
     var why =
         status == BAD_REQUEST ? ContextExceeded.read(answer) : Optional.<ContextExceeded>empty();
@@ -109,13 +114,17 @@ if (reason.isPresent()) { return new RunnerFailed(reason.get());
       return new Refused(504, "runner-timeout");
     }
     return switch (status) {
-      case BAD_REQUEST -> new Refused(status, contextExceeded == null ? "runner-refused" : "context-window-exceeded", reasons);
+      case BAD_REQUEST ->
+          new Refused(
+              status,
+              contextExceeded == null ? "runner-refused" : "context-window-exceeded",
+              reasons);
       case FULL -> new Refused(status, "capacity-exhausted");
       default -> new Refused(500, "internal-error");
     };
   }
 
-public boolean isTimeout() {
+  public boolean isTimeout() {
     return timeout;
   }
 }

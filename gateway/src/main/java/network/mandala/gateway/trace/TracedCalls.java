@@ -19,7 +19,8 @@ public final class TracedCalls implements Function<Request, Reply> {
           "/infer/stream",
           "/v1/chat/completions",
           "/v1/responses",
-          "/v1/messages", "/v1/messages/count_tokens",
+          "/v1/messages",
+          "/v1/messages/count_tokens",
           "/v1/completions",
           "/v1/embeddings");
 

@@ -53,7 +53,7 @@ class PlacesTest {
   }
 
   @Test
-void whoWaitsLongerGetsThePlaceThatIsGivenBack() {
+  void whoWaitsLongerGetsThePlaceThatIsGivenBack() {
     places.set(List.of(A), 1, 2);
     places.take("busy", NOT);
     var first = waiting("one");

@@ -1,8 +1,5 @@
 package network.mandala.gateway.runner;
 
-import network.mandala.gateway.chat.ApiError;
-import network.mandala.gateway.chat.Written;
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -24,11 +21,14 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
+import network.mandala.gateway.chat.ApiError;
+import network.mandala.gateway.chat.Written;
 import network.mandala.gateway.trace.Tracing;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runners of each kind, against servers that answer in their shapes. */
@@ -418,29 +418,40 @@ class RunnersTest {
 
   @Test
   void theAnswerOfAServerThatDoesNotStreamIsOneEvent() {
-    answer("/v1/chat/completions", "{\"choices\":[{\"message\":{\"content\":\"Paris\"},\n\"finish_reason\":\"stop\"}]}");
+    answer(
+        "/v1/chat/completions",
+        "{\"choices\":[{\"message\":{\"content\":\"Paris\"},\n\"finish_reason\":\"stop\"}]}");
     var written = new Written("call_", false);
 
-    open(RunnerKind.VLLM, Duration.ofSeconds(30)).ask("/v1/chat/completions", JsonNodeFactory.instance.objectNode(), event -> written.event(event, piece -> {}));
+    open(RunnerKind.VLLM, Duration.ofSeconds(30))
+        .ask(
+            "/v1/chat/completions",
+            JsonNodeFactory.instance.objectNode(),
+            event -> written.event(event, piece -> {}));
 
     assertThat(written.complete().text()).isEqualTo("Paris");
   }
 
   @ParameterizedTest
-  @CsvSource(delimiter = '|', textBlock =
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
           """
           400 | {"error":"unsupported","details":["this model makes no embeddings"]}   | it makes no embeddings
           400 | {"error":"unsupported","details":["this model makes embeddings only"]} | ask at /v1/embeddings
           500 | {"error":{"message":"Jinja Exception: a secret"}}                      | take turns?
           400 | {"error":{"message":"a secret"}}                                       | does not take this call
           """)
-  void theReasonOfARefusalReachesTheCallerAndNoneIsGuessed(int status, String said, String told) throws IOException {
+  void theReasonOfARefusalReachesTheCallerAndNoneIsGuessed(int status, String said, String told)
+      throws IOException {
     var refused = RunnerFailed.answering(status, new ObjectMapper().readTree(said)).refused();
 
-    assertThat(ApiError.of(refused, "a-model").getMessage()).endsWith(told).doesNotContain("secret");
+    assertThat(ApiError.of(refused, "a-model").getMessage())
+        .endsWith(told)
+        .doesNotContain("secret");
   }
 
-private Runner open(RunnerKind kind, Duration timeout) {
+  private Runner open(RunnerKind kind, Duration timeout) {
     var url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/");
     return Runners.open(
         new RunnerSettings(kind, url, "", 2048, timeout, ApiKey.NONE),

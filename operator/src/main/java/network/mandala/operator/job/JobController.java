@@ -1,6 +1,5 @@
 package network.mandala.operator.job;
 
-import network.mandala.operator.program.Kueue;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.javaoperatorsdk.operator.Operator;
 import java.io.IOException;
@@ -13,6 +12,7 @@ import network.mandala.operator.funding.Treasury;
 import network.mandala.operator.image.JobOutputs;
 import network.mandala.operator.kubernetes.Controllers;
 import network.mandala.operator.kubernetes.Platform;
+import network.mandala.operator.program.Kueue;
 import network.mandala.operator.program.ProgramOutput;
 import network.mandala.operator.program.ProgramSettings;
 import network.mandala.operator.telemetry.StaleResources;
@@ -77,7 +77,13 @@ public final class JobController implements AutoCloseable {
                 platform.clock()));
     var output = new ProgramOutput(Transcript.MOST_BYTES);
     var programs =
-        new JobPrograms(platform.children(), new Kueue(platform.client()), secrets, ProgramSettings.of(config), output, outputs);
+        new JobPrograms(
+            platform.children(),
+            new Kueue(platform.client()),
+            secrets,
+            ProgramSettings.of(config),
+            output,
+            outputs);
     var metrics = new JobMetrics(platform.metrics());
     metrics.watch(desk);
     var actions =

@@ -1,18 +1,18 @@
 package network.mandala.operator.job;
 
-import network.mandala.operator.program.Kueue;
-import network.mandala.crds.job.InferenceJobReason;
-import java.time.Duration;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import network.mandala.crds.job.InferenceJob;
+import network.mandala.crds.job.InferenceJobReason;
 import network.mandala.operator.image.JobOutputs;
 import network.mandala.operator.kubernetes.Children;
+import network.mandala.operator.program.Kueue;
 import network.mandala.operator.program.ProgramJob;
 import network.mandala.operator.program.ProgramOutput;
 import network.mandala.operator.program.ProgramSettings;
@@ -25,8 +25,8 @@ final class JobPrograms {
   /** A changed label starts no reconcile. */
   private static final Duration LABELS_READ_AGAIN = Duration.ofSeconds(5);
 
-private final Children children;
-private final Kueue kueue;
+  private final Children children;
+  private final Kueue kueue;
   private final JobSecrets secrets;
   private final ProgramSettings settings;
   private final ProgramOutput output;
@@ -48,12 +48,14 @@ private final Kueue kueue;
   }
 
   JobPrograms(
-      Children children, Kueue kueue,
+      Children children,
+      Kueue kueue,
       JobSecrets secrets,
       ProgramSettings settings,
       ProgramOutput output,
       JobOutputs outputs) {
-    this.children = children; this.kueue = kueue;
+    this.children = children;
+    this.kueue = kueue;
     this.secrets = secrets;
     this.settings = settings;
     this.output = output;
@@ -66,8 +68,11 @@ private final Kueue kueue;
   void start(InferenceJob job, JobProject.Open project, Context<InferenceJob> context)
       throws Postponed {
     var objection = kueue.objectionTo(job);
-if (objection.isPresent()) { throw new Postponed(new Finding(InferenceJobReason.INVALID_SPEC, objection.get()), LABELS_READ_AGAIN, 0); }
-var input = secrets.inputOf(job);
+    if (objection.isPresent()) {
+      throw new Postponed(
+          new Finding(InferenceJobReason.INVALID_SPEC, objection.get()), LABELS_READ_AGAIN, 0);
+    }
+    var input = secrets.inputOf(job);
     children.apply(
         job,
         context,

@@ -54,7 +54,9 @@ final class JobSecrets {
     return job.getMetadata().getName() + "-receipt";
   }
 
-  /** @param page from 1 */
+  /**
+   * @param page from 1
+   */
   private static String receiptOf(InferenceJob job, int page) {
     return page == 1 ? receiptOf(job) : receiptOf(job) + "-" + page;
   }
@@ -134,12 +136,15 @@ final class JobSecrets {
   /** What {@link #store(InferenceJob, Progress)} has written, by whatever process. */
   Progress progress(InferenceJob job) {
     Map<String, String> receipts = Map.of();
-int page = 0;
+    int page = 0;
     var windows = new ArrayList<JobReceipt>();
     while (true) {
       int sequence = windows.size() + 1;
-var entry = ReceiptPages.entryOf(sequence);
-if (!receipts.containsKey(entry)) { page++; receipts = data(job, receiptOf(job, page)); }
+      var entry = ReceiptPages.entryOf(sequence);
+      if (!receipts.containsKey(entry)) {
+        page++;
+        receipts = data(job, receiptOf(job, page));
+      }
       var window =
           Optional.ofNullable(receipts.get(entry))
               .flatMap(JobSecrets::parse)

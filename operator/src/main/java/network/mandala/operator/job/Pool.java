@@ -55,7 +55,8 @@ record Pool(
             && !spec.suspend()
             && !runner.isMarkedForDeletion()
             // Pods of an earlier release work while the wanted one is not Ready.
-&& (spec.endpoint() == null || Conditions.isTrue(status.conditions(), RunnerCondition.READY.word())),
+            && (spec.endpoint() == null
+                || Conditions.isTrue(status.conditions(), RunnerCondition.READY.word())),
         status.url(),
         pods * spec.limits().maxConcurrent(),
         status.load(),

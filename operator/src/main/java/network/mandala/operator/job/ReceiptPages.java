@@ -1,11 +1,11 @@
 package network.mandala.operator.job;
 
-import network.mandala.identity.job.JobReceipt;
 import java.nio.charset.StandardCharsets;
-import java.util.TreeMap;
-import java.util.Map;
-import java.util.List;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import network.mandala.identity.job.JobReceipt;
 
 /** Spreads the receipts of a session's windows over Secrets, each of which holds 1 MiB. Pure. */
 final class ReceiptPages {

@@ -96,8 +96,10 @@ final class RunnerCall {
               "The output is larger than %d bytes, which is the most that is kept. Make another job with a lower spec.maxTokens."
                   .formatted(Transcript.MOST_BYTES)));
     } catch (Windows.TooMany e) {
- return new Outcome.Failed(new Finding(InferenceJobReason.TOO_MANY_WINDOWS, InferenceJobReason.TOO_MANY_WINDOWS.cause()));
-} catch (IOException | InterruptedException e) {
+      return new Outcome.Failed(
+          new Finding(
+              InferenceJobReason.TOO_MANY_WINDOWS, InferenceJobReason.TOO_MANY_WINDOWS.cause()));
+    } catch (IOException | InterruptedException e) {
       return broken("the connection broke: " + e.getClass().getSimpleName(), transcript, startedAt);
     } catch (InsufficientFunds e) {
       return new Outcome.Unpaid(Windows.unpaid(e), e.wanted().value());

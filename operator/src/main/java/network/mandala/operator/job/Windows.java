@@ -23,7 +23,7 @@ final class Windows {
   /** The last window that a session may have is full. */
   static final class TooMany extends RuntimeException {}
 
-private final InferenceJob job;
+  private final InferenceJob job;
   private final Admission admission;
   private final JobSecrets secrets;
   private final JobMoney money;
@@ -87,8 +87,10 @@ private final InferenceJob job;
     var since = began == null ? startedAt : began;
     if (transcript.pieces() - outputTokens >= session.maxTokensPerWindow()
         || !now.isBefore(since.plusSeconds(session.windowSeconds()))) {
-      if (receipts.size() + 1 >= MOST) { throw new TooMany(); }
-close(transcript.toString(), read, transcript.pieces(), startedAt, now);
+      if (receipts.size() + 1 >= MOST) {
+        throw new TooMany();
+      }
+      close(transcript.toString(), read, transcript.pieces(), startedAt, now);
       var progress = new Progress(output.toString(), receipts);
       secrets.store(job, progress);
       if (Progress.isPaidByWindow(job.getSpec())) {

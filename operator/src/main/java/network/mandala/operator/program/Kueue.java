@@ -1,11 +1,11 @@
 package network.mandala.operator.program;
 
-import network.mandala.crds.job.InferenceJob;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.util.Optional;
-import java.util.Objects;
-import java.util.TreeMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import network.mandala.crds.job.InferenceJob;
 
 /** Kueue admits Jobs that name one of its queues in a label. Not every cluster has it. */
 public final class Kueue {
@@ -32,7 +32,9 @@ public final class Kueue {
 
   /** The labels of a job that are for Kueue. */
   static Map<String, String> labelsOf(InferenceJob job) {
-    var labels = new TreeMap<String, String>(Objects.requireNonNullElse(job.getMetadata().getLabels(), Map.of()));
+    var labels =
+        new TreeMap<String, String>(
+            Objects.requireNonNullElse(job.getMetadata().getLabels(), Map.of()));
     labels.keySet().removeIf(label -> !label.startsWith(GROUP + "/"));
     return labels;
   }

@@ -1,6 +1,5 @@
 package network.mandala.operator.program;
 
-import network.mandala.operator.image.PullPolicy;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -14,11 +13,11 @@ import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import network.mandala.crds.job.InferenceJob;
 import network.mandala.crds.job.Program;
 import network.mandala.crds.reference.SecretKey;
+import network.mandala.operator.image.PullPolicy;
 import network.mandala.operator.kubernetes.ContainerResources;
 import network.mandala.operator.kubernetes.GpuPod;
 import network.mandala.operator.kubernetes.Labels;
@@ -37,8 +36,6 @@ public final class ProgramJob {
   static final String OUTPUT = "output";
   static final String ANSWER = "answer";
   static final int PORT = 8080;
-
-  
 
   private static final String INPUT_FOLDER = "/job/input";
   private static final String OUTPUT_FOLDER = "/job/output";
@@ -82,8 +79,6 @@ public final class ProgramJob {
         .endSpec()
         .build();
   }
-
-  
 
   private static PodSpec pod(
       Program program, SecretKey input, String runtimeClassName, ProgramSettings settings) {
@@ -158,7 +153,8 @@ public final class ProgramJob {
         .withProtocol("TCP")
         .endPort()
         .withNewReadinessProbe()
-        .withPeriodSeconds(1).withTimeoutSeconds(5)
+        .withPeriodSeconds(1)
+        .withTimeoutSeconds(5)
         .withNewTcpSocket()
         .withNewPort(PORT)
         .endTcpSocket()

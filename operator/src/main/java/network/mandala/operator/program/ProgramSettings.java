@@ -12,6 +12,7 @@ import network.mandala.operator.config.NodeConfig;
 public record ProgramSettings(String outputImage, String gpuRuntimeClassName, String registryHost) {
 
   public static ProgramSettings of(NodeConfig config) {
-    return new ProgramSettings(config.images().builder(), config.gpu().runtimeClassName(), config.registry().host());
+    return new ProgramSettings(
+        config.images().builder(), config.gpu().runtimeClassName(), config.registry().host());
   }
 }

@@ -1,12 +1,11 @@
 package network.mandala.operator.runner;
 
-import io.fabric8.kubernetes.api.model.NodeSelectorTerm;
-import java.util.ArrayList;
 import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
+import io.fabric8.kubernetes.api.model.NodeSelectorTerm;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import network.mandala.crds.runner.RunnerResources;
 
 /** How GPUs are asked for: by the names that the makers' device plugins and labellers give. */
@@ -23,7 +22,7 @@ final class Gpus {
 
   private static final String AMD_MEMORY = "amd.com/gpu.vram";
 
-/** What AMD's cards have, in GiB. */
+  /** What AMD's cards have, in GiB. */
   private static final List<Integer> SIZES =
       List.of(4, 6, 8, 10, 12, 16, 20, 24, 32, 48, 64, 96, 128, 192, 256, 288, 432);
 
@@ -45,16 +44,22 @@ final class Gpus {
     }
     var bytes = Quantity.parse(resources.gpuMemory()).getNumericalAmount().multiply(TOLD);
     return switch (resources.gpuVendor()) {
-      case NVIDIA -> List.of(allOf(List.of(new NodeSelectorRequirement("nvidia.com/gpu.memory", "Gt",
-                  List.of(bytes.divideToIntegralValue(MIB).toBigInteger().toString())))));
+      case NVIDIA ->
+          List.of(
+              allOf(
+                  List.of(
+                      new NodeSelectorRequirement(
+                          "nvidia.com/gpu.memory",
+                          "Gt",
+                          List.of(bytes.divideToIntegralValue(MIB).toBigInteger().toString())))));
       case AMD -> amd(bytes);
       case INTEL -> List.of();
     };
   }
 
   /**
-   * The label is a text such as 192G, and texts have no order. A node with cards of several sizes has
-   * a label for each size instead. A pod may get any of its cards, so none may be too small.
+   * The label is a text such as 192G, and texts have no order. A node with cards of several sizes
+   * has a label for each size instead. A pod may get any of its cards, so none may be too small.
    */
   private static List<NodeSelectorTerm> amd(BigDecimal bytes) {
     var large = new ArrayList<String>();

@@ -55,7 +55,7 @@ final class PodReports implements AutoCloseable {
 
   private record Asked(Instant at, String release) {}
 
-PodReports(Clock clock) {
+  PodReports(Clock clock) {
     this.clock = clock;
   }
 
@@ -83,7 +83,10 @@ PodReports(Clock clock) {
   void ask(ResourceID runner, List<String> addresses, String release, Duration interval) {
     var now = clock.instant();
     var last = asked.get(runner);
-    if (addresses.isEmpty() || (last != null && last.release().equals(release) && last.at().plus(interval).isAfter(now))) {
+    if (addresses.isEmpty()
+        || (last != null
+            && last.release().equals(release)
+            && last.at().plus(interval).isAfter(now))) {
       return;
     }
     asked.put(runner, new Asked(now, release));
@@ -96,7 +99,8 @@ PodReports(Clock clock) {
 
   private void work(ResourceID runner, List<String> addresses, String release) {
     var loads = get(addresses, "/load");
-    if (loads.isEmpty()) { return;
+    if (loads.isEmpty()) {
+      return;
     }
     var facts =
         get(List.of(loads.getFirst().address()), "/facts").stream()
@@ -111,9 +115,11 @@ PodReports(Clock clock) {
             sum(loads, "queued"),
             sum(loads, "capacity"));
     // A late answer of pods that were replaced or deleted meanwhile does not count.
-var latest = asked.get(runner);
-if (latest == null || !latest.release().equals(release)) { return; }
-remember(runner, sample, facts, release);
+    var latest = asked.get(runner);
+    if (latest == null || !latest.release().equals(release)) {
+      return;
+    }
+    remember(runner, sample, facts, release);
     listener.accept(runner);
   }
 
@@ -129,7 +135,9 @@ remember(runner, sample, facts, release);
             samples.removeFirst();
           }
           samples.add(sample);
-          return facts == null ? new Heard(samples, before.facts(), before.release()) : new Heard(samples, facts, release);
+          return facts == null
+              ? new Heard(samples, before.facts(), before.release())
+              : new Heard(samples, facts, release);
         });
   }
 

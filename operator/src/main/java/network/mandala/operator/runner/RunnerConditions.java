@@ -3,7 +3,6 @@ package network.mandala.operator.runner;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 import java.util.Set;
-import network.mandala.crds.condition.Actor;
 import network.mandala.crds.runner.RunnerCondition;
 import network.mandala.crds.runner.RunnerReason;
 
@@ -45,9 +44,15 @@ final class RunnerConditions {
         if (!seen.servesOnly(release)) {
           yield troubled(seen, RunnerDiagnosis.of(seen, release));
         }
-        yield serving(seen, seen.readyOf(release) >= Replicas.of(seen.spec().scaling()).least()
-            ? RunnerReasons.met(RunnerCondition.ROLLED_OUT, RunnerReason.SERVING, "All pods run with the present spec.")
-            : RunnerReasons.unmet(RunnerCondition.ROLLED_OUT, RunnerDiagnosis.of(seen, release)));
+        yield serving(
+            seen,
+            seen.readyOf(release) >= Replicas.of(seen.spec().scaling()).least()
+                ? RunnerReasons.met(
+                    RunnerCondition.ROLLED_OUT,
+                    RunnerReason.SERVING,
+                    "All pods run with the present spec.")
+                : RunnerReasons.unmet(
+                    RunnerCondition.ROLLED_OUT, RunnerDiagnosis.of(seen, release)));
       }
     };
   }
@@ -70,14 +75,17 @@ final class RunnerConditions {
             RunnerCondition.READY,
             RunnerReason.SERVING,
             "%s answers at %s.".formatted(seen.spec().model().id(), seen.url())),
-        RunnerReasons.met(RunnerCondition.MODEL_READY, RunnerReason.MODEL_LOADED, "The model is loaded."), rolledOut);
+        RunnerReasons.met(
+            RunnerCondition.MODEL_READY, RunnerReason.MODEL_LOADED, "The model is loaded."),
+        rolledOut);
   }
 
   /** Pods of an earlier release may answer meanwhile; they make no condition true. */
   private static List<Condition> troubled(Seen seen, Finding why) {
     var meanwhile = seen.ready() > 0 ? "The pods that run already answer meanwhile. " : "";
     return List.of(
-        RunnerReasons.unmet(RunnerCondition.READY, new Finding(why.reason(), meanwhile + why.message())),
+        RunnerReasons.unmet(
+            RunnerCondition.READY, new Finding(why.reason(), meanwhile + why.message())),
         OF_THE_MODEL.contains(why.reason())
             ? RunnerReasons.unmet(RunnerCondition.MODEL_READY, why)
             : RunnerReasons.pending(RunnerCondition.MODEL_READY),

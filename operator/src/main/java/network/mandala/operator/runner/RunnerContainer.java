@@ -1,6 +1,5 @@
 package network.mandala.operator.runner;
 
-import network.mandala.operator.image.PullPolicy;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -15,6 +14,7 @@ import network.mandala.crds.runner.Backend;
 import network.mandala.crds.runner.RunnerLabels;
 import network.mandala.crds.runner.RunnerResources;
 import network.mandala.crds.runner.RunnerSpec;
+import network.mandala.operator.image.PullPolicy;
 import network.mandala.operator.kubernetes.Unprivileged;
 
 /** The program that serves the model, and what it is told. */
@@ -45,7 +45,10 @@ final class RunnerContainer {
     return new ContainerBuilder()
         .withName(NAME)
         .withImage(image.reference())
-        .withImagePullPolicy(image.reference().equals(seen.spec().image()) ? PullPolicy.ofNamed(image.reference(), seen.settings().registryHost()) : PullPolicy.IF_NOT_PRESENT)
+        .withImagePullPolicy(
+            image.reference().equals(seen.spec().image())
+                ? PullPolicy.ofNamed(image.reference(), seen.settings().registryHost())
+                : PullPolicy.IF_NOT_PRESENT)
         .addNewPort()
         .withName(PORT)
         .withContainerPort(RunnerLabels.PORT)

@@ -45,7 +45,11 @@ final class RunnerDiagnosis {
         .filter(pod -> release.equals(pod.getMetadata().getLabels().get(RunnerDeployment.RELEASE)))
         .flatMap(pod -> diagnosis.of(pod).stream())
         .min(Comparator.comparingInt(RunnerDiagnosis::vagueness))
-        .or(() -> seen.isObserved(release) ? diagnosis.refused().or(diagnosis::late) : Optional.empty())
+        .or(
+            () ->
+                seen.isObserved(release)
+                    ? diagnosis.refused().or(diagnosis::late)
+                    : Optional.empty())
         .orElseGet(
             () ->
                 new Finding(

@@ -87,19 +87,23 @@ final class RunnerReconciler implements Reconciler<Runner>, Cleaner<Runner> {
   }
 
   private static Stream<Pod> readyPods(Seen seen) {
-    return seen.pods().stream().filter(pod -> !pod.isMarkedForDeletion() && Readiness.isPodReady(pod));
+    return seen.pods().stream()
+        .filter(pod -> !pod.isMarkedForDeletion() && Readiness.isPodReady(pod));
   }
 
   /** That of all ready pods; empty: they are of several. */
   private static String release(Seen seen) {
-    var releases = readyPods(seen).map(pod -> pod.getMetadata().getLabels().getOrDefault(RunnerDeployment.RELEASE, "")).distinct().toList();
+    var releases =
+        readyPods(seen)
+            .map(pod -> pod.getMetadata().getLabels().getOrDefault(RunnerDeployment.RELEASE, ""))
+            .distinct()
+            .toList();
     return releases.size() == 1 ? releases.getFirst() : "";
   }
 
   private static List<String> addresses(Seen seen) {
     return readyPods(seen)
-
-  .map(pod -> pod.getStatus().getPodIP())
+        .map(pod -> pod.getStatus().getPodIP())
         .filter(address -> address != null && !address.isEmpty())
         .toList();
   }

@@ -23,7 +23,8 @@ import network.mandala.operator.funding.FundingSettings;
 record RunnerSettings(
     InferenceConfig inference,
     BuildLimits build,
-    String builderImage, String registryHost,
+    String builderImage,
+    String registryHost,
     String gpuRuntimeClassName,
     String operatorNamespace,
     Map<String, String> operatorPodLabels,
@@ -35,7 +36,8 @@ record RunnerSettings(
     return new RunnerSettings(
         config.inference(),
         BuildLimits.of(config),
-        config.images().builder(), config.registry().host(),
+        config.images().builder(),
+        config.registry().host(),
         config.gpu().runtimeClassName(),
         config.registry().namespace(),
         config.registry().tokenPodLabels(),

@@ -1,7 +1,5 @@
 package network.mandala.operator.job;
 
-import network.mandala.identity.fedai.Ed25519PrivateKey;
-import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -21,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import network.mandala.crds.job.InferenceJobReason;
 import network.mandala.crds.job.JobPhase;
 import network.mandala.crds.job.Tokens;
@@ -28,6 +27,7 @@ import network.mandala.crds.runner.Runner;
 import network.mandala.crds.runner.RunnerSpec;
 import network.mandala.crds.runner.RunnerStatus;
 import network.mandala.crds.testing.ApiServer;
+import network.mandala.identity.fedai.Ed25519PrivateKey;
 import network.mandala.identity.job.JobReceipt;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.testing.MySqlServer;
@@ -472,36 +472,50 @@ class JobsOnTheApiServerIT {
   @Test
   @Order(20)
   void receiptsOfMoreWindowsThanOneSecretHoldsAreKept() throws JsonProcessingException {
-    ada.applySpec("long", "{model: none, input: {text: a}, mode: session, session: {sessionId: %s}}".formatted("s".repeat(200)));
+    ada.applySpec(
+        "long",
+        "{model: none, input: {text: a}, mode: session, session: {sessionId: %s}}"
+            .formatted("s".repeat(200)));
     var job = ada.get("long");
     var key = Ed25519PrivateKey.parse("09".repeat(32));
-    var piece = new Piece(Ending.hash("x"), 0, 1, Instant.EPOCH, Instant.EPOCH, 0);
-    var windows = IntStream.rangeClosed(1, 1400).mapToObj(sequence -> Ending.ofWindow(job, "tiny", 0, sequence, piece, 1, key)).toList();
+    var piece = new Piece(Ending.hash("x"), 0, 1, Instant.now(), Instant.now(), 0);
+    var windows =
+        IntStream.rangeClosed(1, 1400)
+            .mapToObj(sequence -> Ending.ofWindow(job, "tiny", 0, sequence, piece, 1, key))
+            .toList();
     int first = ReceiptPages.of(windows).getFirst().size();
     var secrets = new JobSecrets(api.client(), key);
     secrets.store(job, new Progress("x".repeat(first), windows.subList(0, first)));
     secrets.store(job, new Progress("x".repeat(1400), windows));
 
-    api.client().resource(job).patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\":{\"cancel\":true}}");
+    api.client()
+        .resource(job)
+        .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\":{\"cancel\":true}}");
     ada.await("long", InferenceJobReason.CANCELLED);
 
     assertThat(receipt(ada, "long").members()).containsEntry("windows", 1400);
-    assertThat(ada.secret("long-receipt-2", "receipt-01400.json")).isEqualTo(windows.getLast().json());
+    assertThat(ada.secret("long-receipt-2", "receipt-01400.json"))
+        .isEqualTo(windows.getLast().json());
   }
 
   @Test
   @Order(21)
   void aQueueOfKueueInAClusterWithoutKueueIsToldAndCanBeRemoved() {
-    var job = api.client().resource(
-        """
+    var job =
+        api.client()
+            .resource(
+                """
         apiVersion: mandala.network/v1alpha1
         kind: InferenceJob
         metadata: {name: queued, namespace: %s, labels: {kueue.x-k8s.io/queue-name: main}}
         spec: {program: {image: demo/sum}, input: {text: a}}
-        """.formatted(ada.namespace()));
+        """
+                    .formatted(ada.namespace()));
     job.create();
     ada.await("queued", InferenceJobReason.INVALID_SPEC);
-    assertThat(ada.message("queued")).contains("This cluster has no Kueue", "label inferencejob queued kueue.x-k8s.io/queue-name-");
+    assertThat(ada.message("queued"))
+        .contains(
+            "This cluster has no Kueue", "label inferencejob queued kueue.x-k8s.io/queue-name-");
 
     job.patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\":{\"labels\":null}}");
 

@@ -57,7 +57,8 @@ class PoolTest {
   void podsOfAnEarlierReleaseTakeJobsWhileTheWantedOneIsNotReady() {
     var runner = runner("models", null);
     var notReady = new ConditionBuilder().withType("Ready").withStatus("False").build();
-    runner.setStatus(new RunnerStatus(1L, "http://tiny", null, null, 2, 1, null, null, List.of(notReady)));
+    runner.setStatus(
+        new RunnerStatus(1L, "http://tiny", null, null, 2, 1, null, null, List.of(notReady)));
 
     assertThat(Pool.of(runner, List.of("models")).ready()).isTrue();
   }

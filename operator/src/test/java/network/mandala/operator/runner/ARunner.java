@@ -249,7 +249,8 @@ final class ARunner {
         new RunnerSettings(
             inference,
             BUILD,
-            "registry/mandala/builder:1", "registry",
+            "registry/mandala/builder:1",
+            "registry",
             "nvidia",
             "mandala-system",
             Map.of("app", "operator"),

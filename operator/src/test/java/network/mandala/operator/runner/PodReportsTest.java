@@ -15,7 +15,8 @@ class PodReportsTest {
 
   @Test
   void podsOfAnotherReleaseAreAskedAtOnce() {
-    try (var pod = PlayedAnswers.start(); var reports = new PodReports(Clock.systemUTC())) {
+    try (var pod = PlayedAnswers.start();
+        var reports = new PodReports(Clock.systemUTC())) {
       reports.ask(RUNNER, List.of(pod.address()), "r1", Duration.ofHours(1));
 
       reports.ask(RUNNER, List.of(pod.address()), "r2", Duration.ofHours(1));

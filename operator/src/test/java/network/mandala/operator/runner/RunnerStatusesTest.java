@@ -1,9 +1,9 @@
 package network.mandala.operator.runner;
 
-import network.mandala.crds.runner.ModelFacts;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import network.mandala.crds.runner.ModelFacts;
 import network.mandala.crds.runner.RunnerCondition;
 import network.mandala.crds.runner.RunnerReason;
 import network.mandala.crds.runner.RunnerStatus;
@@ -132,7 +132,8 @@ class RunnerStatusesTest {
     runner.wants("backend: vllm, model: {id: tiny, source: 'oci:///demo/a'}");
 
     assertThat(runner.course()).isInstanceOf(Course.Leave.class);
-    assertReady(runner.status(), Conditions.FALSE, "BackendUnsupported", "pods that run already answer");
+    assertReady(
+        runner.status(), Conditions.FALSE, "BackendUnsupported", "pods that run already answer");
     assertThat(
             Conditions.find(runner.status().conditions(), RunnerCondition.ROLLED_OUT.word()).get())
         .satisfies(
@@ -164,7 +165,8 @@ class RunnerStatusesTest {
 
   @Test
   void theRefusalOfAnEarlierReleaseIsNotToldOfTheCorrectedOne() {
-    var runner = ARunner.asking(ARunner.LLAMA).runsWith(0).refusedByQuota("exceeded quota: mandala");
+    var runner =
+        ARunner.asking(ARunner.LLAMA).runsWith(0).refusedByQuota("exceeded quota: mandala");
 
     runner.wants(ARunner.LLAMA + ", resources: {memory: 1Gi}");
 
@@ -175,7 +177,8 @@ class RunnerStatusesTest {
   void theContextOfAnEarlierReleaseIsNotToldOfTheOneThatServes() {
     var runner = ARunner.asking(ARunner.LLAMA).runsWith(1);
     var facts = new ModelFacts("llama", null, null, 2048, null, null);
-    runner.heard = new Heard(List.of(), facts, RunnerDeployment.releaseOf(runner.seen().deployment()));
+    runner.heard =
+        new Heard(List.of(), facts, RunnerDeployment.releaseOf(runner.seen().deployment()));
 
     runner.wants(ARunner.LLAMA + ", resources: {memory: 3Gi}");
 

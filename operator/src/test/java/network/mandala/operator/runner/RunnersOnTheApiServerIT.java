@@ -154,7 +154,8 @@ class RunnersOnTheApiServerIT {
         .isEqualTo("0 of 1 pods have loaded the model.");
     await().atMost(RunnerTenant.SOON).until(() -> tenant.pods("change").size() == 2);
     await().atMost(RunnerTenant.SOON).until(() -> tenant.get("change").getStatus().replicas() == 2);
-    assertThat(tenant.condition("change", RunnerCondition.READY).getReason()).isEqualTo(RunnerReason.LOADING.word());
+    assertThat(tenant.condition("change", RunnerCondition.READY).getReason())
+        .isEqualTo(RunnerReason.LOADING.word());
     assertThat(tenant.condition("change", RunnerCondition.ROLLED_OUT).getReason())
         .isEqualTo(RunnerReason.LOADING.word());
     tenant.serveUntilReady("change");

@@ -26,9 +26,14 @@ class WantedTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"registry/other/server:1, Always", "registry/mandala/runner:2, IfNotPresent", "null, IfNotPresent"})
+  @CsvSource({
+    "registry/other/server:1, Always",
+    "registry/mandala/runner:2, IfNotPresent",
+    "null, IfNotPresent"
+  })
   void anImageThatATenantNamesIsPulledAtEachStart(String image, String policy) {
-    var course = (Course.Run) ARunner.asking("backend: mock, model: {id: a}, image: " + image).course();
+    var course =
+        (Course.Run) ARunner.asking("backend: mock, model: {id: a}, image: " + image).course();
 
     var container = course.pods().getSpec().getTemplate().getSpec().getContainers().getFirst();
     assertThat(container.getImagePullPolicy()).isEqualTo(policy);

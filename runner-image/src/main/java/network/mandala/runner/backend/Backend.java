@@ -1,17 +1,16 @@
 package network.mandala.runner.backend;
 
-import network.mandala.runner.call.Refused;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.function.Consumer;
 import network.mandala.runner.call.Answer;
 import network.mandala.runner.call.OpenAiCall;
 import network.mandala.runner.call.Question;
+import network.mandala.runner.call.Refused;
 
 /**
- * Runs one model. Used by many threads; to interrupt one ends its work. Calls throw {@link
- * Refused} for what their caller should change, and an IOException when
- * the work broke off.
+ * Runs one model. Used by many threads; to interrupt one ends its work. Calls throw {@link Refused}
+ * for what their caller should change, and an IOException when the work broke off.
  */
 public interface Backend extends AutoCloseable {
   /**
@@ -44,6 +43,6 @@ public interface Backend extends AutoCloseable {
     throw new Refused(404, "not-found");
   }
 
-@Override
+  @Override
   void close();
 }

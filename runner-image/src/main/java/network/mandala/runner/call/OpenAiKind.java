@@ -15,7 +15,8 @@ public enum OpenAiKind {
       "tools",
       "tool_choice",
       "response_format",
-      "cache_prompt", "cache_salt",
+      "cache_prompt",
+      "cache_salt",
       "reasoning_effort",
       "chat_template_kwargs"),
   EMBEDDING("/v1/embeddings", "input", "encoding_format");

@@ -41,7 +41,7 @@ public final class LlamaBackend implements Backend {
           .build();
   private final LlamaClient client = new LlamaClient(http);
   private final Slots slots;
-private volatile Facts facts;
+  private volatile Facts facts;
   private volatile LlamaServer server;
 
   /**
@@ -67,7 +67,8 @@ private volatile Facts facts;
   public LlamaBackend(Wish wish, LlamaProgram program, Consumer<Unservable> giveUp) {
     this.wish = wish;
     this.program = program;
-    this.giveUp = giveUp; this.slots = new Slots(wish.callers());
+    this.giveUp = giveUp;
+    this.slots = new Slots(wish.callers());
   }
 
   @Override
@@ -118,17 +119,20 @@ private volatile Facts facts;
       throws IOException, InterruptedException {
     var output = new StringBuilder();
     var last = new JsonNode[] {JsonNodeFactory.instance.objectNode()};
-    try (var lease = slots.take("", "")) { client.follow(at("/completion"), body(question).put("id_slot", lease.slot()),
-        event -> {
-          last[0] = event;
-          var piece = event.path("content").asText("");
-          if (!piece.isEmpty()) {
-            output.append(piece);
-            pieces.accept(piece);
-          }
-        });
+    try (var lease = slots.take("", "")) {
+      client.follow(
+          at("/completion"),
+          body(question).put("id_slot", lease.slot()),
+          event -> {
+            last[0] = event;
+            var piece = event.path("content").asText("");
+            if (!piece.isEmpty()) {
+              output.append(piece);
+              pieces.accept(piece);
+            }
+          });
     }
-if (!last[0].path("stop").asBoolean()) {
+    if (!last[0].path("stop").asBoolean()) {
       throw new IOException("the answer of llama-server broke off");
     }
     return new Answer(
@@ -192,8 +196,9 @@ if (!last[0].path("stop").asBoolean()) {
     return client.ask(at("/tokenize"), text).path("tokens").size();
   }
 
-  private JsonNode ask(OpenAiCall call, Consumer<JsonNode> events) throws IOException, InterruptedException {
-if (!call.streams()) {
+  private JsonNode ask(OpenAiCall call, Consumer<JsonNode> events)
+      throws IOException, InterruptedException {
+    if (!call.streams()) {
       return plain(client.ask(at(call.kind().path()), call.body()));
     }
     var body = call.body().put("stream", true);

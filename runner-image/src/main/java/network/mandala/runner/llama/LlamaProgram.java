@@ -62,7 +62,7 @@ public record LlamaProgram(List<String> command, Map<String, String> environment
             // hangs.
             "--metrics",
             // Nobody learns from the time of an answer what others have asked before. Calls that
-// may reuse a slot say so: see Slots.
+            // may reuse a slot say so: see Slots.
             "--no-cache-prompt",
             "--cache-ram",
             "0",

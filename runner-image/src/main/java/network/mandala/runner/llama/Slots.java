@@ -1,8 +1,8 @@
 package network.mandala.runner.llama;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.ArrayList;
 
 /**
  * Chooses the slot of llama-server for each call. A slot keeps what it has read, and the time of an
@@ -14,7 +14,9 @@ final class Slots {
   /** Least recently used first. */
   private final List<Kept> free = new ArrayList<>();
 
-  /** @param scope empty: nobody may reuse it */
+  /**
+   * @param scope empty: nobody may reuse it
+   */
   private record Kept(int slot, String scope, String prompt) {
     int sharedWith(String other) {
       int most = Math.min(prompt.length(), other.length());
@@ -43,13 +45,16 @@ final class Slots {
   }
 
   /**
-   * The slot with the earlier turns of a chat; else one that keeps nothing; else the least recently used.
+   * The slot with the earlier turns of a chat; else one that keeps nothing; else the least recently
+   * used.
    *
    * @param scope of the calls that may know of each other; empty: none
    */
   synchronized Lease take(String scope, String prompt) {
-    var chosen = free.stream()
-            .filter(kept -> kept.isOf(scope) && 2 * kept.sharedWith(prompt) >= kept.prompt().length())
+    var chosen =
+        free.stream()
+            .filter(
+                kept -> kept.isOf(scope) && 2 * kept.sharedWith(prompt) >= kept.prompt().length())
             .max(Comparator.comparingInt(kept -> kept.sharedWith(prompt)))
             .or(() -> free.stream().filter(kept -> kept.scope().isEmpty()).findFirst())
             .orElseGet(free::getFirst);
