@@ -30,25 +30,38 @@ public final class JvmFlags {
           "-Xlog:cds=off");
 
   /**
+   * The optimizing compiler begins early for ciphers and hashes, and fifty times later than usual for all else: a start would otherwise take a third more CPU.
+   */
+  private static final List<String> OPTIMIZING_LATE =
+      with(EVERY,
+          "-XX:Tier4InvocationThreshold=250000",
+          "-XX:Tier4MinInvocationThreshold=30000",
+          "-XX:Tier4CompileThreshold=750000",
+          "-XX:Tier4BackEdgeThreshold=2000000",
+          "-XX:CompileCommand=quiet",
+          "-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.01",
+          "-XX:CompileCommand=CompileThresholdScaling,sun.security.provider.*::*,0.01");
+
+  /**
    * For processes that wait for others most of the time, where a fast start and little memory
    * count.
    */
-  public static final List<String> WAITING = with("-XX:MaxNewSize=8m");
+  public static final List<String> WAITING = with(OPTIMIZING_LATE, "-XX:MaxNewSize=8m");
 
   /**
    * For processes that answer thousands of requests in a second. Young objects have room for some
    * thousand requests, so that hardly any outlives a collection.
    */
   public static final List<String> SERVING =
-      with("-XX:NewSize=48m", "-XX:MaxNewSize=48m", "-XX:ReservedCodeCacheSize=64m");
+      with(EVERY, "-XX:NewSize=48m", "-XX:MaxNewSize=48m", "-XX:ReservedCodeCacheSize=64m");
 
   /** For a process that shares its container with a model, whose memory it must not take. */
   public static final List<String> BESIDE_A_MODEL =
-      with("-Xmx128m", "-Donnxruntime.native.path=" + NativeLibraries.FOLDER);
+      with(OPTIMIZING_LATE, "-Xmx128m", "-Donnxruntime.native.path=" + NativeLibraries.FOLDER);
 
   private JvmFlags() {}
 
-  private static List<String> with(String... more) {
-    return Stream.concat(EVERY.stream(), Stream.of(more)).toList();
+  private static List<String> with(List<String> flags, String... more) {
+    return Stream.concat(flags.stream(), Stream.of(more)).toList();
   }
 }
