@@ -4,4 +4,4 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 echo "load of the machine before: $(cut -d' ' -f1-3 /proc/loadavg), $(nproc) cores"
-mvn -q ${MAVEN_OPTIONS:-} -pl operator -am test -Dtest=BurstBenchmark -Dsurefire.failIfNoSpecifiedTests=false
+mvn -q -pl operator -am test -Dtest=BurstBenchmark -Dsurefire.failIfNoSpecifiedTests=false

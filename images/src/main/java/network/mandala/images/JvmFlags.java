@@ -30,10 +30,12 @@ public final class JvmFlags {
           "-Xlog:cds=off");
 
   /**
-   * The optimizing compiler begins early for ciphers and hashes, and fifty times later than usual for all else: a start would otherwise take a third more CPU.
+   * The optimizing compiler begins early for ciphers and hashes, and fifty times later than usual
+   * for all else: a start would otherwise take a third more CPU.
    */
   private static final List<String> OPTIMIZING_LATE =
-      with(EVERY,
+      with(
+          EVERY,
           "-XX:Tier4InvocationThreshold=250000",
           "-XX:Tier4MinInvocationThreshold=30000",
           "-XX:Tier4CompileThreshold=750000",

@@ -52,14 +52,13 @@ class BurstBenchmark {
     }
   }
 
-  private void watch(TestOperator operator, Tenant other) throws InterruptedException {
+  private void watch(TestOperator operator, Tenant other) {
     long begun = System.nanoTime();
     var waits = new ArrayList<Double>();
     var lags = new ArrayList<Double>();
     double mostQueued = 0;
     int failedProbes = 0;
     while (deployed(operator) < AGENTS && secondsSince(begun) < LONGEST.toSeconds()) {
-      Thread.sleep(BETWEEN_CHANGES);
       waits.add(secondsOfAChange(other));
       lags.add(operator.metric("mandala_canary_lag_seconds"));
       mostQueued = Math.max(mostQueued, operator.metric("mandala_reconcile_queued{kind=\"Agent\""));
@@ -78,11 +77,12 @@ class BurstBenchmark {
         - 1;
   }
 
-  /** From the apply until the Deployment has the new image. */
+  /** After a pause: from the apply until the Deployment has the new image. */
   private double secondsOfAChange(Tenant tenant) {
     var image = "registry.test/small@sha256:%064x".formatted(++changes);
     var deployment =
         api.client().apps().deployments().inNamespace(tenant.namespace()).withName("small");
+    await().pollDelay(BETWEEN_CHANGES).until(() -> true);
     long begun = System.nanoTime();
     tenant.apply("small", SPEC.formatted(image));
     await()
