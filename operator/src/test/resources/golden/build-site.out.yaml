@@ -9,7 +9,7 @@ metadata:
     mandala.network/agent: "hello"
     mandala.network/project: "demo"
     mandala.network/component: "build"
-  name: "hello-build-786c7dd7dc90"
+  name: "hello-build-786c7dd75416"
   namespace: "mandala-project-demo"
 data:
   host: "cmVnaXN0cnkuZXhhbXBsZS5vcmc="
@@ -25,7 +25,7 @@ metadata:
     mandala.network/agent: "hello"
     mandala.network/project: "demo"
     mandala.network/component: "build"
-  name: "hello-build-786c7dd7dc90"
+  name: "hello-build-786c7dd75416"
   namespace: "mandala-project-demo"
 spec:
   backoffLimit: 4
@@ -73,7 +73,7 @@ spec:
         - name: "MANDALA_SOURCE"
           value: "registry.example.org/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
         - name: "MANDALA_TARGET_IMAGE"
-          value: "registry.example.org/demo/hello:786c7dd7b5142e7ddc9072f31d016cd7"
+          value: "registry.example.org/demo/hello:786c7dd7b5142e7d5416ccdddaed0a50"
         - name: "MANDALA_WEB_SERVER_IMAGE"
           value: "registry/nginx:1"
         image: "registry/builder:1"
@@ -118,7 +118,7 @@ spec:
         - name: "MANDALA_CACHE_BYTES"
           value: "536870912"
         - name: "MANDALA_INSTALLER"
-          value: "aa65591b3f2fff2c"
+          value: "ea51537344e195ab"
         - name: "MANDALA_MAX_SOURCE_BYTES"
           value: "268435456"
         - name: "MANDALA_MAX_SOURCE_FILES"
@@ -132,11 +132,11 @@ spec:
         - name: "MANDALA_SITE_DIRECTORY"
           value: "web/dist"
         - name: "MANDALA_SITE_TARGET_IMAGE"
-          value: "registry.example.org/demo/hello/frontend:786c7dd7b5142e7ddc9072f31d016cd7"
+          value: "registry.example.org/demo/hello/frontend:786c7dd7b5142e7d5416ccdddaed0a50"
         - name: "MANDALA_SOURCE"
           value: "registry.example.org/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
         - name: "MANDALA_TARGET_IMAGE"
-          value: "registry.example.org/demo/hello:786c7dd7b5142e7ddc9072f31d016cd7"
+          value: "registry.example.org/demo/hello:786c7dd7b5142e7d5416ccdddaed0a50"
         - name: "MANDALA_WEB_SERVER_IMAGE"
           value: "registry/nginx:1"
         image: "registry/builder:1"
@@ -190,7 +190,7 @@ spec:
         - name: "MANDALA_SOURCE"
           value: "registry.example.org/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
         - name: "MANDALA_TARGET_IMAGE"
-          value: "registry.example.org/demo/hello/frontend:786c7dd7b5142e7ddc9072f31d016cd7"
+          value: "registry.example.org/demo/hello/frontend:786c7dd7b5142e7d5416ccdddaed0a50"
         - name: "MANDALA_WEB_SERVER_IMAGE"
           value: "registry/nginx:1"
         image: "registry/builder:1"
@@ -331,9 +331,32 @@ spec:
           END
           }
 
+          # The image's own, or one from the index, which stays in the cache.
+          provide_uv() {
+            uv=$(command -v uv) && return 0
+            uv_version=0.13.15
+            wheels=$work/cache/pip/uv-$uv_version-$(uname -m) uv=$work/tmp/uv/uv-$uv_version.data/scripts/uv
+            { ls "$wheels"/*.whl || pip download --no-cache-dir --no-deps --only-binary :all: --retries 0 --dest "$wheels" "uv==$uv_version"; } &&
+              python3 -I -m zipfile -e "$wheels"/*.whl "$work/tmp/uv" && chmod 755 "$uv"
+          }
+
+          # install_by_uv FILE: pip spends most of its time reading the index. Where only names and versions are listed and all is ready-made,
+          # uv does the same much sooner. The rest is left to pip, which knows its own settings, keeps what it compiles, and explains failures.
+          install_by_uv() (
+            [ -z "${PIP_CONFIG_FILE:-}${PIP_EXTRA_INDEX_URL:-}${PIP_FIND_LINKS:-}${PIP_NO_INDEX:-}${PIP_CONSTRAINT:-}" ] || exit 1
+            [ -n "${PIP_INDEX_URL:-}" ] || [ ! -f /etc/pip.conf ] || exit 1
+            if [ ! -f "$1" ] || grep -Eq '^[[:space:]]*[-.]|^[^#]*(--|[@/])' "$1"; then exit 1; fi
+            export UV_DEFAULT_INDEX="${PIP_INDEX_URL:-https://pypi.org/simple}" UV_CACHE_DIR="$work/tmp/uv-cache" UV_NO_CONFIG=1 UV_PYTHON="$deps/bin/python3"
+            trap 'rm -rf "$UV_CACHE_DIR"' EXIT
+            # Versions are chosen first: with --no-build, an older one would win for having a wheel.
+            { provide_uv && "$uv" pip compile "$1" >"$work/tmp/pins.txt"; } >/dev/null 2>&1 &&
+              "$uv" pip install --no-deps --no-build -r "$work/tmp/pins.txt" >"$work/tmp/uv.log" 2>&1 && echo "By uv:" && cat "$work/tmp/uv.log"
+          )
+
           # step KIND FILE COMMAND: FILE is what asks for it.
           step() {
             echo "> $3"
+            case $3 in "pip install -r "*) if install_by_uv "${3#pip install -r }"; then return 0; fi ;; esac
             if attempt /bin/sh -e -c "$3"; then return 0; fi
             if [ "$1" != build ] && { grep -Eq "$passing" "$work/tmp/install.log" || index_is_away; }; then exit 75; fi
             if grep -Eq 'JavaScript heap out of memory|Killed|signal: killed' "$work/tmp/install.log"; then
@@ -429,7 +452,7 @@ spec:
         - name: "MANDALA_CACHE_BYTES"
           value: "536870912"
         - name: "MANDALA_INSTALLER"
-          value: "aa65591b3f2fff2c"
+          value: "ea51537344e195ab"
         - name: "MANDALA_MAX_SOURCE_BYTES"
           value: "268435456"
         - name: "MANDALA_MAX_SOURCE_FILES"
@@ -441,7 +464,7 @@ spec:
         - name: "MANDALA_SOURCE"
           value: "registry.example.org/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
         - name: "MANDALA_TARGET_IMAGE"
-          value: "registry.example.org/demo/hello:786c7dd7b5142e7ddc9072f31d016cd7"
+          value: "registry.example.org/demo/hello:786c7dd7b5142e7d5416ccdddaed0a50"
         - name: "MANDALA_WEB_SERVER_IMAGE"
           value: "registry/nginx:1"
         image: "registry/builder:1"
@@ -491,7 +514,7 @@ spec:
       - name: "grant"
         secret:
           defaultMode: 288
-          secretName: "hello-build-786c7dd7dc90"
+          secretName: "hello-build-786c7dd75416"
       - emptyDir:
           sizeLimit: "1Mi"
         name: "result"

@@ -102,9 +102,32 @@ sys.exit(1)
 END
 }
 
+# The image's own, or one from the index, which stays in the cache.
+provide_uv() {
+  uv=$(command -v uv) && return 0
+  uv_version=0.13.15
+  wheels=$work/cache/pip/uv-$uv_version-$(uname -m) uv=$work/tmp/uv/uv-$uv_version.data/scripts/uv
+  { ls "$wheels"/*.whl || pip download --no-cache-dir --no-deps --only-binary :all: --retries 0 --dest "$wheels" "uv==$uv_version"; } &&
+    python3 -I -m zipfile -e "$wheels"/*.whl "$work/tmp/uv" && chmod 755 "$uv"
+}
+
+# install_by_uv FILE: pip spends most of its time reading the index. Where only names and versions are listed and all is ready-made,
+# uv does the same much sooner. The rest is left to pip, which knows its own settings, keeps what it compiles, and explains failures.
+install_by_uv() (
+  [ -z "${PIP_CONFIG_FILE:-}${PIP_EXTRA_INDEX_URL:-}${PIP_FIND_LINKS:-}${PIP_NO_INDEX:-}${PIP_CONSTRAINT:-}" ] || exit 1
+  [ -n "${PIP_INDEX_URL:-}" ] || [ ! -f /etc/pip.conf ] || exit 1
+  if [ ! -f "$1" ] || grep -Eq '^[[:space:]]*[-.]|^[^#]*(--|[@/])' "$1"; then exit 1; fi
+  export UV_DEFAULT_INDEX="${PIP_INDEX_URL:-https://pypi.org/simple}" UV_CACHE_DIR="$work/tmp/uv-cache" UV_NO_CONFIG=1 UV_PYTHON="$deps/bin/python3"
+  trap 'rm -rf "$UV_CACHE_DIR"' EXIT
+  # Versions are chosen first: with --no-build, an older one would win for having a wheel.
+  { provide_uv && "$uv" pip compile "$1" >"$work/tmp/pins.txt"; } >/dev/null 2>&1 &&
+    "$uv" pip install --no-deps --no-build -r "$work/tmp/pins.txt" >"$work/tmp/uv.log" 2>&1 && echo "By uv:" && cat "$work/tmp/uv.log"
+)
+
 # step KIND FILE COMMAND: FILE is what asks for it.
 step() {
   echo "> $3"
+  case $3 in "pip install -r "*) if install_by_uv "${3#pip install -r }"; then return 0; fi ;; esac
   if attempt /bin/sh -e -c "$3"; then return 0; fi
   if [ "$1" != build ] && { grep -Eq "$passing" "$work/tmp/install.log" || index_is_away; }; then exit 75; fi
   if grep -Eq 'JavaScript heap out of memory|Killed|signal: killed' "$work/tmp/install.log"; then

@@ -157,6 +157,28 @@ class StepsScriptTest {
         .contains(work.resolve("dependencies") + "\n", folder.resolve("tools/bin/pip").toString());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "flask==3, 0, '', By uv",
+    "flask==3, 1, '', By pip",
+    "-e ., 0, '', By pip",
+    "flask==3 --hash=sha256:0, 0, '', By pip",
+    "flask==3, 0, /dev/null, By pip"
+  })
+  void uvInstallsPlainRequirementsAndPipTheRest(
+      String line, int exitOfUv, String settings, String words) throws Exception {
+    Files.writeString(work.resolve("source/requirements.txt"), line);
+    program("uv", "exit " + exitOfUv);
+    program("pip", "echo By pip");
+    steps("step install x 'pip install -r requirements.txt'\n");
+
+    // Without a virtual environment, so that the played pip is found.
+    var run = run("node", Map.of("PIP_CONFIG_FILE", settings, "PIP_INDEX_URL", "http://mirror/"));
+
+    assertThat(run.exitCode()).isZero();
+    assertThat(run.output()).contains(words).containsOnlyOnce("By ");
+  }
+
   /** pip says the same of both. */
   @ParameterizedTest
   @CsvSource({"503, 75", "429, 75", "404, 2", "200, 2"})
@@ -257,6 +279,7 @@ class StepsScriptTest {
   private Run run(String runtime, Map<String, String> variables) throws Exception {
     var builder = new ProcessBuilder("/bin/sh", "-c", StepsScript.TEXT).redirectErrorStream(true);
     var environment = builder.environment();
+    environment.keySet().removeIf(name -> name.startsWith("PIP_"));
     environment.putAll(variables);
     environment.put("PATH", folder.resolve("programs") + ":" + System.getenv("PATH"));
     environment.put("MANDALA_RUNTIME", runtime);
