@@ -82,13 +82,14 @@ public final class LocalRegistry implements BeforeAllCallback, AfterAllCallback 
         Files.isExecutable(program()),
         () -> "no registry program at " + program() + ": run local-cluster/programs.sh first");
     folder = Files.createTempDirectory("mandala-registry-");
-    port = freePort();
     if (protection == Protection.TOKENS || transport == Transport.TLS) {
       certificate = TestCertificate.create(folder);
     }
     if (protection == Protection.TOKENS) {
       tokens = TokenService.start(certificate);
     }
+    // Last: the token service could take a port that is only thought to be free.
+    port = freePort();
     Files.writeString(folder.resolve("htpasswd"), PASSWORD_FILE);
     Files.writeString(folder.resolve("config.yaml"), config());
     start();

@@ -1,5 +1,6 @@
 package network.mandala.builder.registry;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,12 +13,18 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** A key and a self-signed certificate for 127.0.0.1, made anew for a test by the JDK's keytool. */
+/** A key and a self-signed certificate for 127.0.0.1, made once in a JVM by the JDK's keytool. */
 public record TestCertificate(
     PrivateKey key, X509Certificate certificate, Path keyFile, Path certificateFile) {
   private static final String PASSWORD = "of-a-test";
 
-  public static TestCertificate create(Path folder) throws IOException, InterruptedException {
+  private static byte[] keyStore;
+
+  private static synchronized byte[] keyStore(Path folder)
+      throws IOException, InterruptedException {
+    if (keyStore != null) {
+      return keyStore;
+    }
     Path store = folder.resolve("key.p12");
     var keytool =
         new ProcessBuilder(
@@ -49,7 +56,13 @@ public record TestCertificate(
     if (keytool.waitFor() != 0) {
       throw new IllegalStateException("keytool failed: " + output);
     }
-    try (var in = Files.newInputStream(store)) {
+    keyStore = Files.readAllBytes(store);
+    return keyStore;
+  }
+
+  /** Writes both files into the folder. */
+  public static TestCertificate create(Path folder) throws IOException, InterruptedException {
+    try (var in = new ByteArrayInputStream(keyStore(folder))) {
       var keys = KeyStore.getInstance("PKCS12");
       keys.load(in, PASSWORD.toCharArray());
       var key = (PrivateKey) keys.getKey("test", PASSWORD.toCharArray());
