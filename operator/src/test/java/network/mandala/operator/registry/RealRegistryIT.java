@@ -135,13 +135,13 @@ class RealRegistryIT {
         var theirs = client("gone-not", List.of(Access.pullAndPush("gone-not/*")))) {
       assertThat(mine.push("gone/a", "1", "one")).isEqualTo(201);
       assertThat(mine.push("gone/a", "2", "two")).isEqualTo(201);
-      assertThat(mine.push("gone/a/source", "1", "source")).isEqualTo(201);
+      assertThat(mine.push("gone/2048/source", "1", "source")).isEqualTo(201);
       assertThat(theirs.push("gone-not/a", "1", "one")).isEqualTo(201);
 
       assertThat(cleaner().deleteRepositoriesBelow("gone")).isEqualTo(3);
 
       assertThat(mine.pull("gone/a", "1")).isEqualTo(404);
-      assertThat(mine.pull("gone/a/source", "1")).isEqualTo(404);
+      assertThat(mine.pull("gone/2048/source", "1")).isEqualTo(404);
       assertThat(theirs.pull("gone-not/a", "1")).isEqualTo(200);
       assertThat(cleaner().deleteRepositoriesBelow("gone")).isZero();
       assertThat(cleaner().deleteRepositoriesBelow("never-was")).isZero();
