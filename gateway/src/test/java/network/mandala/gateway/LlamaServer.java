@@ -12,8 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import network.mandala.ledger.testing.ServiceImage;
-import org.awaitility.Awaitility;
 
 /** The llama-server of the image of runners, with the image's own libraries. */
 public record LlamaServer(Process process, String url) implements AutoCloseable {
@@ -47,7 +47,14 @@ public record LlamaServer(Process process, String url) implements AutoCloseable 
             .redirectOutput(Path.of("target/llama-server.log").toAbsolutePath().toFile())
             .start();
     var server = new LlamaServer(process, "http://127.0.0.1:" + port);
-    Awaitility.await().atMost(Duration.ofMinutes(2)).until(server::isReady);
+    long end = System.nanoTime() + Duration.ofMinutes(2).toNanos();
+    while (!server.isReady()) {
+      if (!process.isAlive() || System.nanoTime() - end > 0) {
+        server.close();
+        throw new IOException("llama-server does not answer: see target/llama-server.log");
+      }
+      LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
+    }
     return server;
   }
 
