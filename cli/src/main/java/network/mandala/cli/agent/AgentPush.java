@@ -154,7 +154,10 @@ public final class AgentPush {
 
   /** Said before anything is sent; what it is built on is there then. */
   private BuildPlan plan(SourceFolder source, AgentWish wanted, EarlierPush earlier) {
-    var plan = source.plan(wanted.program(earlier));
+    var plan =
+        wanted.manifest() == null
+            ? source.plan(wanted.program(earlier))
+            : source.plan(wanted.flags().program(), ProgramChoice.of(wanted.manifest()));
     console.progress(PlanText.of(plan));
     plan.notes().forEach(console::progress);
     if (!"".equals(wanted.program(earlier).runtimeVersion())) {

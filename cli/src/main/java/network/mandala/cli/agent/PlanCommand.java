@@ -30,7 +30,7 @@ final class PlanCommand implements Runnable {
               .manifest()
               .filter(manifest -> manifest.services().size() == 1)
               .map(manifest -> ProgramChoice.of(manifest.services().getFirst()));
-      var plan = source.folder().plan(choice.or(ofManifest.orElse(ProgramChoice.NONE)));
+      var plan = source.folder().plan(choice, ofManifest.orElse(ProgramChoice.NONE));
       output.console().answer(() -> PlanReport.of(plan), plan);
     }
   }

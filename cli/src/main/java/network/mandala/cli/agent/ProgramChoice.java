@@ -97,18 +97,24 @@ record ProgramChoice(
         : this;
   }
 
-  PlanRequest request() {
+  /**
+   * @param manifest what of it comes from there, and not from an option
+   */
+  PlanRequest request(ProgramChoice manifest) {
     return new PlanRequest(
         Optional.ofNullable(runtime).flatMap(Language::parse),
-        found(runtimeVersion, Setting.VERSION).filter(version -> !version.value().isEmpty()),
-        found(entry, Setting.ENTRY),
-        found(buildCommand, Setting.BUILD),
-        found(command, Setting.COMMAND),
-        found(builder, Setting.BUILDER));
+        found(runtimeVersion, manifest.runtimeVersion, Setting.VERSION)
+            .filter(version -> !version.value().isEmpty()),
+        found(entry, manifest.entry, Setting.ENTRY),
+        found(buildCommand, manifest.buildCommand, Setting.BUILD),
+        found(command, manifest.command, Setting.COMMAND),
+        found(builder, manifest.builder, Setting.BUILDER));
   }
 
-  private static Optional<Found<String>> found(String value, Setting setting) {
-    return Optional.ofNullable(value).map(said -> new Found<>(said, setting.option()));
+  private static Optional<Found<String>> found(String value, String ofManifest, Setting setting) {
+    return Optional.ofNullable(value)
+        .map(
+            said -> new Found<>(said, said.equals(ofManifest) ? "the manifest" : setting.option()));
   }
 
   private static String first(String said, String otherwise) {

@@ -59,6 +59,12 @@ public record SourceFolder(Path folder, Set<String> without, String impliedManif
 
   /** How it is built and started; a failure says what to change where that cannot work. */
   BuildPlan plan(ProgramChoice choice) {
+    return plan(choice, ProgramChoice.NONE);
+  }
+
+  /** As above; options win over the manifest. */
+  BuildPlan plan(ProgramChoice options, ProgramChoice manifest) {
+    var choice = options.or(manifest);
     try {
       var files = FolderFiles.in(folder);
       var directory = choice.directory() == null ? "" : choice.directory();
@@ -67,7 +73,7 @@ public record SourceFolder(Path folder, Set<String> without, String impliedManif
             "there is no folder %s in %s: name the folder of the program with --dir"
                 .formatted(directory, folder));
       }
-      return BuildPlanner.plan(files, directory, choice.request());
+      return BuildPlanner.plan(files, directory, choice.request(manifest));
     } catch (PlanRefused refused) {
       throw new Failure(refused.message(Setting::option), refused);
     } catch (IOException | UncheckedIOException e) {

@@ -34,6 +34,10 @@ class TemplateTest {
     template.writeTo(folder);
 
     var service = SourceFolder.of(folder).manifest().orElseThrow().services().getFirst();
+    if (service.isBuilt()) {
+      var plan = SourceFolder.of(folder).plan(ProgramChoice.NONE, ProgramChoice.of(service));
+      assertThat(plan.version().orElseThrow().from()).isEqualTo("the manifest");
+    }
     assertThat(service.name()).isEqualTo("my-helper");
     assertThat(service.fields()).containsKeys("storage", "healthCheck");
   }
