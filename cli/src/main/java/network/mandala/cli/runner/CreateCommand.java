@@ -80,7 +80,7 @@ final class CreateCommand implements Runnable {
   private Integer gpu;
 
   @Option(
-      names = "--context",
+      names = "--context-window",
       paramLabel = "TOKENS",
       description =
           "Tokens of prompt and answer together (default: what the model is made for, or less where"

@@ -16,7 +16,7 @@ final class RunnerProgress {
       Map.of(
           "spec.backend", "--backend",
           "spec.limits.maxConcurrent", "--callers",
-          "spec.model.contextWindow", "--context",
+          "spec.model.contextWindow", "--context-window",
           "spec.model.sha256", "--sha256",
           "spec.model.source", "--model",
           "spec.resources", "--cpu, --memory, --gpu",
