@@ -97,7 +97,8 @@ final class Exchange {
       if (!answered) {
         relay.answer(ShortAnswer.of("502 Bad Gateway", "the agent did not answer"), request);
       }
-      return Outcome.FAILED;
+      // A visitor who has the whole answer often leaves before the pod closes.
+      return answered && relay.visitorLeft() ? Outcome.PASSED : Outcome.FAILED;
     }
   }
 

@@ -123,6 +123,21 @@ class DoorTest {
   }
 
   @Test
+  void aVisitorWhoLeavesWithTheAnswerIsNoFailure() throws IOException {
+    pod = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
+    try (var visitor = connect()) {
+      visitor.getOutputStream().write(bytes(REQUEST));
+      try (var socket = pod.accept()) {
+        socket.getOutputStream().write(bytes("HTTP/1.1 204 No Content\r\n\r\n"));
+        Head.read(visitor.getInputStream());
+        visitor.shutdownOutput();
+
+        await().until(() -> metrics.counter("mandala.activator.requests", "result", "passed").count() == 1);
+      }
+    }
+  }
+
+  @Test
   void anAgentWithSessionAffinityKeepsItsOwnCookies() throws IOException {
     start("HTTP/1.1 200 OK\r\nSet-Cookie: own=1\r\n\r\n");
 
