@@ -132,7 +132,10 @@ class DoorTest {
         Head.read(visitor.getInputStream());
         visitor.shutdownOutput();
 
-        await().until(() -> metrics.counter("mandala.activator.requests", "result", "passed").count() == 1);
+        await()
+            .until(
+                () ->
+                    metrics.counter("mandala.activator.requests", "result", "passed").count() == 1);
       }
     }
   }

@@ -34,7 +34,7 @@ final class AgentReconciler implements Reconciler<Agent>, Cleaner<Agent> {
   private final AgentEventSources eventSources;
   private final AgentObserver observer;
   private final Certificates certificates;
-  private final TagDigests tags;
+  private final TagWaiters tags;
   private final AgentActions actions;
   private final DockerfileTurns turns;
   private final AgentRemoval removal;
@@ -53,7 +53,7 @@ final class AgentReconciler implements Reconciler<Agent>, Cleaner<Agent> {
       AgentEventSources eventSources) {
     this.platform = platform;
     this.certificates = certificates;
-    this.tags = tags;
+    this.tags = new TagWaiters(tags);
     this.eventSources = eventSources;
     this.observer =
         new AgentObserver(
@@ -85,7 +85,8 @@ final class AgentReconciler implements Reconciler<Agent>, Cleaner<Agent> {
     var plan = AgentPlan.decide(seen, now);
     var fault = actions.carryOut(plan, seen, context, now);
     turns.admit(plan, seen);
-    plan.unresolvedImage(seen).ifPresentOrElse(this::ask, () -> forget(agent));
+    plan.unresolvedImage(seen)
+        .ifPresentOrElse(image -> tags.ask(agent, image), () -> tags.forget(agent));
     if (plan instanceof AgentPlan.Run) {
       AgentCertificates.due(seen, now).forEach(certificates::want);
     }
@@ -100,18 +101,9 @@ final class AgentReconciler implements Reconciler<Agent>, Cleaner<Agent> {
     return UpdateControl.<Agent>noUpdate().rescheduleAfter(Recheck.after(seen, plan, fault, now));
   }
 
-  private void ask(String image) {
-    var name = ImageName.parse(image);
-    tags.ask(image, name.repository(), name.tagOrUsual());
-  }
-
-  /** The release that needed it is recorded. */
-  private void forget(Agent agent) {
-    AgentEventSources.imagesNamed(agent).forEach(tags::forget);
-  }
-
   @Override
   public DeleteControl cleanup(Agent agent, Context<Agent> context) {
+    tags.forget(agent);
     boolean stopped = new QuickStop(platform.client()).advance(agent);
     actions.stop(agent, context);
     eventSources.wakeFrontendsBeside(agent);
