@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -14,23 +15,38 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class SleepWindow {
 
-  /** For a report to reach the operator, and for the end of a pod to be known here. */
+  /** For clocks that differ, and for the end of a pod to be known here. */
   static final Duration MARGIN = Duration.ofSeconds(2);
 
-  private final Map<String, Instant> openUntil = new ConcurrentHashMap<>();
+  /** While the API server is away no Lease changes, and nobody ends pods either. */
+  static final Duration LONGEST = Duration.ofSeconds(20);
+
+  private final Map<String, Window> windows = new ConcurrentHashMap<>();
+
+  /** Opened by one version of a Lease. */
+  private record Window(String version, Instant since, Instant until) {}
 
   /** Takes note of a Lease as it is now, or was until now. */
   void observe(Lease lease, Instant now) {
     if (SleepyAgent.sleepsAt(lease).filter(now.plus(MARGIN)::isAfter).isPresent()) {
-      openUntil.put(Cache.metaNamespaceKeyFunc(lease), now.plus(MARGIN));
+      windows.merge(
+          Cache.metaNamespaceKeyFunc(lease),
+          new Window(lease.getMetadata().getResourceVersion(), now, now.plus(MARGIN)),
+          (old, next) ->
+              Objects.equals(old.version(), next.version())
+                  ? new Window(old.version(), old.since(), next.until())
+                  : next);
     }
   }
 
   boolean isOpen(Lease lease, Instant now) {
-    return now.isBefore(openUntil.getOrDefault(Cache.metaNamespaceKeyFunc(lease), Instant.EPOCH));
+    var window = windows.get(Cache.metaNamespaceKeyFunc(lease));
+    return window != null
+        && now.isBefore(window.until())
+        && now.isBefore(window.since().plus(LONGEST));
   }
 
   void forget(Lease lease) {
-    openUntil.remove(Cache.metaNamespaceKeyFunc(lease));
+    windows.remove(Cache.metaNamespaceKeyFunc(lease));
   }
 }

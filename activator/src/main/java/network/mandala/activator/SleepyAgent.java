@@ -46,6 +46,9 @@ record SleepyAgent(
 
   /** The earliest time at which the operator ends its pods; empty when it stays awake. */
   static Optional<Instant> sleepsAt(Lease lease) {
+    if (annotation(lease, AgentActivity.ASLEEP).isPresent()) {
+      return Optional.of(Instant.EPOCH);
+    }
     if (annotation(lease, AgentActivity.STAYS_AWAKE).isPresent()) {
       return Optional.empty();
     }

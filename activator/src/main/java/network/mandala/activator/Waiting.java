@@ -21,9 +21,6 @@ final class Waiting {
   private static final Duration BETWEEN_TRIES = Duration.ofMillis(150);
   private static final int PODS_PER_TRY = 3;
 
-  /** While the API server is away no report arrives, and nobody ends pods either. */
-  private static final Duration LONGEST_DOUBT = SleepWindow.MARGIN.multipliedBy(2);
-
   private final Upstream upstream;
   private final Duration longest;
   private final int most;
@@ -90,7 +87,7 @@ final class Waiting {
   }
 
   private void awaitAsleepOrAwake(SleepyAgent agent) throws InterruptedException {
-    long end = System.nanoTime() + LONGEST_DOUBT.toNanos();
+    long end = System.nanoTime() + SleepWindow.LONGEST.toNanos();
     while (upstream.mayBeFallingAsleep(agent)
         && !upstream.readyPods(agent).isEmpty()
         && System.nanoTime() < end) {

@@ -28,6 +28,18 @@ class SleepWindowTest {
     assertThat(window.isOpen(asked(0), NOW.plus(SleepWindow.MARGIN))).isFalse();
   }
 
+  @ParameterizedTest
+  @CsvSource({"19, true", "20, false"})
+  void itStaysOpenWhileTheOperatorSaysSoButNotForEver(int seconds, boolean open) {
+    var lease = asked(0);
+    lease.getMetadata().setAnnotations(Map.of(AgentActivity.ASLEEP, AgentActivity.YES));
+
+    window.observe(lease, NOW);
+    window.observe(lease, NOW.plusSeconds(seconds));
+
+    assertThat(window.isOpen(lease, NOW.plusSeconds(seconds))).isEqualTo(open);
+  }
+
   @Test
   void anAgentThatStaysAwakeHasNone() {
     var lease = asked(999);

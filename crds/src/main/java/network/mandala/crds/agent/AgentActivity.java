@@ -37,6 +37,12 @@ public final class AgentActivity {
   /** Annotation, {@link #YES}: it keeps its pods without requests. Absent: it may sleep. */
   public static final String STAYS_AWAKE = "mandala.network/stays-awake";
 
+  /**
+   * Annotation, {@link #YES}: pods that look ready may be ending. The operator writes it first, and
+   * ends them only if no request was reported before that.
+   */
+  public static final String ASLEEP = "mandala.network/asleep";
+
   /** The name of {@link #SERVICE_PORT}. */
   public static final String SERVICE_PORT_NAME = "http";
 

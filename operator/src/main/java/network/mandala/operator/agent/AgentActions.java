@@ -123,7 +123,7 @@ final class AgentActions {
           case AgentPlan.Run run when run.target().content().isScheduled() -> OptionalInt.empty();
           case AgentPlan.Run run ->
               AgentSleep.isAsleep(seen, run, now)
-                  ? AgentReplicas.toSleep(live.get())
+                  ? toSleepUnlessAsked(seen, live.get())
                   : AgentReplicas.toWrite(seen, run.target().content(), live.get());
           case AgentPlan.Sleep sleep -> AgentReplicas.toSleep(live.get());
           case AgentPlan.Leave leave -> OptionalInt.empty();
@@ -134,6 +134,23 @@ final class AgentActions {
           "Scaling from {} to {} pods", live.get().getSpec().getReplicas(), replicas.getAsInt());
       patch(live.get(), "{\"spec\":{\"replicas\":%d}}".formatted(replicas.getAsInt()));
     }
+  }
+
+  /**
+   * The Lease says by now that it sleeps, so later requests wait. An earlier one may be missing in
+   * the cache, and is on its way to a pod.
+   */
+  private OptionalInt toSleepUnlessAsked(Seen seen, Deployment live) {
+    var replicas = AgentReplicas.toSleep(live);
+    if (replicas.isEmpty()) {
+      return replicas;
+    }
+    var lease = platform.client().resource(seen.activity()).get();
+    return lease != null
+            && Objects.equals(
+                lease.getSpec().getRenewTime(), seen.activity().getSpec().getRenewTime())
+        ? replicas
+        : OptionalInt.empty();
   }
 
   /** A run of an agent that is suspended, or that nobody pays for, does not go on. */

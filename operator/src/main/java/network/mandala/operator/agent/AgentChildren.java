@@ -134,7 +134,10 @@ final class AgentChildren {
             : AgentDeployment.desired(seen, run.project(), run.target()));
     if (content.hasPort()) {
       desired.add(AgentService.desired(seen, run.target()));
-      desired.addAll(AgentDoor.desired(seen));
+      desired.addAll(
+          AgentSleep.holdsRequests(seen, run, now)
+              ? AgentDoor.asleep(seen)
+              : AgentDoor.desired(seen));
       desired.add(AgentIngress.desired(seen));
     }
     if (content.hasFrontend()) {

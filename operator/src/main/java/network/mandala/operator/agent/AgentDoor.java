@@ -72,6 +72,17 @@ final class AgentDoor {
     return isNeeded(seen) ? List.of(activity(seen), service(seen), slice(seen)) : List.of();
   }
 
+  /** As above, for an agent whose requests are to wait. */
+  static List<HasMetadata> asleep(Seen seen) {
+    var door = desired(seen);
+    door.stream()
+        .filter(Lease.class::isInstance)
+        .forEach(
+            lease ->
+                lease.getMetadata().getAnnotations().put(AgentActivity.ASLEEP, AgentActivity.YES));
+    return door;
+  }
+
   private static String nameFor(Seen seen) {
     return seen.name() + "-door";
   }

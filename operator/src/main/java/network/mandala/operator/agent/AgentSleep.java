@@ -4,7 +4,9 @@ import io.fabric8.kubernetes.api.model.apps.DeploymentCondition;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
+import java.util.Objects;
 import java.util.Optional;
+import network.mandala.crds.agent.AgentActivity;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.agent.AgentType;
 import network.mandala.crds.agent.ReleaseState;
@@ -35,6 +37,22 @@ final class AgentSleep {
 
   static boolean isAsleep(Seen seen, AgentPlan.Run run, Instant now) {
     return begins(seen, run).filter(begin -> !now.isBefore(begin)).isPresent();
+  }
+
+  /** From before its pods are ended until the cluster has taken note that it is woken. */
+  static boolean holdsRequests(Seen seen, AgentPlan.Run run, Instant now) {
+    if (isAsleep(seen, run, now)) {
+      return true;
+    }
+    var deployment = seen.deployment();
+    return seen.activity() != null
+        && seen.activity().getMetadata().getAnnotations().containsKey(AgentActivity.ASLEEP)
+        && deployment != null
+        && deployment.getStatus() != null
+        && (Rollout.orZero(deployment.getSpec().getReplicas()) == 0
+            || !Objects.equals(
+                deployment.getStatus().getObservedGeneration(),
+                deployment.getMetadata().getGeneration()));
   }
 
   /** Whether it has been woken, and no pod of it answers yet. */

@@ -55,6 +55,17 @@ class AgentSleepTest {
     assertThat(status.conditions().getFirst().getMessage()).contains("polls for messages");
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, 9999, 1, true", "0, 1, 1, true", "1, 1, 2, true", "1, 1, 1, false"})
+  void requestsWaitUntilTheClusterKnowsThatItIsWoken(
+      int wanted, int askedAgo, long generation, boolean held) {
+    var agent = sleepy(SPEC, 1, wanted, NOW.minusSeconds(askedAgo), null);
+    agent.seen().activity().setMetadata(AgentDoor.asleep(agent.seen()).getFirst().getMetadata());
+    agent.seen().deployment().getMetadata().setGeneration(generation);
+
+    assertThat(AgentSleep.holdsRequests(agent.seen(), run(agent), NOW)).isEqualTo(held);
+  }
+
   @Test
   void aSlowStartIsNotTakenForIdleness() {
     var spec = "{source: {image: a}, scaling: {sleep: {afterIdleSeconds: 10}}}";
