@@ -20,6 +20,9 @@ import network.mandala.crds.agent.Agent;
 /**
  * Requests to one agent through rounds of sleep, wake, scaling and roll-out. All are POSTs, which
  * nobody sends twice, and the program ends at SIGTERM without finishing any.
+ *
+ * <p>No answer follows a body at once: Traefik cuts some of those, with any server behind it
+ * (traefik/traefik#11767).
  */
 final class Rounds {
 
@@ -54,8 +57,9 @@ final class Rounds {
             require('http').createServer((request, response) => {
               let bytes = 0;
               request.on('data', (part) => (bytes += part.length)).on('end', () => {
-                response.write(bytes + ' in ');
-                setTimeout(() => response.end(process.env.ROUND), Number(request.url.slice(1)));
+                const millis = Number(request.url.slice(1));
+                setTimeout(() => response.write(bytes + ' in '), millis / 4);
+                setTimeout(() => response.end(process.env.ROUND), millis);
               });
             }).listen(process.env.PORT);
       """;
@@ -97,7 +101,7 @@ final class Rounds {
         change("{'scaling':{'replicas':null}}", 1);
         change("{'env':{'ROUND':'" + round + "'}}", 1);
         released = round;
-        ask(1, 0);
+        ask(0, 0);
       } finally {
         over.set(true);
         visitor.join();
@@ -133,7 +137,7 @@ final class Rounds {
     try {
       while (!over.get()) {
         Thread.sleep(BETWEEN_REQUESTS);
-        ask(1, 0);
+        ask(0, 0);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -156,7 +160,7 @@ final class Rounds {
               ? ANSWERED
               : answer.statusCode() + " " + answer.body().strip();
     } catch (IOException e) {
-      result = e.toString();
+      result = (bytes == 0 ? "short: " : "upload: ") + e;
     }
     results.merge(result, 1, Integer::sum);
   }
