@@ -1,6 +1,5 @@
 package network.mandala.bridge.deploy;
 
-import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -60,7 +59,7 @@ public final class AgentReleases {
 
   /** Begins to delete it with its pods, its address and its data; it ends by itself. */
   public void delete(Agent agent) {
-    resource(agent).withPropagationPolicy(DeletionPropagation.FOREGROUND).delete();
+    resource(agent).delete();
   }
 
   private Resource<Agent> resource(Agent agent) {

@@ -1,6 +1,5 @@
 package network.mandala.cli.agent;
 
-import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
@@ -57,7 +56,7 @@ final class Agents {
   void delete(String project, String name, Duration timeout) {
     get(project, name);
     var end = Instant.now().plus(timeout);
-    resource(project, name).withPropagationPolicy(DeletionPropagation.FOREGROUND).delete();
+    resource(project, name).delete();
     try {
       resource(project, name)
           .waitUntilCondition(Objects::isNull, timeout.toMillis(), TimeUnit.MILLISECONDS);

@@ -122,7 +122,10 @@ class RemoteCommandsIT {
     assertThat(hello(namespace).getSpec().release()).isEqualTo("r1");
     assertThat(run(third, "agent", "rollback", "hello", "--project", "bread", "--to", "r7").err())
         .contains("there is no release r7 of agent hello; there are: r2, r1");
-    // Here nothing collects what is deleted: it waits for its pods for ever.
+    // As the operator's finalizer holds it while it has pods.
+    var held = hello(namespace);
+    held.addFinalizer("example.test/held");
+    api.client().resource(held).update();
     assertThat(
             run(third, "agent", "delete", "hello", "--project", "bread", "--timeout", "1s").err())
         .contains("deleting agent hello of project bread", "it is being deleted");
