@@ -61,7 +61,7 @@ final class ClusterAgents implements AgentBackend {
 
   @Override
   public Optional<PushAccess> registry(String project) {
-    return Optional.of(RegistryAccess.of(client, project));
+    return Optional.of(RegistryAccess.toImages(client, project));
   }
 
   @Override

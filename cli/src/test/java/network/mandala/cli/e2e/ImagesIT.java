@@ -22,6 +22,19 @@ class ImagesIT {
 
     assertThat(reference).endsWith("/mandala/pushed:1");
     assertThat(Registry.manifest(PROJECT, reference).json().path("layers")).isNotEmpty();
+    // On a schedule, so that no pod starts.
+    mandala(
+            "agent",
+            "push",
+            "--image",
+            reference,
+            "--project",
+            PROJECT.name(),
+            "--schedule",
+            "@yearly",
+            "--no-wait")
+        .ok();
+    assertThat(PROJECT.agent("pushed").get().getSpec().runAsUser()).isEqualTo(65532);
     assertThat(mandala("image", "push", file).ok())
         .as("as the file calls it")
         .contains("/mandala/activator:");
