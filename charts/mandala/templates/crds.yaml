@@ -1,4 +1,4 @@
-{{- /* Templates, not the chart's crds/ folder: Helm would install that once and never upgrade it (docs/decisions/0003). */}}
+{{- /* Templates, not the chart's crds/ folder: Helm would install that once and never upgrade it. */}}
 {{- if .Values.crds.install }}
 {{- range $path, $_ := .Files.Glob "files/crds/*.yaml" }}
 {{- $crd := $.Files.Get $path | fromYaml }}
