@@ -73,7 +73,7 @@
     <micrometer.version>1.17.2</micrometer.version>
     <mysql-connector.version>9.7.0</mysql-connector.version>
     <nimbus-jose-jwt.version>10.5</nimbus-jose-jwt.version>
-    <!-- The last that tells its maker nothing on Linux: see docs/decisions/0059-onnx.md. -->
+    <!-- The last version without telemetry on Linux. -->
     <onnxruntime.version>1.28.0</onnxruntime.version>
     <opentelemetry.version>1.67.0</opentelemetry.version>
     <opentelemetry-proto.version>1.10.0-alpha</opentelemetry-proto.version>
