@@ -156,10 +156,11 @@ final class Steps {
     return checks("linters", Program.of("linting", checkout.root(), CHECKS, "bash", ".ci/lint"));
   }
 
-  /** Gives the local cluster the images that only its tests need. */
-  void provideTestImages(Cluster cluster) {
+  /** Gives the local cluster what only its tests need. */
+  void prepareForTests(Cluster cluster) {
     if (cluster.facts().ownNetwork()) {
       runner.follow(script("providing the images of tests", "provide-test-images.sh", PROGRAMS));
+      runner.follow(script("starting a stand-in metadata service", "metadata-stand-in.sh", CHECKS));
     }
   }
 

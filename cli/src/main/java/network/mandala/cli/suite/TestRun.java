@@ -79,7 +79,7 @@ final class TestRun {
             () -> {
               installation.install(cluster, List.of());
               cluster.provideLanguages(List.of(), console::progressOfScript);
-              steps.provideTestImages(cluster);
+              steps.prepareForTests(cluster);
             }));
     results.add(
         results.getFirst().ok()
@@ -109,7 +109,7 @@ final class TestRun {
               .running()
               .orElseThrow(
                   () -> new Failure(name + " needs the cluster: start it with ./mandala up"));
-      steps.provideTestImages(cluster);
+      steps.prepareForTests(cluster);
       result = steps.endToEnd(cluster, name);
     } else {
       result = steps.one(module, name, integration);

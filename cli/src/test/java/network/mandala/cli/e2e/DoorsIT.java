@@ -2,6 +2,7 @@ package network.mandala.cli.e2e;
 
 import static network.mandala.cli.e2e.CommandLine.mandala;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -62,11 +63,33 @@ class DoorsIT {
   @ParameterizedTest
   @CsvSource({
     "etcd,10.40.0.2,2379",
-    "the kubelet's health,10.40.0.2,10248",
-    "the metadata address of clouds,169.254.169.254,80"
+    "the kubelet's health,10.40.0.2,10248"
   })
   void isKeptFromWhatDoesNotListenHere(String what, String host, int port) {
     assertThat(connect(host, port)).as(what).isEqualTo("shut");
+  }
+
+  /** local-cluster/metadata-stand-in.sh listens there. */
+  @Test
+  void isKeptFromTheMetadataAddressOfClouds() {
+    assertThat(connect("169.254.169.254", 80)).isEqualTo("shut");
+  }
+
+  @Test
+  void cannotStartAnImageOfAnotherTenantThatLiesOnTheNode() {
+    var image = pod(NEIGHBOUR, "victim").getSpec().getContainers().getFirst().getImage();
+
+    INTRUDER.apply("copy", "source: {image: '" + image + "'}");
+
+    var ready =
+        TestCluster.await()
+            .until(
+                () -> INTRUDER.condition("copy", "Ready"),
+                condition -> condition != null && !condition.getStatus().equals("Unknown"));
+    assertThat(ready.getStatus()).isEqualTo("False");
+    assertThat(INTRUDER.pods("copy")).isEmpty();
+    assertThatThrownBy(() -> INTRUDER.apply("by-id", "source: {image: 'sha256:" + "a".repeat(64) + "'}"))
+        .hasMessageContaining("cannot be the id of an image");
   }
 
   @Test
