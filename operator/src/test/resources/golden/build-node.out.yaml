@@ -9,7 +9,7 @@ metadata:
     mandala.network/agent: "hello"
     mandala.network/project: "demo"
     mandala.network/component: "build"
-  name: "hello-build-28dd55b22a95"
+  name: "hello-build-28dd55b21f14"
   namespace: "mandala-project-demo"
 data:
   host: "cmVnaXN0cnkuZXhhbXBsZS5vcmc="
@@ -25,7 +25,7 @@ metadata:
     mandala.network/agent: "hello"
     mandala.network/project: "demo"
     mandala.network/component: "build"
-  name: "hello-build-28dd55b22a95"
+  name: "hello-build-28dd55b21f14"
   namespace: "mandala-project-demo"
 spec:
   backoffLimit: 4
@@ -77,7 +77,7 @@ spec:
         - name: "MANDALA_SOURCE"
           value: "registry.example.org/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
         - name: "MANDALA_TARGET_IMAGE"
-          value: "registry.example.org/demo/hello:28dd55b29927e4872a95f74eb84e9fea"
+          value: "registry.example.org/demo/hello:28dd55b29927e4871f1473b978634fd1"
         - name: "MANDALA_WEB_SERVER_IMAGE"
           value: "registry/nginx:1"
         - name: "SSL_CERT_FILE"
@@ -131,7 +131,7 @@ spec:
         - name: "MANDALA_ENTRY"
           value: "src/main.js"
         - name: "MANDALA_INSTALLER"
-          value: "ea51537344e195ab"
+          value: "a34c09cf2b81c240"
         - name: "MANDALA_MAX_SOURCE_BYTES"
           value: "268435456"
         - name: "MANDALA_MAX_SOURCE_FILES"
@@ -143,7 +143,7 @@ spec:
         - name: "MANDALA_SOURCE"
           value: "registry.example.org/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
         - name: "MANDALA_TARGET_IMAGE"
-          value: "registry.example.org/demo/hello:28dd55b29927e4872a95f74eb84e9fea"
+          value: "registry.example.org/demo/hello:28dd55b29927e4871f1473b978634fd1"
         - name: "MANDALA_WEB_SERVER_IMAGE"
           value: "registry/nginx:1"
         - name: "SSL_CERT_FILE"
@@ -303,7 +303,8 @@ spec:
             [ -z "${PIP_CONFIG_FILE:-}${PIP_EXTRA_INDEX_URL:-}${PIP_FIND_LINKS:-}${PIP_NO_INDEX:-}${PIP_CONSTRAINT:-}" ] || exit 1
             [ -n "${PIP_INDEX_URL:-}" ] || [ ! -f /etc/pip.conf ] || exit 1
             if [ ! -f "$1" ] || grep -Eq '^[[:space:]]*[-.]|^[^#]*(--|[@/])' "$1"; then exit 1; fi
-            export UV_DEFAULT_INDEX="${PIP_INDEX_URL:-https://pypi.org/simple}" UV_CACHE_DIR="$work/tmp/uv-cache" UV_NO_CONFIG=1 UV_PYTHON="$deps/bin/python3"
+            [ -z "${PIP_INDEX_URL:-}" ] || export UV_DEFAULT_INDEX="$PIP_INDEX_URL"
+            export UV_CACHE_DIR="$work/tmp/uv-cache" UV_NO_CONFIG=1 UV_PYTHON="$deps/bin/python3"
             trap 'rm -rf "$UV_CACHE_DIR"' EXIT
             # Versions are chosen first: with --no-build, an older one would win for having a wheel.
             { provide_uv && "$uv" pip compile "$1" >"$work/tmp/pins.txt"; } >/dev/null 2>&1 &&
@@ -426,7 +427,7 @@ spec:
         - name: "MANDALA_ENTRY"
           value: "src/main.js"
         - name: "MANDALA_INSTALLER"
-          value: "ea51537344e195ab"
+          value: "a34c09cf2b81c240"
         - name: "MANDALA_MAX_SOURCE_BYTES"
           value: "268435456"
         - name: "MANDALA_MAX_SOURCE_FILES"
@@ -438,7 +439,7 @@ spec:
         - name: "MANDALA_SOURCE"
           value: "registry.example.org/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
         - name: "MANDALA_TARGET_IMAGE"
-          value: "registry.example.org/demo/hello:28dd55b29927e4872a95f74eb84e9fea"
+          value: "registry.example.org/demo/hello:28dd55b29927e4871f1473b978634fd1"
         - name: "MANDALA_WEB_SERVER_IMAGE"
           value: "registry/nginx:1"
         - name: "SSL_CERT_FILE"
@@ -493,7 +494,7 @@ spec:
       - name: "grant"
         secret:
           defaultMode: 288
-          secretName: "hello-build-28dd55b22a95"
+          secretName: "hello-build-28dd55b21f14"
       - configMap:
           name: "mandala-trust"
           optional: true

@@ -9,7 +9,7 @@ metadata:
     mandala.network/agent: "hello"
     mandala.network/project: "demo"
     mandala.network/component: "build"
-  name: "hello-build-a0ea8d175ea7"
+  name: "hello-build-a0ea8d179253"
   namespace: "mandala-project-demo"
 data:
   host: "cmVnaXN0cnkuZXhhbXBsZS5vcmc="
@@ -25,7 +25,7 @@ metadata:
     mandala.network/agent: "hello"
     mandala.network/project: "demo"
     mandala.network/component: "build"
-  name: "hello-build-a0ea8d175ea7"
+  name: "hello-build-a0ea8d179253"
   namespace: "mandala-project-demo"
 spec:
   backoffLimit: 4
@@ -73,7 +73,7 @@ spec:
         - name: "MANDALA_SOURCE"
           value: "registry.example.org/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
         - name: "MANDALA_TARGET_IMAGE"
-          value: "registry.example.org/demo/hello:a0ea8d17844856565ea73753a518c1d1"
+          value: "registry.example.org/demo/hello:a0ea8d1784485656925322d74e91d202"
         - name: "MANDALA_WEB_SERVER_IMAGE"
           value: "registry/nginx:1"
         image: "registry/builder:1"
@@ -118,7 +118,7 @@ spec:
         - name: "MANDALA_CACHE_BYTES"
           value: "536870912"
         - name: "MANDALA_INSTALLER"
-          value: "9049703dfd85dd62"
+          value: "40db6d932ea103eb"
         - name: "MANDALA_MAX_SOURCE_BYTES"
           value: "268435456"
         - name: "MANDALA_MAX_SOURCE_FILES"
@@ -130,7 +130,7 @@ spec:
         - name: "MANDALA_SOURCE"
           value: "registry.example.org/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
         - name: "MANDALA_TARGET_IMAGE"
-          value: "registry.example.org/demo/hello:a0ea8d17844856565ea73753a518c1d1"
+          value: "registry.example.org/demo/hello:a0ea8d1784485656925322d74e91d202"
         - name: "MANDALA_WEB_SERVER_IMAGE"
           value: "registry/nginx:1"
         image: "registry/builder:1"
@@ -285,7 +285,8 @@ spec:
             [ -z "${PIP_CONFIG_FILE:-}${PIP_EXTRA_INDEX_URL:-}${PIP_FIND_LINKS:-}${PIP_NO_INDEX:-}${PIP_CONSTRAINT:-}" ] || exit 1
             [ -n "${PIP_INDEX_URL:-}" ] || [ ! -f /etc/pip.conf ] || exit 1
             if [ ! -f "$1" ] || grep -Eq '^[[:space:]]*[-.]|^[^#]*(--|[@/])' "$1"; then exit 1; fi
-            export UV_DEFAULT_INDEX="${PIP_INDEX_URL:-https://pypi.org/simple}" UV_CACHE_DIR="$work/tmp/uv-cache" UV_NO_CONFIG=1 UV_PYTHON="$deps/bin/python3"
+            [ -z "${PIP_INDEX_URL:-}" ] || export UV_DEFAULT_INDEX="$PIP_INDEX_URL"
+            export UV_CACHE_DIR="$work/tmp/uv-cache" UV_NO_CONFIG=1 UV_PYTHON="$deps/bin/python3"
             trap 'rm -rf "$UV_CACHE_DIR"' EXIT
             # Versions are chosen first: with --no-build, an older one would win for having a wheel.
             { provide_uv && "$uv" pip compile "$1" >"$work/tmp/pins.txt"; } >/dev/null 2>&1 &&
@@ -389,7 +390,7 @@ spec:
         - name: "MANDALA_CACHE_BYTES"
           value: "536870912"
         - name: "MANDALA_INSTALLER"
-          value: "9049703dfd85dd62"
+          value: "40db6d932ea103eb"
         - name: "MANDALA_MAX_SOURCE_BYTES"
           value: "268435456"
         - name: "MANDALA_MAX_SOURCE_FILES"
@@ -401,7 +402,7 @@ spec:
         - name: "MANDALA_SOURCE"
           value: "registry.example.org/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
         - name: "MANDALA_TARGET_IMAGE"
-          value: "registry.example.org/demo/hello:a0ea8d17844856565ea73753a518c1d1"
+          value: "registry.example.org/demo/hello:a0ea8d1784485656925322d74e91d202"
         - name: "MANDALA_WEB_SERVER_IMAGE"
           value: "registry/nginx:1"
         image: "registry/builder:1"
@@ -451,7 +452,7 @@ spec:
       - name: "grant"
         secret:
           defaultMode: 288
-          secretName: "hello-build-a0ea8d175ea7"
+          secretName: "hello-build-a0ea8d179253"
       - emptyDir:
           sizeLimit: "1Mi"
         name: "result"

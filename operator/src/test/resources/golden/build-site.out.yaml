@@ -9,7 +9,7 @@ metadata:
     mandala.network/agent: "hello"
     mandala.network/project: "demo"
     mandala.network/component: "build"
-  name: "hello-build-786c7dd75416"
+  name: "hello-build-786c7dd73c5b"
   namespace: "mandala-project-demo"
 data:
   host: "cmVnaXN0cnkuZXhhbXBsZS5vcmc="
@@ -25,7 +25,7 @@ metadata:
     mandala.network/agent: "hello"
     mandala.network/project: "demo"
     mandala.network/component: "build"
-  name: "hello-build-786c7dd75416"
+  name: "hello-build-786c7dd73c5b"
   namespace: "mandala-project-demo"
 spec:
   backoffLimit: 4
@@ -73,7 +73,7 @@ spec:
         - name: "MANDALA_SOURCE"
           value: "registry.example.org/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
         - name: "MANDALA_TARGET_IMAGE"
-          value: "registry.example.org/demo/hello:786c7dd7b5142e7d5416ccdddaed0a50"
+          value: "registry.example.org/demo/hello:786c7dd7b5142e7d3c5b2652cd03f6e1"
         - name: "MANDALA_WEB_SERVER_IMAGE"
           value: "registry/nginx:1"
         image: "registry/builder:1"
@@ -118,7 +118,7 @@ spec:
         - name: "MANDALA_CACHE_BYTES"
           value: "536870912"
         - name: "MANDALA_INSTALLER"
-          value: "ea51537344e195ab"
+          value: "a34c09cf2b81c240"
         - name: "MANDALA_MAX_SOURCE_BYTES"
           value: "268435456"
         - name: "MANDALA_MAX_SOURCE_FILES"
@@ -132,11 +132,11 @@ spec:
         - name: "MANDALA_SITE_DIRECTORY"
           value: "web/dist"
         - name: "MANDALA_SITE_TARGET_IMAGE"
-          value: "registry.example.org/demo/hello/frontend:786c7dd7b5142e7d5416ccdddaed0a50"
+          value: "registry.example.org/demo/hello/frontend:786c7dd7b5142e7d3c5b2652cd03f6e1"
         - name: "MANDALA_SOURCE"
           value: "registry.example.org/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
         - name: "MANDALA_TARGET_IMAGE"
-          value: "registry.example.org/demo/hello:786c7dd7b5142e7d5416ccdddaed0a50"
+          value: "registry.example.org/demo/hello:786c7dd7b5142e7d3c5b2652cd03f6e1"
         - name: "MANDALA_WEB_SERVER_IMAGE"
           value: "registry/nginx:1"
         image: "registry/builder:1"
@@ -190,7 +190,7 @@ spec:
         - name: "MANDALA_SOURCE"
           value: "registry.example.org/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
         - name: "MANDALA_TARGET_IMAGE"
-          value: "registry.example.org/demo/hello/frontend:786c7dd7b5142e7d5416ccdddaed0a50"
+          value: "registry.example.org/demo/hello/frontend:786c7dd7b5142e7d3c5b2652cd03f6e1"
         - name: "MANDALA_WEB_SERVER_IMAGE"
           value: "registry/nginx:1"
         image: "registry/builder:1"
@@ -346,7 +346,8 @@ spec:
             [ -z "${PIP_CONFIG_FILE:-}${PIP_EXTRA_INDEX_URL:-}${PIP_FIND_LINKS:-}${PIP_NO_INDEX:-}${PIP_CONSTRAINT:-}" ] || exit 1
             [ -n "${PIP_INDEX_URL:-}" ] || [ ! -f /etc/pip.conf ] || exit 1
             if [ ! -f "$1" ] || grep -Eq '^[[:space:]]*[-.]|^[^#]*(--|[@/])' "$1"; then exit 1; fi
-            export UV_DEFAULT_INDEX="${PIP_INDEX_URL:-https://pypi.org/simple}" UV_CACHE_DIR="$work/tmp/uv-cache" UV_NO_CONFIG=1 UV_PYTHON="$deps/bin/python3"
+            [ -z "${PIP_INDEX_URL:-}" ] || export UV_DEFAULT_INDEX="$PIP_INDEX_URL"
+            export UV_CACHE_DIR="$work/tmp/uv-cache" UV_NO_CONFIG=1 UV_PYTHON="$deps/bin/python3"
             trap 'rm -rf "$UV_CACHE_DIR"' EXIT
             # Versions are chosen first: with --no-build, an older one would win for having a wheel.
             { provide_uv && "$uv" pip compile "$1" >"$work/tmp/pins.txt"; } >/dev/null 2>&1 &&
@@ -452,7 +453,7 @@ spec:
         - name: "MANDALA_CACHE_BYTES"
           value: "536870912"
         - name: "MANDALA_INSTALLER"
-          value: "ea51537344e195ab"
+          value: "a34c09cf2b81c240"
         - name: "MANDALA_MAX_SOURCE_BYTES"
           value: "268435456"
         - name: "MANDALA_MAX_SOURCE_FILES"
@@ -464,7 +465,7 @@ spec:
         - name: "MANDALA_SOURCE"
           value: "registry.example.org/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
         - name: "MANDALA_TARGET_IMAGE"
-          value: "registry.example.org/demo/hello:786c7dd7b5142e7d5416ccdddaed0a50"
+          value: "registry.example.org/demo/hello:786c7dd7b5142e7d3c5b2652cd03f6e1"
         - name: "MANDALA_WEB_SERVER_IMAGE"
           value: "registry/nginx:1"
         image: "registry/builder:1"
@@ -514,7 +515,7 @@ spec:
       - name: "grant"
         secret:
           defaultMode: 288
-          secretName: "hello-build-786c7dd75416"
+          secretName: "hello-build-786c7dd73c5b"
       - emptyDir:
           sizeLimit: "1Mi"
         name: "result"

@@ -117,7 +117,8 @@ install_by_uv() (
   [ -z "${PIP_CONFIG_FILE:-}${PIP_EXTRA_INDEX_URL:-}${PIP_FIND_LINKS:-}${PIP_NO_INDEX:-}${PIP_CONSTRAINT:-}" ] || exit 1
   [ -n "${PIP_INDEX_URL:-}" ] || [ ! -f /etc/pip.conf ] || exit 1
   if [ ! -f "$1" ] || grep -Eq '^[[:space:]]*[-.]|^[^#]*(--|[@/])' "$1"; then exit 1; fi
-  export UV_DEFAULT_INDEX="${PIP_INDEX_URL:-https://pypi.org/simple}" UV_CACHE_DIR="$work/tmp/uv-cache" UV_NO_CONFIG=1 UV_PYTHON="$deps/bin/python3"
+  [ -z "${PIP_INDEX_URL:-}" ] || export UV_DEFAULT_INDEX="$PIP_INDEX_URL"
+  export UV_CACHE_DIR="$work/tmp/uv-cache" UV_NO_CONFIG=1 UV_PYTHON="$deps/bin/python3"
   trap 'rm -rf "$UV_CACHE_DIR"' EXIT
   # Versions are chosen first: with --no-build, an older one would win for having a wheel.
   { provide_uv && "$uv" pip compile "$1" >"$work/tmp/pins.txt"; } >/dev/null 2>&1 &&
