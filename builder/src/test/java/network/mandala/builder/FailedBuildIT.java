@@ -190,7 +190,10 @@ class FailedBuildIT {
   @Test
   void blamesItselfForAnUnknownStep() throws IOException {
     assertFails(
-        "publish", 70, "BuilderFault", "name one step: fetch, site, assemble, push or model");
+        "publish",
+        70,
+        "BuilderFault",
+        "name one step: fetch, site, assemble, cache, push or model");
   }
 
   @Test

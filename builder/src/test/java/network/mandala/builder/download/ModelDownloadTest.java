@@ -184,6 +184,15 @@ class ModelDownloadTest {
         .hasMessageContaining("/none.gguf is not there");
   }
 
+  @Test
+  void aGatedModelIsNotTakenForOneWithoutAHash() {
+    hub.answers(403);
+
+    assertThatThrownBy(() -> web.findSha256(WebFile.parse(hub.url(PATH))))
+        .isInstanceOf(DownloadFault.class)
+        .hasMessageContaining("download it and push the file");
+  }
+
   private SequencedMap<String, Path> fetch(String path) throws IOException {
     return web.fetch(
         WebFile.parse(hub.url(path)), Digest.of(MODEL), folder, MODEL.length, Progress.SILENT);

@@ -61,10 +61,7 @@ class DoorsIT {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "etcd,10.40.0.2,2379",
-    "the kubelet's health,10.40.0.2,10248"
-  })
+  @CsvSource({"etcd,10.40.0.2,2379", "the kubelet's health,10.40.0.2,10248"})
   void isKeptFromWhatDoesNotListenHere(String what, String host, int port) {
     assertThat(connect(host, port)).as(what).isEqualTo("shut");
   }
@@ -88,7 +85,8 @@ class DoorsIT {
                 condition -> condition != null && !condition.getStatus().equals("Unknown"));
     assertThat(ready.getStatus()).isEqualTo("False");
     assertThat(INTRUDER.pods("copy")).isEmpty();
-    assertThatThrownBy(() -> INTRUDER.apply("by-id", "source: {image: 'sha256:" + "a".repeat(64) + "'}"))
+    assertThatThrownBy(
+            () -> INTRUDER.apply("by-id", "source: {image: 'sha256:" + "a".repeat(64) + "'}"))
         .hasMessageContaining("cannot be the id of an image");
   }
 

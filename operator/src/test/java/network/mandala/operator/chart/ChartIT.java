@@ -490,8 +490,7 @@ class ChartIT {
 
     assertThat(objects.toString())
         .contains("mandala-activator")
-        .doesNotContain(
-            "mandala-edge", "EDGE_PORT", "endpointslices\"],\"verbs\":[\"list\",\"watch\"]");
+        .doesNotContain("mandala-edge", "EDGE_PORT", "spores\"],\"verbs\":[\"list\",\"watch\"]");
   }
 
   @Test

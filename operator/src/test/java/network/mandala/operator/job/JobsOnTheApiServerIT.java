@@ -473,10 +473,10 @@ class JobsOnTheApiServerIT {
   @Order(20)
   void receiptsOfMoreWindowsThanOneSecretHoldsAreKept() throws JsonProcessingException {
     ada.applySpec(
-        "long",
+        "many-windows",
         "{model: none, input: {text: a}, mode: session, session: {sessionId: %s}}"
             .formatted("s".repeat(200)));
-    var job = ada.get("long");
+    var job = ada.get("many-windows");
     var key = Ed25519PrivateKey.parse("09".repeat(32));
     var piece = new Piece(Ending.hash("x"), 0, 1, Instant.now(), Instant.now(), 0);
     var windows =
@@ -491,10 +491,10 @@ class JobsOnTheApiServerIT {
     api.client()
         .resource(job)
         .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\":{\"cancel\":true}}");
-    ada.await("long", InferenceJobReason.CANCELLED);
+    ada.await("many-windows", InferenceJobReason.CANCELLED);
 
-    assertThat(receipt(ada, "long").members()).containsEntry("windows", 1400);
-    assertThat(ada.secret("long-receipt-2", "receipt-01400.json"))
+    assertThat(receipt(ada, "many-windows").members()).containsEntry("windows", 1400);
+    assertThat(ada.secret("many-windows-receipt-2", "receipt-01400.json"))
         .isEqualTo(windows.getLast().json());
   }
 

@@ -1,0 +1,58 @@
+package network.mandala.operator.build;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The script as a shell runs it, in a folder of the test and with a buildah that fails. */
+class DockerfileScriptTest {
+  @TempDir private Path folder;
+
+  @ParameterizedTest
+  @CsvSource({
+    "toomanyrequests: You have reached your unauthenticated pull rate limit, 75",
+    "received unexpected HTTP status: 502 Bad Gateway, 75",
+    "manifest unknown, 2"
+  })
+  void aPullIsRetriedWhenTheLastOfSeveralRegistriesHasAPassingFault(String fault, int exitCode)
+      throws Exception {
+    var log =
+        """
+        Error: creating build container: 2 errors occurred while pulling:
+         * initializing source docker://own.example/golang:1.24: manifest unknown
+         * initializing source docker://golang:1.24: reading manifest 1.24: %s
+        """
+            .formatted(fault);
+
+    var script = start(log);
+
+    assertThat(script.getInputStream()).asString(StandardCharsets.UTF_8).isEqualTo(log);
+    assertThat(script.waitFor()).isEqualTo(exitCode);
+  }
+
+  private Process start(String log) throws Exception {
+    Files.writeString(folder.resolve("uid_map"), "0 100000 65536\n");
+    Files.writeString(folder.resolve("variables"), "");
+    var standIns =
+        "buildah() { printf %s \"$LOG\"; return 125; }; df() { echo 50%; }; ulimit() { :; }\n";
+    var script =
+        DockerfileStep.SCRIPT.replaceAll(
+            "(?=/storage|/image)|/proc/self|/etc/mandala-buildah", ".");
+    var builder = new ProcessBuilder("bash", "-c", standIns + script).directory(folder.toFile());
+    builder
+        .environment()
+        .putAll(
+            Map.of(
+                "LOG", log,
+                "MANDALA_DOCKERFILE", "Dockerfile",
+                "MANDALA_PROCESSES", "1024",
+                "MANDALA_DISK_KILOBYTES", "1024"));
+    return builder.redirectErrorStream(true).start();
+  }
+}
