@@ -115,7 +115,8 @@ imageGCHighThresholdPercent: 99
 serializeImagePulls: false
 podPidsLimit: 4096
 K
-  launch kubelet "${IN_NODE[@]}" "$BIN/kubelet" --config "$STATE/kubelet.yaml" --kubeconfig "$STATE/pki/node.kubeconfig" \
+  launch kubelet "${IN_NODE[@]}" unshare --mount --propagation unchanged "$HERE/overcommit-cpus.sh" "$NODE_CPUS" \
+    "$BIN/kubelet" --config "$STATE/kubelet.yaml" --kubeconfig "$STATE/pki/node.kubeconfig" \
     --hostname-override="$NODE_NAME" --node-ip="$NODE_IP" --root-dir="$STATE/kubelet"
 }
 

@@ -2,6 +2,7 @@
 # shellcheck shell=bash disable=SC2034
 NETNS=mandala           # the network namespace that everything runs in
 NODE_NAME=local
+NODE_CPUS=6             # what pods may request together, also on a machine with fewer
 HOST_LINK=mandala0      # the host's end of the one cable into it
 NODE_LINK=uplink0       # the node's end
 HOST_IP=10.40.0.1

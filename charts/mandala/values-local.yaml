@@ -1,7 +1,7 @@
 # The local cluster: addresses that its parts agree on (local-cluster/), no TLS, everything on one node.
 # `./mandala up` adds the references of the images that it built, the host's trust bundle and its package mirrors.
 domain: localhost
-# The one node is often full, and ours request less here than by default.
+# On one small node, an upgrade shall evict no agent.
 preemptionPolicy: Never
 url:
   scheme: http
