@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * window once, though billing dies twice. Beside other tests: it waits most of its time.
  */
 class ChargesIT {
-  private static final Duration BETWEEN_QUESTIONS = Duration.ofSeconds(3);
+  private static final Duration BETWEEN_QUESTIONS = Duration.ofSeconds(12);
 
   /**
    * Of half a minute each, while the kubelet samples every 20 seconds: what a window has too much

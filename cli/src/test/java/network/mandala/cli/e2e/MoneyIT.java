@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestMethodOrder(OrderAnnotation.class)
 class MoneyIT {
-  private static final Duration BETWEEN_QUESTIONS = Duration.ofSeconds(3);
+  private static final Duration BETWEEN_QUESTIONS = Duration.ofSeconds(12);
 
   /** Says when its volume was new: the same words as long as its data is the same. */
   private static final String PROGRAM =
