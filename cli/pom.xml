@@ -101,6 +101,7 @@
                   junit.jupiter.execution.parallel.mode.classes.default = concurrent
                   junit.jupiter.execution.parallel.config.strategy = fixed
                   junit.jupiter.execution.parallel.config.fixed.parallelism = 3
+                  junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
                   junit.jupiter.execution.timeout.test.method.default = 15 m
                   junit.jupiter.execution.timeout.lifecycle.method.default = 15 m
                   junit.jupiter.execution.timeout.thread.mode.default = SEPARATE_THREAD

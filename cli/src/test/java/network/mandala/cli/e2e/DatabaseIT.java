@@ -17,6 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A shop with three databases: what is written stays, and can be gone back to. */
 @TestMethodOrder(OrderAnnotation.class)
+@Order(TestCluster.LONG_RUNNING)
 class DatabaseIT {
   private static final List<String> ENGINES = List.of("mysql", "mongo", "redis");
   private static final String DATABASES =

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * words, and whoever serves goes on serving.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Order(TestCluster.LONG_RUNNING)
 class DockerfileIT {
   @RegisterExtension static final TestProject PROJECT = new TestProject("docker");
 

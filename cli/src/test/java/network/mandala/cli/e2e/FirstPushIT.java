@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Folders that run at other hosts, pushed as they are. */
+@Order(TestCluster.LONG_RUNNING)
 class FirstPushIT {
   @RegisterExtension static final TestProject PROJECT = new TestProject("first");
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * wakes up.
  */
 @TestMethodOrder(OrderAnnotation.class)
+@Order(TestCluster.LONG_RUNNING)
 class MoneyIT {
   private static final Duration BETWEEN_QUESTIONS = Duration.ofSeconds(12);
 

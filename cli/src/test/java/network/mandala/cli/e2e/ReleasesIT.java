@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** One agent through its life: a manifest, a broken version, back and forth, restarts. */
 @TestMethodOrder(OrderAnnotation.class)
+@Order(TestCluster.LONG_RUNNING)
 class ReleasesIT {
 
   @RegisterExtension static final TestProject PROJECT = new TestProject("releases");
