@@ -17,7 +17,9 @@ final class TestCluster {
   /** What is locked by the class that kills the bridge, and shared by those that need it. */
   static final String BRIDGE = "the bridge";
 
-  /** The order of classes that take longest: they begin first, so that none runs alone at the end. */
+  /**
+   * The order of classes that take longest: they begin first, so that none runs alone at the end.
+   */
   static final int LONG_RUNNING = 1;
 
   private static final KubernetesClient CLIENT = connect();
