@@ -106,8 +106,15 @@ public final class DatabaseDiagnosis {
                     : finding(
                         DatabaseState.PREPARING,
                         AgentReason.UNSCHEDULABLE,
-                        "No node takes the pod of %s: %s Ask for less in %s, or ask the provider for more nodes."
-                            .formatted(input.engine().title(), why, field("memory"))));
+                        "No node takes the pod of %s: %s %s"
+                            .formatted(input.engine().title(), why, remedyForScheduling(why))));
+  }
+
+  /** Memory is all that a tenant can ask less of. */
+  private String remedyForScheduling(String why) {
+    return why.contains("memory")
+        ? "Ask for less in %s, or ask the provider for more nodes.".formatted(field("memory"))
+        : "It starts when a node has room. If that takes long, ask the provider for more nodes.";
   }
 
   private Optional<DatabaseFinding> container(ContainerStatus status) {
