@@ -7,10 +7,11 @@ count=$1; shift
 system=/sys/devices/system
 
 if [ "$(getconf _NPROCESSORS_ONLN)" -lt "$count" ]; then
+  online=$(<$system/cpu/online) # stays true: the kubelet writes it into the cpuset of all pods
   mount --make-private /sys # the kubelet's other mounts must still reach containerd
   [ ! -d $system/node ] || mount -t tmpfs no-numa $system/node
   mount -t tmpfs cpus $system/cpu
-  echo "0-$((count - 1))" >$system/cpu/online
+  echo "$online" >$system/cpu/online
   for ((cpu = 0; cpu < count; cpu++)); do
     mkdir -p "$system/cpu/cpu$cpu"/{cache,topology}
     echo "$cpu" >"$system/cpu/cpu$cpu/topology/core_id"

@@ -62,6 +62,11 @@ start_changes_nothing() {
   "$HERE/start.sh" && [ "$(cat "$RUN"/pids/*)" = "$before" ]
 }
 
+# Without the cluster, its address would be looked for in the machine's network.
+kubectl() { pid_of kube-apiserver >/dev/null && command kubectl "$@"; }
+
+offers_its_cpus() { [ "$(kubectl get node "$NODE_NAME" -o 'jsonpath={.status.allocatable.cpu}')" -ge "$NODE_CPUS" ]; }
+
 status_is() { local code=0; "$HERE/status.sh" || code=$?; [ "$code" = "$1" ]; }
 
 ingress_answers() { [ "$(curl -s -o /dev/null -w '%{http_code}' --retry 10 --retry-delay 1 --retry-all-errors "http://nobody.localhost:$HTTP_PORT/")" = 404 ]; }
@@ -185,6 +190,7 @@ check "a port that is taken is refused with the name of its holder" refuses_a_ta
 check "which leaves nothing" nothing_is_left
 check "the cluster starts" "$HERE/start.sh"
 check "status says that it runs" status_is 0
+check "pods may request more CPUs than a small machine has" offers_its_cpus
 check "the ingress answers" ingress_answers
 check "a second start changes nothing" start_changes_nothing
 check "a pod writes to a volume" write_something
