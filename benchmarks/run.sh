@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Measures the system that runs on the local cluster (./mandala up) and prints tables. Asserts nothing; takes about ten minutes.
 # run.sh PART... measures only that: start (up.sh), push, builds, pods. BUILD_RUNS=1 measures fewer builds.
-# run.sh rounds counts lost requests: ROUNDS (25) for each of two agents, about half a minute each. It needs ./mandala up --complete.
+# run.sh rounds counts lost requests: ROUNDS (25) for each of two agents, about half a minute each. It needs the activator: see ./mandala status.
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 CHECKOUT=$(dirname "$HERE")
