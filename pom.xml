@@ -23,6 +23,8 @@
     <module>lib/inference</module>
     <module>lib/scheduler</module>
     <module>lib/ledger</module>
+    <module>lib/p2p</module>
+    <module>lib/network</module>
     <module>builder</module>
     <module>webhook</module>
     <module>operator</module>
@@ -199,6 +201,16 @@
       <dependency>
         <groupId>network.mandala</groupId>
         <artifactId>mandala-identity</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.mandala</groupId>
+        <artifactId>mandala-p2p</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.mandala</groupId>
+        <artifactId>mandala-network</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

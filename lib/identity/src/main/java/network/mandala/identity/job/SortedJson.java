@@ -10,7 +10,7 @@ import java.util.Map;
  * JSON as serde_json of the older nodes writes it: compact, members sorted by their bytes, and
  * floating point numbers that always show that they are such. RFC 8785 writes those in another way.
  */
-final class SortedJson {
+public final class SortedJson {
   /** The exponents between which a number is written without one. */
   private static final int SMALLEST = -5;
 
@@ -18,7 +18,7 @@ final class SortedJson {
 
   private SortedJson() {}
 
-  static String of(Map<String, ?> members) {
+  public static String of(Map<String, ?> members) {
     var json = new StringBuilder();
     append(json, members);
     return json.toString();
