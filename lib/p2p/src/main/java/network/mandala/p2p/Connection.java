@@ -1,0 +1,153 @@
+package network.mandala.p2p;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.BufferedOutputStream;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import network.mandala.http.Json;
+
+/**
+ * The lines of JSON on the program's socket, as p2p/README.md describes them. Thread-safe. Only its
+ * own threads touch the channel, because the interrupt of a caller would close it.
+ */
+final class Connection {
+  private static final int MAX_QUEUED_LINES = 4096;
+
+  private final SocketChannel socket;
+  private final BlockingQueue<byte[]> outgoing = new LinkedBlockingQueue<>(MAX_QUEUED_LINES);
+  private final Map<Long, CompletableFuture<JsonNode>> calls = new ConcurrentHashMap<>();
+  private final AtomicLong lastId = new AtomicLong();
+  private volatile boolean open = true;
+
+  Connection(SocketChannel socket) {
+    this.socket = socket;
+  }
+
+  /** The program's refusal of a call. */
+  static final class Refused extends Exception {
+    private static final long serialVersionUID = 1L;
+    private final String code;
+
+    Refused(String code, String message) {
+      super(message);
+      this.code = code;
+    }
+
+    String code() {
+      return code;
+    }
+  }
+
+  /**
+   * @param notices gets each line that is no reply, in order, and must not block
+   * @param ended runs once the socket has closed
+   */
+  void start(Consumer<JsonNode> notices, Runnable ended) {
+    var writer = Thread.ofPlatform().daemon().name("p2p-writer").start(this::write);
+    Thread.ofPlatform()
+        .daemon()
+        .name("p2p-reader")
+        .start(
+            () -> {
+              try {
+                read(notices);
+              } finally {
+                open = false;
+                writer.interrupt();
+                calls.values().forEach(call -> call.completeExceptionally(new IOException()));
+                ended.run();
+              }
+            });
+  }
+
+  /**
+   * @throws UncheckedIOException if the program has ended or is silent, or on an interrupt
+   */
+  JsonNode call(ObjectNode call, Duration timeout) throws Refused {
+    long id = lastId.incrementAndGet();
+    var pending = new CompletableFuture<JsonNode>();
+    calls.put(id, pending);
+    try {
+      if (!open) {
+        throw ended();
+      }
+      if (!outgoing.offer(Json.bytes(call.put("id", id)), timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+        throw new TimeoutException();
+      }
+      var reply = pending.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+      if (reply.has("code")) {
+        throw new Refused(reply.get("code").asText(), ChildProcess.printable(reply.path("error").asText()));
+      }
+      return reply.path("result");
+    } catch (ExecutionException _) {
+      throw ended();
+    } catch (TimeoutException _) {
+      throw unchecked(new IOException("p2p did not answer within " + timeout.toSeconds() + " s."));
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw unchecked(new InterruptedIOException("A call to p2p was interrupted."));
+    } finally {
+      calls.remove(id);
+    }
+  }
+
+  /** Never blocks. An answer that finds no room is dropped, and the program's question expires. */
+  void answer(ObjectNode answer) {
+    var _ = outgoing.offer(Json.bytes(answer));
+  }
+
+  private static UncheckedIOException ended() {
+    return unchecked(new IOException("p2p has ended."));
+  }
+
+  private static UncheckedIOException unchecked(IOException cause) {
+    return new UncheckedIOException(cause.getMessage(), cause);
+  }
+
+  private void read(Consumer<JsonNode> notices) {
+    try (var lines = new BufferedReader(Channels.newReader(socket, StandardCharsets.UTF_8))) {
+      for (var text = lines.readLine(); text != null; text = lines.readLine()) {
+        var line = Json.PLAIN.readTree(text);
+        if (!line.path("type").asText().equals("reply")) {
+          notices.accept(line);
+        } else if (calls.get(line.path("id").asLong()) instanceof CompletableFuture<JsonNode> call) {
+          call.complete(line);
+        }
+      }
+    } catch (IOException _) {
+      // The process's exit status tells why.
+    }
+  }
+
+  private void write() {
+    var out = new BufferedOutputStream(Channels.newOutputStream(socket));
+    try {
+      while (open) {
+        out.write(outgoing.take());
+        out.write('\n');
+        if (outgoing.isEmpty()) {
+          out.flush();
+        }
+      }
+    } catch (IOException | InterruptedException _) {
+      // The reader reports the end.
+    }
+  }
+}
