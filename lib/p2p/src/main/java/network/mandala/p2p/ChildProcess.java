@@ -39,7 +39,8 @@ final class ChildProcess {
     var folder = Files.createTempDirectory(temporaryFolder(), "p2p-"); // only for its owner
     var socket = folder.resolve("socket");
     try {
-      var child = new ChildProcess(new ProcessBuilder(program.toString(), socket.toString()).start());
+      var child =
+          new ChildProcess(new ProcessBuilder(program.toString(), socket.toString()).start());
       child.logger.start();
       try {
         child.awaitReady();
@@ -56,7 +57,8 @@ final class ChildProcess {
 
   private static Path temporaryFolder() {
     var folder = System.getProperty("java.io.tmpdir");
-    return Path.of(folder.getBytes(StandardCharsets.UTF_8).length <= MAX_FOLDER_BYTES ? folder : "/tmp");
+    return Path.of(
+        folder.getBytes(StandardCharsets.UTF_8).length <= MAX_FOLDER_BYTES ? folder : "/tmp");
   }
 
   private void awaitReady() throws IOException {
@@ -97,7 +99,8 @@ final class ChildProcess {
     if (interrupted) {
       Thread.currentThread().interrupt();
     }
-    var status = process.isAlive() ? "it was killed" : "it exited with status " + process.exitValue();
+    var status =
+        process.isAlive() ? "it was killed" : "it exited with status " + process.exitValue();
     return lastError.isEmpty() ? status : status + " (" + lastError + ")";
   }
 
@@ -114,6 +117,7 @@ final class ChildProcess {
 
   /** The program's texts may quote other peers. */
   static String printable(String text) {
-    return text.substring(0, Math.min(text.length(), MAX_LOG_CHARACTERS)).replaceAll("[\\p{Cc}\\p{Cf}]+", " ");
+    return text.substring(0, Math.min(text.length(), MAX_LOG_CHARACTERS))
+        .replaceAll("[\\p{Cc}\\p{Cf}]+", " ");
   }
 }

@@ -88,12 +88,14 @@ final class Connection {
       if (!open) {
         throw ended();
       }
-      if (!outgoing.offer(Json.bytes(call.put("id", id)), timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!outgoing.offer(
+          Json.bytes(call.put("id", id)), timeout.toMillis(), TimeUnit.MILLISECONDS)) {
         throw new TimeoutException();
       }
       var reply = pending.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
       if (reply.has("code")) {
-        throw new Refused(reply.get("code").asText(), ChildProcess.printable(reply.path("error").asText()));
+        throw new Refused(
+            reply.get("code").asText(), ChildProcess.printable(reply.path("error").asText()));
       }
       return reply.path("result");
     } catch (ExecutionException _) {
@@ -127,7 +129,8 @@ final class Connection {
         var line = Json.PLAIN.readTree(text);
         if (!line.path("type").asText().equals("reply")) {
           notices.accept(line);
-        } else if (calls.get(line.path("id").asLong()) instanceof CompletableFuture<JsonNode> call) {
+        } else if (calls.get(line.path("id").asLong())
+            instanceof CompletableFuture<JsonNode> call) {
           call.complete(line);
         }
       }

@@ -21,7 +21,8 @@ import org.slf4j.LoggerFactory;
 final class Handlers {
   private static final Logger LOG = LoggerFactory.getLogger(Handlers.class);
 
-  private final Map<String, Function<GossipMessage, Verdict>> validators = new ConcurrentHashMap<>();
+  private final Map<String, Function<GossipMessage, Verdict>> validators =
+      new ConcurrentHashMap<>();
   private final Map<String, BiFunction<PeerId, byte[], byte[]>> servers = new ConcurrentHashMap<>();
   private final Semaphore validations = new Semaphore(1024);
   private final Semaphore requests = new Semaphore(256);
@@ -51,7 +52,11 @@ final class Handlers {
           var forwarder = line.path("peer").asText();
           var verdict =
               PeerId.isValid(author) && PeerId.isValid(forwarder)
-                  ? validators.get(topic).apply(new GossipMessage(topic, new PeerId(author), new PeerId(forwarder), data(line)))
+                  ? validators
+                      .get(topic)
+                      .apply(
+                          new GossipMessage(
+                              topic, new PeerId(author), new PeerId(forwarder), data(line)))
                   : Verdict.REJECT;
           answer.put("verdict", verdict.name().toLowerCase(Locale.ROOT));
         });
@@ -63,9 +68,14 @@ final class Handlers {
         answerTo(line, "response"),
         answer -> {
           var protocol = line.path("protocol").asText();
-          var response = servers.get(protocol).apply(new PeerId(line.path("peer").asText()), data(line));
+          var response =
+              servers.get(protocol).apply(new PeerId(line.path("peer").asText()), data(line));
           if (response.length > Host.MAX_FRAME_BYTES) {
-            LOG.error("A response of {} has {} bytes; the limit is {}", protocol, response.length, Host.MAX_FRAME_BYTES);
+            LOG.error(
+                "A response of {} has {} bytes; the limit is {}",
+                protocol,
+                response.length,
+                Host.MAX_FRAME_BYTES);
           } else {
             answer.put("data", response);
           }

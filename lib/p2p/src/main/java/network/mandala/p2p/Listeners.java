@@ -19,7 +19,8 @@ import org.slf4j.LoggerFactory;
 final class Listeners implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Listeners.class);
 
-  private final ExecutorService thread = Executors.newSingleThreadExecutor(Thread.ofVirtual().name("p2p-events").factory());
+  private final ExecutorService thread =
+      Executors.newSingleThreadExecutor(Thread.ofVirtual().name("p2p-events").factory());
 
   // Only that thread uses these.
   private final List<Consumer<HostEvent>> listeners = new ArrayList<>();
@@ -39,7 +40,11 @@ final class Listeners implements AutoCloseable {
   void publish(JsonNode line) {
     var peer = line.path("peer").asText();
     switch (line.path("type").asText()) {
-      case "dialFailed" -> publish(new HostEvent.DialFailed(line.path("address").asText(), ChildProcess.printable(line.path("error").asText())));
+      case "dialFailed" ->
+          publish(
+              new HostEvent.DialFailed(
+                  line.path("address").asText(),
+                  ChildProcess.printable(line.path("error").asText())));
       case String _ when !PeerId.isValid(peer) -> {}
       case "connected" -> publish(new HostEvent.Connected(new PeerId(peer)));
       case "disconnected" -> publish(new HostEvent.Disconnected(new PeerId(peer)));

@@ -49,7 +49,9 @@ public final class P2pProcess implements Host {
       return host;
     } catch (Refused e) {
       host.close();
-      throw e.code().equals("address_in_use") ? new BindException(e.getMessage()) : new IOException(e.getMessage());
+      throw e.code().equals("address_in_use")
+          ? new BindException(e.getMessage())
+          : new IOException(e.getMessage());
     } catch (UncheckedIOException e) {
       host.close();
       throw new IOException("p2p did not start: " + host.child.stop(), e);
@@ -84,7 +86,13 @@ public final class P2pProcess implements Host {
     return call(op("peers"))
         .valueStream()
         .filter(peer -> PeerId.isValid(peer.path("peer").asText()))
-        .map(peer -> new Peer(new PeerId(peer.path("peer").asText()), texts(peer.path("addresses")), Set.copyOf(texts(peer.path("topics"))), peer.path("score").asDouble()))
+        .map(
+            peer ->
+                new Peer(
+                    new PeerId(peer.path("peer").asText()),
+                    texts(peer.path("addresses")),
+                    Set.copyOf(texts(peer.path("topics"))),
+                    peer.path("score").asDouble()))
         .toList();
   }
 
@@ -112,14 +120,18 @@ public final class P2pProcess implements Host {
   }
 
   @Override
-  public byte[] request(PeerId peer, List<String> addresses, String protocol, byte[] data, Duration timeout) throws RequestFailed {
-    var request = op("request").put("protocol", protocol).put("data", atMost(MAX_FRAME_BYTES, data));
+  public byte[] request(
+      PeerId peer, List<String> addresses, String protocol, byte[] data, Duration timeout)
+      throws RequestFailed {
+    var request =
+        op("request").put("protocol", protocol).put("data", atMost(MAX_FRAME_BYTES, data));
     return Handlers.data(callPeer(request, peer, addresses, timeout));
   }
 
   @Override
   public Duration ping(PeerId peer, List<String> addresses, Duration timeout) throws RequestFailed {
-    return Duration.ofNanos(callPeer(op("ping"), peer, addresses, timeout).path("roundTripNanos").asLong());
+    return Duration.ofNanos(
+        callPeer(op("ping"), peer, addresses, timeout).path("roundTripNanos").asLong());
   }
 
   @Override
@@ -164,7 +176,8 @@ public final class P2pProcess implements Host {
     }
   }
 
-  private JsonNode callPeer(ObjectNode call, PeerId peer, List<String> addresses, Duration timeout) throws RequestFailed {
+  private JsonNode callPeer(ObjectNode call, PeerId peer, List<String> addresses, Duration timeout)
+      throws RequestFailed {
     // Strangers name the addresses, and an overlong line would end the program.
     var usable = addresses.stream().filter(address -> address.length() <= 512).limit(64).toList();
     call.put("peer", peer.text()).putPOJO("addresses", usable).put("timeoutMs", timeout.toMillis());
@@ -183,12 +196,15 @@ public final class P2pProcess implements Host {
   }
 
   private static RuntimeException unexpected(Refused e) {
-    return e.code().equals("invalid") ? new IllegalArgumentException(e.getMessage()) : new UncheckedIOException(e.getMessage(), new IOException(e));
+    return e.code().equals("invalid")
+        ? new IllegalArgumentException(e.getMessage())
+        : new UncheckedIOException(e.getMessage(), new IOException(e));
   }
 
   private static byte[] atMost(int bytes, byte[] data) {
     if (data.length > bytes) {
-      throw new IllegalArgumentException("The message has " + data.length + " bytes; the limit is " + bytes + ".");
+      throw new IllegalArgumentException(
+          "The message has " + data.length + " bytes; the limit is " + bytes + ".");
     }
     return data;
   }

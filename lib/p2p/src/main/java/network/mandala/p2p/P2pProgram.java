@@ -24,14 +24,16 @@ public final class P2pProgram {
    * @throws IOException if there is none; the message says what to do
    */
   public static Path find() throws IOException {
-    return find(System.getenv(), System.getProperty("mandala.home", ""), Path.of("").toAbsolutePath());
+    return find(
+        System.getenv(), System.getProperty("mandala.home", ""), Path.of("").toAbsolutePath());
   }
 
   /**
    * @param home the package or checkout; if empty, a checkout is looked for above the working
    *     directory
    */
-  static Path find(Map<String, String> environment, String home, Path workingDirectory) throws IOException {
+  static Path find(Map<String, String> environment, String home, Path workingDirectory)
+      throws IOException {
     var named = environment.getOrDefault(VARIABLE, "");
     if (!named.isEmpty()) {
       var file = workingDirectory.resolve(named);
@@ -48,7 +50,8 @@ public final class P2pProgram {
       throw new IOException(
           "The network needs the program p2p, which this installation lacks. Install a Linux package"
               + " of Mandala, or run \"go build\" in the folder p2p of its source and set "
-              + VARIABLE + " to the result.");
+              + VARIABLE
+              + " to the result.");
     }
     return build(root.resolve(IN_CHECKOUT));
   }
@@ -67,7 +70,10 @@ public final class P2pProgram {
   }
 
   private static Path build(Path script) throws IOException {
-    var process = new ProcessBuilder("bash", script.toString()).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+    var process =
+        new ProcessBuilder("bash", script.toString())
+            .redirectError(ProcessBuilder.Redirect.INHERIT)
+            .start();
     try (var out = process.inputReader(StandardCharsets.UTF_8)) {
       if (!process.waitFor(BUILD_MINUTES, TimeUnit.MINUTES) || process.exitValue() != 0) {
         throw new IOException("Compiling p2p failed. Run " + script + " to see why.");

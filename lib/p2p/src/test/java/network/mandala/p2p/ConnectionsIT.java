@@ -24,7 +24,11 @@ class ConnectionsIT extends HostFixture {
     var withId = hosts.aHost().dialing(address + "/p2p/" + bootstrap.id()).start();
     var named = hosts.aHost().dialing(address.replace("/ip4/127.0.0.1", "/dns4/localhost")).start();
 
-    eventually().untilAsserted(() -> assertThat(peersOf(bootstrap)).containsExactlyInAnyOrder(plain.id(), withId.id(), named.id()));
+    eventually()
+        .untilAsserted(
+            () ->
+                assertThat(peersOf(bootstrap))
+                    .containsExactlyInAnyOrder(plain.id(), withId.id(), named.id()));
   }
 
   @Test
@@ -36,7 +40,9 @@ class ConnectionsIT extends HostFixture {
     var events = eventsOf(host);
 
     eventually().until(() -> !events.isEmpty());
-    assertThat(events.getFirst()).isInstanceOfSatisfying(DialFailed.class, failure -> assertThat(failure.error()).contains("peer id mismatch"));
+    assertThat(events.getFirst())
+        .isInstanceOfSatisfying(
+            DialFailed.class, failure -> assertThat(failure.error()).contains("peer id mismatch"));
     assertThat(host.peers()).isEmpty();
   }
 
@@ -54,7 +60,14 @@ class ConnectionsIT extends HostFixture {
     assertThat(host.peers().getFirst().addresses()).isEqualTo(other.addresses());
     other.close();
 
-    eventually().untilAsserted(() -> assertThat(events).containsExactly(new Connected(other.id()), new Joined(other.id(), TOPIC), new Disconnected(other.id())));
+    eventually()
+        .untilAsserted(
+            () ->
+                assertThat(events)
+                    .containsExactly(
+                        new Connected(other.id()),
+                        new Joined(other.id(), TOPIC),
+                        new Disconnected(other.id())));
   }
 
   @Test
@@ -68,7 +81,12 @@ class ConnectionsIT extends HostFixture {
       eventually().until(() -> events.contains(new Connected(first.id())));
 
       first.close();
-      eventually().until(() -> events.getLast() instanceof DialFailed(var failed, var error) && failed.equals(address) && error.contains("connection refused"));
+      eventually()
+          .until(
+              () ->
+                  events.getLast() instanceof DialFailed(var failed, var error)
+                      && failed.equals(address)
+                      && error.contains("connection refused"));
       var second = hosts.aHost().on(machine).listening(address).start();
 
       eventually().until(() -> events.contains(new Connected(second.id())));
@@ -86,7 +104,8 @@ class ConnectionsIT extends HostFixture {
     eventually().until(() -> peersOf(full).contains(bootstrap.id()));
     ping(member, full);
 
-    assertThatExceptionOfType(RequestFailed.class).isThrownBy(() -> stranger.ping(full.id(), full.addresses(), PATIENCE));
+    assertThatExceptionOfType(RequestFailed.class)
+        .isThrownBy(() -> stranger.ping(full.id(), full.addresses(), PATIENCE));
     assertThat(peersOf(full)).containsExactlyInAnyOrder(bootstrap.id(), member.id());
 
     ping(full, stranger);
@@ -98,7 +117,8 @@ class ConnectionsIT extends HostFixture {
     var closed = hosts.aHost().refusingInbound().start();
     var other = hosts.aHost().start();
 
-    assertThatExceptionOfType(RequestFailed.class).isThrownBy(() -> other.ping(closed.id(), closed.addresses(), PATIENCE));
+    assertThatExceptionOfType(RequestFailed.class)
+        .isThrownBy(() -> other.ping(closed.id(), closed.addresses(), PATIENCE));
     ping(closed, other);
 
     assertThat(peersOf(closed)).containsExactly(other.id());
@@ -159,15 +179,22 @@ class ConnectionsIT extends HostFixture {
       var hidden = hosts.aHost().on(lan.addMachine()).start();
       var machine = lan.addMachine();
       var first = hosts.aHost().withMdnsOn(machine).listening("/ip4/0.0.0.0/tcp/0").start();
-      var onTheSameMachine = hosts.aHost().withMdnsOn(machine).listening("/ip4/127.0.0.1/tcp/0").start();
+      var onTheSameMachine =
+          hosts.aHost().withMdnsOn(machine).listening("/ip4/127.0.0.1/tcp/0").start();
       var elsewhere = hosts.aHost().withMdnsOn(lan.addMachine()).start();
 
-      eventually().untilAsserted(() -> assertThat(peersOf(first)).containsExactlyInAnyOrder(onTheSameMachine.id(), elsewhere.id()));
+      eventually()
+          .untilAsserted(
+              () ->
+                  assertThat(peersOf(first))
+                      .containsExactlyInAnyOrder(onTheSameMachine.id(), elsewhere.id()));
       assertThat(hidden.peers()).isEqualTo(List.of());
     }
   }
 
   private static void ping(Host from, Host to) {
-    eventually().ignoreException(RequestFailed.class).until(() -> from.ping(to.id(), to.addresses(), PATIENCE).isPositive());
+    eventually()
+        .ignoreException(RequestFailed.class)
+        .until(() -> from.ping(to.id(), to.addresses(), PATIENCE).isPositive());
   }
 }

@@ -25,7 +25,10 @@ class GossipIT extends HostFixture {
     first.publish(TOPIC, bytes("answer"));
 
     eventually().untilAsserted(() -> assertThat(heard).containsExactly("answer"));
-    assertThat(messages).singleElement().usingRecursiveComparison().isEqualTo(new GossipMessage(TOPIC, second.id(), second.id(), bytes("question")));
+    assertThat(messages)
+        .singleElement()
+        .usingRecursiveComparison()
+        .isEqualTo(new GossipMessage(TOPIC, second.id(), second.id(), bytes("question")));
     assertThat(second.traffic().sentBytes()).isPositive();
     assertThat(second.traffic().receivedBytes()).isPositive();
   }
@@ -58,14 +61,21 @@ class GossipIT extends HostFixture {
               return !messages.isEmpty();
             });
 
-    assertThat(messages).allSatisfy(message -> assertThat(message).usingRecursiveComparison().isEqualTo(new GossipMessage(TOPIC, author.id(), relay.id(), bytes("ACCEPT"))));
+    assertThat(messages)
+        .allSatisfy(
+            message ->
+                assertThat(message)
+                    .usingRecursiveComparison()
+                    .isEqualTo(new GossipMessage(TOPIC, author.id(), relay.id(), bytes("ACCEPT"))));
   }
 
   @Test
   void lowersTheScoreForRejectedMessagesButNotForIgnoredOnes() throws IOException {
     var judge = hosts.aHost().start();
     var judged = new CopyOnWriteArrayList<GossipMessage>();
-    judge.subscribe(TOPIC, message -> judged.add(message) ? Verdict.valueOf(text(message.data())) : Verdict.IGNORE);
+    judge.subscribe(
+        TOPIC,
+        message -> judged.add(message) ? Verdict.valueOf(text(message.data())) : Verdict.IGNORE);
     var ignored = hosts.aHost().dialing(judge).start();
     var rejected = hosts.aHost().dialing(judge).start();
     heardBy(ignored);
@@ -79,7 +89,13 @@ class GossipIT extends HostFixture {
     eventually().until(() -> judged.size() == 1);
     rejected.publish(TOPIC, bytes("REJECT"));
 
-    eventually().untilAsserted(() -> assertThat(judge.peers()).filteredOn(peer -> peer.score() < 0).extracting(Peer::id).containsExactly(rejected.id()));
+    eventually()
+        .untilAsserted(
+            () ->
+                assertThat(judge.peers())
+                    .filteredOn(peer -> peer.score() < 0)
+                    .extracting(Peer::id)
+                    .containsExactly(rejected.id()));
   }
 
   @Test
@@ -94,7 +110,9 @@ class GossipIT extends HostFixture {
     author.publish(TOPIC, bytes(largest));
 
     eventually().until(() -> heard.contains(largest));
-    assertThatIllegalArgumentException().isThrownBy(() -> author.publish(TOPIC, bytes(largest + "x"))).withMessageContaining("the limit is 64512");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> author.publish(TOPIC, bytes(largest + "x")))
+        .withMessageContaining("the limit is 64512");
   }
 
   @Test
@@ -123,6 +141,9 @@ class GossipIT extends HostFixture {
     }
 
     eventually().until(() -> others.stream().anyMatch(host -> host.peers().size() > 6));
-    assertThat(bootstrap.peers()).as("peers that share loopback lose no score").hasSize(15).allMatch(peer -> peer.score() >= 0);
+    assertThat(bootstrap.peers())
+        .as("peers that share loopback lose no score")
+        .hasSize(15)
+        .allMatch(peer -> peer.score() >= 0);
   }
 }

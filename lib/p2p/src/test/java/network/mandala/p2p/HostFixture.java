@@ -61,6 +61,11 @@ abstract class HostFixture {
   }
 
   static void awaitJoined(Host host, Host other) {
-    eventually().until(() -> host.peers().stream().anyMatch(peer -> peer.id().equals(other.id()) && peer.topics().contains(TOPIC)));
+    eventually()
+        .until(
+            () ->
+                host.peers().stream()
+                    .anyMatch(
+                        peer -> peer.id().equals(other.id()) && peer.topics().contains(TOPIC)));
   }
 }

@@ -28,7 +28,8 @@ class P2pProcessIT extends HostFixture {
 
     host.close();
 
-    assertThat(host.id()).isEqualTo(PeerId.of(KeyFile.load(settings.settings().keyFile()).publicKey()));
+    assertThat(host.id())
+        .isEqualTo(PeerId.of(KeyFile.load(settings.settings().keyFile()).publicKey()));
     assertThat(host.ended()).isCompletedWithValue(null);
     assertThatExceptionOfType(UncheckedIOException.class).isThrownBy(host::peers);
     new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
@@ -38,37 +39,54 @@ class P2pProcessIT extends HostFixture {
   void reportsAPortThatAnotherHostHas() throws IOException {
     var taken = hosts.aHost().start().addresses().getFirst();
 
-    assertThatExceptionOfType(BindException.class).isThrownBy(() -> hosts.aHost().listening(taken).start()).withMessage("cannot listen on " + taken + ": the port is in use");
+    assertThatExceptionOfType(BindException.class)
+        .isThrownBy(() -> hosts.aHost().listening(taken).start())
+        .withMessage("cannot listen on " + taken + ": the port is in use");
   }
 
   @Test
   void namesTheSettingThatItRefuses() throws IOException {
-    assertThatIOException().isThrownBy(() -> hosts.aHost().dialing("localhost:4001").start()).withMessageStartingWith("the bootstrap address \"localhost:4001\" is not a TCP multiaddr");
-    assertThatIOException().isThrownBy(() -> hosts.aHost().withMaxPeers(0).start()).withMessage("the limit of peers must be 1 to 10000, not 0");
+    assertThatIOException()
+        .isThrownBy(() -> hosts.aHost().dialing("localhost:4001").start())
+        .withMessageStartingWith("the bootstrap address \"localhost:4001\" is not a TCP multiaddr");
+    assertThatIOException()
+        .isThrownBy(() -> hosts.aHost().withMaxPeers(0).start())
+        .withMessage("the limit of peers must be 1 to 10000, not 0");
 
     var settings = hosts.aHost().settings();
     Files.writeString(settings.keyFile(), "{\"secret_key\": \"not for logs\"}");
-    assertThatIOException().isThrownBy(() -> P2pProcess.start(settings)).withMessageContaining("is no key file").withMessageNotContaining("not for logs");
+    assertThatIOException()
+        .isThrownBy(() -> P2pProcess.start(settings))
+        .withMessageContaining("is no key file")
+        .withMessageNotContaining("not for logs");
   }
 
   @Test
   void reportsAProgramThatDoesNotRun() throws IOException {
     var settings = withProgram("echo 'wrong architecture' >&2; exit 3");
 
-    assertThatIOException().isThrownBy(() -> P2pProcess.start(settings)).withMessage("p2p did not start: it exited with status 3 (wrong architecture)");
+    assertThatIOException()
+        .isThrownBy(() -> P2pProcess.start(settings))
+        .withMessage("p2p did not start: it exited with status 3 (wrong architecture)");
   }
 
   @Test
   void outlivesSignalsToItsGroupAndReportsBeingKilled() throws Exception {
     var pidFile = folder.resolve("pid");
-    try (var host = P2pProcess.start(withProgram("echo $$ >'%s'; exec '%s' \"$@\"".formatted(pidFile, P2pProgram.find())))) {
-      var process = ProcessHandle.of(Long.parseLong(Files.readString(pidFile).strip())).orElseThrow();
+    try (var host =
+        P2pProcess.start(
+            withProgram("echo $$ >'%s'; exec '%s' \"$@\"".formatted(pidFile, P2pProgram.find())))) {
+      var process =
+          ProcessHandle.of(Long.parseLong(Files.readString(pidFile).strip())).orElseThrow();
 
       process.destroy();
       assertThat(host.peers()).isEmpty();
       process.destroyForcibly();
 
-      assertThat(host.ended()).failsWithin(PATIENCE).withThrowableOfType(ExecutionException.class).withMessageContaining("it exited with status 137");
+      assertThat(host.ended())
+          .failsWithin(PATIENCE)
+          .withThrowableOfType(ExecutionException.class)
+          .withMessageContaining("it exited with status 137");
       assertThatExceptionOfType(UncheckedIOException.class).isThrownBy(host::peers);
     }
   }
@@ -77,10 +95,18 @@ class P2pProcessIT extends HostFixture {
   void keepsItsSocketPrivateAndExitsWhenItsParentIsKilled() throws IOException {
     var socket = folder.resolve("socket");
     // The shell is the parent: only it holds the other end of the program's input.
-    var parent = new ProcessBuilder("bash", "-c", "exec 3> >(exec \"$0\" \"$1\"); read -r", P2pProgram.find().toString(), socket.toString()).start();
+    var parent =
+        new ProcessBuilder(
+                "bash",
+                "-c",
+                "exec 3> >(exec \"$0\" \"$1\"); read -r",
+                P2pProgram.find().toString(),
+                socket.toString())
+            .start();
     try {
       assertThat(parent.inputReader(StandardCharsets.UTF_8).readLine()).isEqualTo("ready");
-      assertThat(Files.getPosixFilePermissions(socket)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+      assertThat(Files.getPosixFilePermissions(socket))
+          .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     } finally {
       parent.destroyForcibly();
     }

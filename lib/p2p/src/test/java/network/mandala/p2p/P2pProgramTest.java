@@ -25,28 +25,35 @@ class P2pProgramTest {
 
   @Test
   void refusesAVariableThatNamesNoProgram() {
-    assertThatIOException().isThrownBy(() -> P2pProgram.find(Map.of("MANDALA_P2P", "missing"), "", home)).withMessage("MANDALA_P2P names missing, which is not an executable file.");
+    assertThatIOException()
+        .isThrownBy(() -> P2pProgram.find(Map.of("MANDALA_P2P", "missing"), "", home))
+        .withMessage("MANDALA_P2P names missing, which is not an executable file.");
   }
 
   @Test
   void asksTheCheckoutAboveTheWorkingDirectory() throws IOException {
     script("p2p/build.sh", "echo /built/p2p");
 
-    assertThat(P2pProgram.find(Map.of(), "", home.resolve("lib/network"))).isEqualTo(Path.of("/built/p2p"));
+    assertThat(P2pProgram.find(Map.of(), "", home.resolve("lib/network")))
+        .isEqualTo(Path.of("/built/p2p"));
   }
 
   @Test
   void reportsAFailedBuild() throws IOException {
     script("p2p/build.sh", "exit 1");
 
-    assertThatIOException().isThrownBy(() -> P2pProgram.find(Map.of(), home.toString(), home)).withMessageStartingWith("Compiling p2p failed.");
+    assertThatIOException()
+        .isThrownBy(() -> P2pProgram.find(Map.of(), home.toString(), home))
+        .withMessageStartingWith("Compiling p2p failed.");
   }
 
   @Test
   void runsNothingOfTheWorkingDirectoryForAPackageWithoutTheProgram() throws IOException {
     script("work/p2p/build.sh", "echo /built/p2p");
 
-    assertThatIOException().isThrownBy(() -> P2pProgram.find(Map.of(), home.toString(), home.resolve("work"))).withMessageContaining("set MANDALA_P2P");
+    assertThatIOException()
+        .isThrownBy(() -> P2pProgram.find(Map.of(), home.toString(), home.resolve("work")))
+        .withMessageContaining("set MANDALA_P2P");
   }
 
   private Path script(String name, String content) throws IOException {

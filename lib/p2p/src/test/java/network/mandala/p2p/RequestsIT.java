@@ -52,7 +52,8 @@ class RequestsIT extends HostFixture {
 
     assertThat(ask(client, new byte[0])).isEmpty();
     assertThat(ask(client, largest)).isEqualTo(largest);
-    assertThatIllegalArgumentException().isThrownBy(() -> ask(client, new byte[largest.length + 1]));
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> ask(client, new byte[largest.length + 1]));
   }
 
   @Test
@@ -68,7 +69,9 @@ class RequestsIT extends HostFixture {
 
     var never = new CompletableFuture<byte[]>();
     server.serve(ECHO, (_, _) -> never.join());
-    assertFails(NO_RESPONSE, () -> client.request(server.id(), List.of(), ECHO, bytes("hello"), Duration.ofMillis(200)));
+    assertFails(
+        NO_RESPONSE,
+        () -> client.request(server.id(), List.of(), ECHO, bytes("hello"), Duration.ofMillis(200)));
     never.complete(new byte[0]);
   }
 
@@ -121,6 +124,9 @@ class RequestsIT extends HostFixture {
   }
 
   private static void assertFails(RequestFailed.Reason reason, ThrowingCallable call) {
-    assertThatExceptionOfType(RequestFailed.class).isThrownBy(call).extracting(RequestFailed::reason).isEqualTo(reason);
+    assertThatExceptionOfType(RequestFailed.class)
+        .isThrownBy(call)
+        .extracting(RequestFailed::reason)
+        .isEqualTo(reason);
   }
 }

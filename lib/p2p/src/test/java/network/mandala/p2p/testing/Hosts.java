@@ -105,7 +105,17 @@ public final class Hosts implements AutoCloseable {
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
-      return new HostSettings(launcher, keyFile, listen, announce, bootstrap, mdns, acceptsInbound, maxPeers, Duration.ofSeconds(30), Duration.ofSeconds(1));
+      return new HostSettings(
+          launcher,
+          keyFile,
+          listen,
+          announce,
+          bootstrap,
+          mdns,
+          acceptsInbound,
+          maxPeers,
+          Duration.ofSeconds(30),
+          Duration.ofSeconds(1));
     }
 
     public Host start() throws IOException {

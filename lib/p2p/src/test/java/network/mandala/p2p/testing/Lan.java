@@ -26,8 +26,14 @@ public final class Lan implements AutoCloseable {
 
   public Machine addMachine() throws IOException {
     var machine = new Machine(namespace(), holders.size());
-    run(bridge, "ip link add %1$s type veth peer name eth0 netns %2$d && ip link set %1$s master lan up".formatted(machine.port, machine.pid));
-    run(machine.pid, "ip link set lo up && ip address add %s/24 dev eth0 && ip link set eth0 up && ip route add default dev eth0".formatted(machine.address));
+    run(
+        bridge,
+        "ip link add %1$s type veth peer name eth0 netns %2$d && ip link set %1$s master lan up"
+            .formatted(machine.port, machine.pid));
+    run(
+        machine.pid,
+        "ip link set lo up && ip address add %s/24 dev eth0 && ip link set eth0 up && ip route add default dev eth0"
+            .formatted(machine.address));
     return machine;
   }
 
@@ -59,8 +65,15 @@ public final class Lan implements AutoCloseable {
 
     /** A script in the folder that runs the program here. */
     public Path launcher(Path program, Path folder) throws IOException {
-      var script = Files.createTempFile(folder, "launcher", ".sh", PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-      return Files.writeString(script, "#!/bin/sh\nexec %s '%s' \"$@\"\n".formatted(String.join(" ", prefix()), program));
+      var script =
+          Files.createTempFile(
+              folder,
+              "launcher",
+              ".sh",
+              PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+      return Files.writeString(
+          script,
+          "#!/bin/sh\nexec %s '%s' \"$@\"\n".formatted(String.join(" ", prefix()), program));
     }
 
     /** Its packets vanish. Neither side is told. */
@@ -74,7 +87,10 @@ public final class Lan implements AutoCloseable {
   }
 
   private long namespace() throws IOException {
-    var holder = new ProcessBuilder("sh", "-c", "exec unshare --net sh -c 'echo ready; exec cat'").redirectErrorStream(true).start();
+    var holder =
+        new ProcessBuilder("sh", "-c", "exec unshare --net sh -c 'echo ready; exec cat'")
+            .redirectErrorStream(true)
+            .start();
     holders.add(holder);
     var line = holder.inputReader(StandardCharsets.UTF_8).readLine();
     assumeTrue("ready".equals(line), "this user cannot make network namespaces: " + line);
