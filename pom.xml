@@ -75,7 +75,8 @@
     <josdk.version>5.2.3</josdk.version>
     <josdk-webhooks.version>3.0.0</josdk-webhooks.version>
     <json-canonicalization.version>1.1</json-canonicalization.version>
-    <json-schema-validator.version>3.0.9</json-schema-validator.version>
+    <!-- Version 3 needs Jackson 3. -->
+    <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <junit.version>5.13.4</junit.version>
     <logback.version>1.5.20</logback.version>
     <logstash-encoder.version>8.1</logstash-encoder.version>
@@ -273,6 +274,11 @@
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
         <version>${logback.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.networknt</groupId>
+        <artifactId>json-schema-validator</artifactId>
+        <version>${json-schema-validator.version}</version>
       </dependency>
       <dependency>
         <groupId>com.github.ben-manes.caffeine</groupId>

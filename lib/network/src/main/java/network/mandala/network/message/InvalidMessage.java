@@ -1,0 +1,38 @@
+package network.mandala.network.message;
+
+import java.util.Locale;
+
+/** A message that is dropped. */
+public final class InvalidMessage extends Exception {
+  private static final long serialVersionUID = 1L;
+
+  /** Why it is dropped. */
+  public enum Reason {
+    OVERSIZED,
+    /** No JSON object, nested too deeply, or against its schema. */
+    MALFORMED,
+    UNKNOWN_TYPE,
+    FORGED,
+    /** Too old, expired, or dated in the future. */
+    EXPIRED,
+    REPLAYED;
+
+    public String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  private final Reason reason;
+
+  /**
+   * @param message repeats nothing of the message itself
+   */
+  public InvalidMessage(Reason reason, String message) {
+    super(message, null, false, false);
+    this.reason = reason;
+  }
+
+  public Reason reason() {
+    return reason;
+  }
+}
