@@ -19,6 +19,7 @@
     <module>lib/registry</module>
     <module>lib/manifest</module>
     <module>lib/model-files</module>
+    <module>lib/llama</module>
     <module>lib/identity</module>
     <module>lib/inference</module>
     <module>lib/scheduler</module>
@@ -192,6 +193,11 @@
       <dependency>
         <groupId>network.mandala</groupId>
         <artifactId>mandala-scheduler</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.mandala</groupId>
+        <artifactId>mandala-llama</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -12,6 +12,10 @@
   <dependencies>
     <dependency>
       <groupId>network.mandala</groupId>
+      <artifactId>mandala-llama</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
       <artifactId>mandala-model-files</artifactId>
     </dependency>
     <dependency>

@@ -2,8 +2,8 @@ package network.mandala.runner;
 
 import java.nio.file.Path;
 import java.util.Map;
-import network.mandala.runner.backend.ModelLoadException;
-import network.mandala.runner.llama.LlamaProgram;
+import network.mandala.llama.LlamaProgram;
+import network.mandala.llama.ModelLoadException;
 import network.mandala.runtime.Program;
 import network.mandala.runtime.Running;
 

@@ -3,7 +3,7 @@ package network.mandala.runner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import network.mandala.runner.backend.ModelLoadException;
+import network.mandala.llama.ModelLoadException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import network.mandala.ledger.testing.ServiceImage;
-import network.mandala.runner.llama.LlamaProgram;
+import network.mandala.llama.LlamaProgram;
 
 /** The llama-server of an image, with the image's own libraries. */
 final class LlamaOnThisMachine {

@@ -3,6 +3,7 @@ package network.mandala.runner.backend;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.function.Consumer;
+import network.mandala.llama.ModelLoadException;
 import network.mandala.runner.call.Completion;
 import network.mandala.runner.call.InferRequest;
 import network.mandala.runner.call.OpenAiCall;

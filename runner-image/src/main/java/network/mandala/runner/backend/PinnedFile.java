@@ -3,6 +3,7 @@ package network.mandala.runner.backend;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import network.mandala.llama.ModelLoadException;
 import network.mandala.model.InvalidModel;
 import network.mandala.model.ModelFile;
 

@@ -1,2 +1,2 @@
-/** The llama.cpp backend, which runs llama-server as a supervised child process. */
+/** The llama.cpp backend, which passes calls on to llama-server. */
 package network.mandala.runner.llama;

@@ -7,9 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import network.mandala.http.Json;
+import network.mandala.llama.ModelLoadException;
 import network.mandala.model.OnnxFile;
 import network.mandala.runner.backend.Facts;
-import network.mandala.runner.backend.ModelLoadException;
 
 /** A loaded model with its tokenizer and labels. */
 record LoadedModel(OnnxFile file, Facts facts, Texts texts, Labels labels, OnnxSession network) {

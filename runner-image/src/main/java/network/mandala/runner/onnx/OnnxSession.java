@@ -17,8 +17,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import network.mandala.llama.ModelLoadException;
 import network.mandala.model.OnnxFile;
-import network.mandala.runner.backend.ModelLoadException;
 
 /**
  * A model in ONNX Runtime. Texts are not batched: that is no faster, and a quantized model's

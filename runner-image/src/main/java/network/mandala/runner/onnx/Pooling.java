@@ -2,7 +2,7 @@ package network.mandala.runner.onnx;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.FloatBuffer;
-import network.mandala.runner.backend.ModelLoadException;
+import network.mandala.llama.ModelLoadException;
 
 /** Combines token vectors into a text embedding, as sentence-transformers does. */
 enum Pooling {

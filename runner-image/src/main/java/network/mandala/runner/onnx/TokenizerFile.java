@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import network.mandala.http.Json;
-import network.mandala.runner.backend.ModelLoadException;
+import network.mandala.llama.ModelLoadException;
 
 /** Reads a Hugging Face tokenizer.json. */
 final class TokenizerFile {

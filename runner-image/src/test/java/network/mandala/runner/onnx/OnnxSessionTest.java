@@ -3,7 +3,7 @@ package network.mandala.runner.onnx;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
-import network.mandala.runner.backend.ModelLoadException;
+import network.mandala.llama.ModelLoadException;
 import org.junit.jupiter.api.Test;
 
 class OnnxSessionTest {

@@ -1,4 +1,4 @@
-package network.mandala.runner.llama;
+package network.mandala.llama;
 
 import java.io.IOException;
 import java.util.List;
@@ -6,7 +6,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import network.mandala.runner.backend.ModelLoadException;
 
 /**
  * A GPU that llama.cpp can use. Software devices count only if {@code GGML_VK_VISIBLE_DEVICES} is
@@ -14,7 +13,7 @@ import network.mandala.runner.backend.ModelLoadException;
  *
  * @param id such as Vulkan0
  */
-record Gpu(String id, String name, long freeBytes) {
+public record Gpu(String id, String name, long freeBytes) {
   private static final Pattern LINE =
       Pattern.compile("\\s+(\\w+): (.+) \\(\\d+ MiB, (\\d+) MiB free\\)");
 
@@ -22,7 +21,7 @@ record Gpu(String id, String name, long freeBytes) {
   private static final int SECONDS_TO_LOOK = 60;
 
   /** The container's GPUs. Throws {@link ModelLoadException} if there are none. */
-  static List<Gpu> find(LlamaProgram program) throws IOException, InterruptedException {
+  public static List<Gpu> find(LlamaProgram program) throws IOException, InterruptedException {
     var process = program.gpuList().start();
     try {
       // Wait before reading: the output fits the pipe, and a hung driver would block a read.

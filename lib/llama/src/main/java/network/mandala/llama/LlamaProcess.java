@@ -1,4 +1,4 @@
-package network.mandala.runner.llama;
+package network.mandala.llama;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -22,18 +22,25 @@ final class LlamaProcess implements AutoCloseable {
   private final LogTail output;
   private final URI address;
 
-  private LlamaProcess(HttpClient client, Process process, URI address) {
+  /** Empty if it asks for none. */
+  private final String apiKey;
+
+  private LlamaProcess(HttpClient client, Process process, URI address, String apiKey) {
     this.client = client;
     this.process = process;
     this.output = LogTail.of(process);
     this.address = address;
+    this.apiKey = apiKey;
   }
 
   static LlamaProcess start(HttpClient client, LlamaProgram program, LlamaProgram.Load load)
       throws IOException {
     int port = freePort();
     return new LlamaProcess(
-        client, program.process(load, port).start(), URI.create("http://127.0.0.1:" + port));
+        client,
+        program.process(load, port).start(),
+        URI.create("http://127.0.0.1:" + port),
+        program.environment().getOrDefault(LlamaProgram.API_KEY, ""));
   }
 
   private static int freePort() throws IOException {
@@ -76,9 +83,12 @@ final class LlamaProcess implements AutoCloseable {
   }
 
   private boolean answers(String path, Duration max) throws InterruptedException {
-    var request = HttpRequest.newBuilder(address.resolve(path)).timeout(max).build();
+    var request = HttpRequest.newBuilder(address.resolve(path)).timeout(max);
+    if (!apiKey.isEmpty()) {
+      request.header("authorization", "Bearer " + apiKey);
+    }
     try {
-      return client.send(request, BodyHandlers.discarding()).statusCode() == OK;
+      return client.send(request.build(), BodyHandlers.discarding()).statusCode() == OK;
     } catch (IOException e) {
       return false;
     }

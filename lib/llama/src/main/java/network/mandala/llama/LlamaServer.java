@@ -1,4 +1,4 @@
-package network.mandala.runner.llama;
+package network.mandala.llama;
 
 import java.io.IOException;
 import java.net.URI;
@@ -6,13 +6,12 @@ import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
-import network.mandala.runner.backend.ModelLoadException;
 import network.mandala.runtime.Backoff;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Supervises llama-server, and restarts it when it exits or hangs. */
-final class LlamaServer implements AutoCloseable {
+public final class LlamaServer implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(LlamaServer.class);
   private static final Backoff BACKOFF =
       new Backoff(Duration.ofSeconds(1), 2, Duration.ofMinutes(1));
@@ -32,7 +31,7 @@ final class LlamaServer implements AutoCloseable {
    * @param maxSilence after which it counts as hung
    * @param giveUp called if it cannot be restarted
    */
-  LlamaServer(
+  public LlamaServer(
       HttpClient client,
       LlamaProgram program,
       LlamaProgram.Load load,
@@ -46,7 +45,7 @@ final class LlamaServer implements AutoCloseable {
   }
 
   /** Waits until the model is loaded, or throws {@link ModelLoadException}. */
-  void start() throws IOException, InterruptedException {
+  public void start() throws IOException, InterruptedException {
     if (!launch()) {
       throw new ModelLoadException(
           "ModelInvalid", "llama.cpp cannot load the model: " + child.ending());
@@ -55,11 +54,11 @@ final class LlamaServer implements AutoCloseable {
   }
 
   /** Empty during a restart. */
-  Optional<URI> address() {
+  public Optional<URI> address() {
     return Optional.ofNullable(address);
   }
 
-  boolean embeds() {
+  public boolean embeds() {
     return load.model().embeds();
   }
 

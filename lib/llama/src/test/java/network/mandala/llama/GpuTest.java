@@ -1,4 +1,4 @@
-package network.mandala.runner.llama;
+package network.mandala.llama;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,11 +1,10 @@
-package network.mandala.runner.llama;
+package network.mandala.llama;
 
 import java.util.List;
 import network.mandala.model.ModelFile;
-import network.mandala.runner.backend.ModelLoadException;
 
 /** The memory available to a model. {@code owner} describes it in messages. */
-record MemoryBudget(String owner, long bytes) {
+public record MemoryBudget(String owner, long bytes) {
   /** This process, plus llama.cpp's code and compute buffers. */
   private static final long OVERHEAD_BYTES = 200L << 20;
 
@@ -20,19 +19,23 @@ record MemoryBudget(String owner, long bytes) {
 
   private static final long MIB = 1 << 20;
 
-  static MemoryBudget ofPod(long bytes) {
+  public static MemoryBudget ofPod(long bytes) {
     return new MemoryBudget("the pod has", bytes);
   }
 
+  public static MemoryBudget ofMachine(long availableBytes) {
+    return new MemoryBudget("this machine has available", availableBytes);
+  }
+
   /** With GPUs, the pod's own memory hardly matters. */
-  static MemoryBudget of(List<Gpu> gpus) {
+  public static MemoryBudget of(List<Gpu> gpus) {
     return new MemoryBudget(
         "its GPUs have",
         gpus.stream().mapToLong(gpu -> Math.max(0, gpu.freeBytes() - LEFT_ON_GPU)).sum());
   }
 
   /** Rejects a model that would be paged in from disk for every token. */
-  void require(ModelFile model) {
+  public void require(ModelFile model) {
     long needed = model.sizeBytes() + OVERHEAD_BYTES;
     if (needed > bytes) {
       throw new ModelLoadException(
@@ -46,7 +49,7 @@ record MemoryBudget(String owner, long bytes) {
    * The context per call: the model's, reduced to fit. Overestimates the memory of models with
    * sliding-window attention.
    */
-  int contextWindow(ModelFile model, int callers) {
+  public int contextWindow(ModelFile model, int callers) {
     double room = bytes - OVERHEAD_BYTES - model.sizeBytes();
     int window = model.contextWindow() > 0 ? model.contextWindow() : DEFAULT_CONTEXT;
     while ((double) model.cacheBytesPerToken() * window * callers > room

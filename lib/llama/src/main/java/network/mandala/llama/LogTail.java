@@ -1,4 +1,4 @@
-package network.mandala.runner.llama;
+package network.mandala.llama;
 
 import java.io.BufferedReader;
 import java.io.IOException;

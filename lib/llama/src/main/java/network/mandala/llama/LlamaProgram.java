@@ -1,10 +1,12 @@
-package network.mandala.runner.llama;
+package network.mandala.llama;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import network.mandala.model.ModelFile;
 
 /**
@@ -17,10 +19,16 @@ public record LlamaProgram(List<String> command, Map<String, String> environment
   public static final LlamaProgram INSTALLED =
       new LlamaProgram(List.of("/usr/bin/llama-server"), Map.of("LANG", "C.UTF-8"));
 
+  /** The variable that makes llama-server ask for a bearer token. */
+  public static final String API_KEY = "LLAMA_API_KEY";
+
   private static final int STEP = 512;
 
+  private static final String WATCH_INPUT =
+      "exec 3<&0; (trap '' HUP INT TERM; read -r line <&3; kill -9 $$) >/dev/null 2>&1 & exec \"$@\" 3<&- </dev/null";
+
   /** The model and its concurrency. */
-  record Load(
+  public record Load(
       Path file,
       ModelFile model,
       String modelId,
@@ -28,6 +36,22 @@ public record LlamaProgram(List<String> command, Map<String, String> environment
       int callers,
       int threads,
       List<Gpu> gpus) {}
+
+  /**
+   * The same program, which is killed when this process ends in any way. A shell waits for the end
+   * of the standard input, a pipe that only this process holds open.
+   */
+  public LlamaProgram endingWithThisProcess() {
+    var words = new ArrayList<String>();
+    // In its own session, Ctrl-C does not reach it while this process finishes its jobs.
+    Stream.of("/usr/bin/setsid", "/bin/setsid")
+        .filter(file -> Files.isExecutable(Path.of(file)))
+        .findFirst()
+        .ifPresent(words::add);
+    words.addAll(List.of("/bin/sh", "-c", WATCH_INPUT, "sh"));
+    words.addAll(command);
+    return new LlamaProgram(words, environment);
+  }
 
   /** A process that lists the usable GPUs. */
   ProcessBuilder gpuList() {

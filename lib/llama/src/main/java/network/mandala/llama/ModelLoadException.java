@@ -1,4 +1,4 @@
-package network.mandala.runner.backend;
+package network.mandala.llama;
 
 /** The model cannot be served until its file or settings change. */
 public final class ModelLoadException extends RuntimeException {
