@@ -17,6 +17,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import network.mandala.inference.client.CallTracer;
+import network.mandala.inference.client.RunnerKind;
 import network.mandala.inference.client.Runners;
 import network.mandala.scheduler.call.Checkpoints;
 import network.mandala.scheduler.call.RunnerCall;
@@ -67,6 +68,7 @@ public final class JobScheduler implements AutoCloseable {
   }
 
   private final Supplier<List<RunnerCandidate>> runners;
+  private final RunnerKind kind;
   private final AdmissionControl admissionControl;
   private final Consumer<QueuedJob> onChange;
   private final Preemption preemption;
@@ -91,7 +93,19 @@ public final class JobScheduler implements AutoCloseable {
       Consumer<QueuedJob> onChange,
       Preemption preemption,
       Clock clock) {
+    this(runners, RunnerKind.HTTP, admissionControl, onChange, preemption, clock);
+  }
+
+  /** The same for Runners that speak another protocol than the Runner contract. */
+  public JobScheduler(
+      Supplier<List<RunnerCandidate>> runners,
+      RunnerKind kind,
+      AdmissionControl admissionControl,
+      Consumer<QueuedJob> onChange,
+      Preemption preemption,
+      Clock clock) {
     this.runners = runners;
+    this.kind = kind;
     this.admissionControl = admissionControl;
     this.onChange = onChange;
     this.preemption = preemption;
@@ -120,7 +134,7 @@ public final class JobScheduler implements AutoCloseable {
     if (state(uid) instanceof DispatchState.Admitted(var admission)) {
       var assignment = assignments.get(uid);
       assignment.state = new DispatchState.Running(admission);
-      assignment.call = new RunnerCall(admission, checkpoints, clock);
+      assignment.call = new RunnerCall(admission, kind, checkpoints, clock);
       Thread.ofVirtual().name("job-" + uid).start(() -> run(assignment, admission));
     }
   }

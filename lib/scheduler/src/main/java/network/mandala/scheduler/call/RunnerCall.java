@@ -30,6 +30,7 @@ public final class RunnerCall {
 
   private final Admission admission;
   private final RunnerCandidate runner;
+  private final RunnerKind kind;
   private final Checkpoints checkpoints;
   private final Clock clock;
   private final Instant startedAt;
@@ -47,9 +48,10 @@ public final class RunnerCall {
     }
   }
 
-  public RunnerCall(Admission admission, Checkpoints checkpoints, Clock clock) {
+  public RunnerCall(Admission admission, RunnerKind kind, Checkpoints checkpoints, Clock clock) {
     this.admission = admission;
     this.runner = admission.runner();
+    this.kind = kind;
     this.checkpoints = checkpoints;
     this.clock = clock;
     this.startedAt = clock.instant();
@@ -109,7 +111,7 @@ public final class RunnerCall {
   private Outcome stream(Runners runners) {
     var settings =
         new RunnerSettings(
-            RunnerKind.HTTP,
+            kind,
             URI.create(runner.url()),
             runner.model(),
             0,
