@@ -65,6 +65,7 @@ write_sbom() {
 pack_command_line() {
   pack "$stage" "mandala-cli-$version" | gzip -n >"$out/mandala-cli-$version-java.tar.gz"
   add_runtime
+  install -D "$p2p" "$stage/tools/p2p"
   pack "$stage" "mandala-cli-$version" | gzip -n >"$out/mandala-cli-$version-linux-x64.tar.gz"
 }
 
@@ -79,6 +80,7 @@ pack_everything() {
 find_jdk
 "$HERE/../local-cluster/packages.sh"
 "$HERE/../local-cluster/programs.sh" kubernetes
+p2p=$("$REPOSITORY/p2p/build.sh" amd64)
 "$HERE/../images/compile.sh" cli
 images=$(IMAGES_PREFIX="" "$HERE/../images/build.sh")
 mkdir -p "$REPOSITORY/target"

@@ -58,6 +58,8 @@ final class Steps {
               script("getting the programs that tests start", "programs.sh", PROGRAMS)
                   .withArguments("kubernetes", "registry", "prometheus", "pebble"));
           runner.follow(
+              Program.of("compiling p2p", checkout.root(), PROGRAMS, "bash", "p2p/build.sh"));
+          runner.follow(
               script(
                       "making the images of the servers that tests start",
                       "service-images.sh",
