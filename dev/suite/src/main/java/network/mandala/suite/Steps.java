@@ -57,7 +57,7 @@ final class Steps {
           runner.follow(
               script("getting the programs that tests start", "programs.sh", PROGRAMS)
                   .withArguments("kubernetes", "registry", "prometheus", "pebble"));
-          runner.follow(
+          runner.lines(
               Program.of("compiling p2p", checkout.root(), PROGRAMS, "bash", "p2p/build.sh"));
           runner.follow(
               script(
