@@ -216,6 +216,22 @@
         <version>${project.version}</version>
       </dependency>
       <dependency>
+        <!-- Real hosts and network namespaces for tests. -->
+        <groupId>network.mandala</groupId>
+        <artifactId>mandala-p2p</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <!-- A peer on js-libp2p for tests. -->
+        <groupId>network.mandala</groupId>
+        <artifactId>mandala-network</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
         <groupId>network.mandala</groupId>
         <artifactId>mandala-network</artifactId>
         <version>${project.version}</version>
