@@ -25,6 +25,11 @@ public interface Host extends AutoCloseable {
 
   Traffic traffic();
 
+  /** Since the start. Once the host has ended, the last counts that were read. */
+  default DroppedMessages droppedMessages() {
+    return DroppedMessages.NONE;
+  }
+
   /**
    * Joins a topic. The validator gets each message of another author once, possibly concurrently.
    * Only what it accepts is forwarded.
@@ -38,7 +43,8 @@ public interface Host extends AutoCloseable {
   void serve(String protocol, BiFunction<PeerId, byte[], byte[]> handler);
 
   /** Sends one request. Dials the addresses unless the peer is connected. */
-  byte[] request(PeerId peer, List<String> addresses, String protocol, byte[] data, Duration timeout)
+  byte[] request(
+      PeerId peer, List<String> addresses, String protocol, byte[] data, Duration timeout)
       throws RequestFailed;
 
   /** The round-trip time. Dials the addresses unless the peer is connected. */

@@ -26,6 +26,7 @@ public final class P2pProcess implements Host {
   private final Listeners listeners = new Listeners();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private volatile PeerId id;
+  private volatile DroppedMessages dropped = DroppedMessages.NONE;
   private volatile boolean closed;
 
   private P2pProcess(ChildProcess.Started started) {
@@ -100,6 +101,21 @@ public final class P2pProcess implements Host {
   public Traffic traffic() {
     var info = call(op("info"));
     return new Traffic(info.path("sentBytes").asLong(), info.path("receivedBytes").asLong());
+  }
+
+  @Override
+  public DroppedMessages droppedMessages() {
+    try {
+      var counts = call(op("info")).path("dropped");
+      dropped =
+          new DroppedMessages(
+              counts.path("oversized").asLong(),
+              counts.path("forged").asLong(),
+              counts.path("rate_limited").asLong() + counts.path("overloaded").asLong());
+    } catch (UncheckedIOException _) {
+      // Counters are read during shutdown too.
+    }
+    return dropped;
   }
 
   @Override

@@ -140,6 +140,7 @@ public final class Gossip {
   private static Verdict verdict(Reason reason, GossipMessage message) {
     return switch (reason) {
       case OVERSIZED, MALFORMED, UNKNOWN_TYPE, FORGED -> Verdict.REJECT;
+      case THROTTLED -> Verdict.IGNORE;
       case EXPIRED, REPLAYED ->
           message.forwarder().equals(message.author()) ? Verdict.REJECT : Verdict.IGNORE;
     };
@@ -167,6 +168,10 @@ public final class Gossip {
     for (var reason : Reason.values()) {
       byReason.put(reason, dropped.containsKey(reason) ? dropped.get(reason).sum() : 0);
     }
+    var unread = host.droppedMessages();
+    byReason.merge(Reason.OVERSIZED, unread.oversized(), Long::sum);
+    byReason.merge(Reason.FORGED, unread.forged(), Long::sum);
+    byReason.merge(Reason.THROTTLED, unread.throttled(), Long::sum);
     return new GossipCounts(sent.sum(), received.sum(), Collections.unmodifiableMap(byReason));
   }
 }

@@ -15,7 +15,9 @@ public final class InvalidMessage extends Exception {
     FORGED,
     /** Too old, expired, or dated in the future. */
     EXPIRED,
-    REPLAYED;
+    REPLAYED,
+    /** Over a rate limit, or this peer was too busy to read it. */
+    THROTTLED;
 
     public String word() {
       return name().toLowerCase(Locale.ROOT);
