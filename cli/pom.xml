@@ -59,6 +59,22 @@
       <artifactId>mandala-local-cluster</artifactId>
     </dependency>
     <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-llama</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-scheduler</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-network</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-toml</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-csv</artifactId>
     </dependency>
@@ -176,6 +192,13 @@
           <groupId>network.mandala</groupId>
           <artifactId>mandala-domain-verification</artifactId>
           <type>test-jar</type>
+        </dependency>
+        <dependency>
+          <groupId>network.mandala</groupId>
+          <artifactId>mandala-p2p</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>network.mandala</groupId>

@@ -11,7 +11,7 @@ done
 [ "$(uname -sm)" = "Linux x86_64" ] || die "packages are built on x86_64 Linux"
 man_page=$1 key=${2:-}
 DIST=$REPOSITORY/target/dist
-MODULES=java.base,java.logging,java.management,java.naming,java.net.http,java.security.jgss,java.security.sasl,java.sql,java.xml,jdk.net,jdk.unsupported,jdk.zipfs
+MODULES=java.base,java.logging,java.management,java.naming,java.net.http,java.security.jgss,java.security.sasl,java.sql,java.xml,jdk.httpserver,jdk.management,jdk.net,jdk.unsupported,jdk.zipfs
 CYCLONEDX=org.cyclonedx:cyclonedx-maven-plugin:2.9.1
 # What "mandala up" and "mandala install" read, and the manual.
 SOURCES=(charts examples docs README.md CHANGELOG.md SECURITY.md dev/local-cluster ':!dev/local-cluster/src' ':!dev/local-cluster/pom.xml' dev/images/{java.sh,jobs.sh,JdkModules.java})
@@ -26,6 +26,7 @@ add_command_line() {
   mkdir -p "$stage"/{lib,share}
   tr ':' '\n' <"$(cli_folder)/cli.classpath" | grep -v '/mandala-suite-' | xargs -d '\n' cp -t "$stage/lib"
   install -m 755 "$HERE/launcher.sh" "$stage/mandala"
+  cp --no-dereference "$REPOSITORY"/{mvp-node,RAIS} "$stage"
   cp "$REPOSITORY/LICENSE" "$stage"
   cp "$man_page" "$stage/share/mandala.1"
   JAVA_HOME=$JDK "$stage/mandala" completion bash >"$stage/share/completion.bash"

@@ -29,6 +29,7 @@ import network.mandala.cli.job.JobCommand;
 import network.mandala.cli.key.KeyCommand;
 import network.mandala.cli.ledger.LedgerCommand;
 import network.mandala.cli.model.ModelCommand;
+import network.mandala.cli.peer.NodeCommand;
 import network.mandala.cli.project.ProjectCommand;
 import network.mandala.cli.quote.QuoteCommand;
 import network.mandala.cli.remote.LoginCommand;
@@ -69,6 +70,7 @@ public final class Main {
           DatabaseCommand.class,
           LedgerCommand.class,
           BackupCommand.class,
+          NodeCommand.class,
           InstallCommand.class,
           QuoteCommand.class,
           VersionCommand.class,

@@ -20,7 +20,7 @@ public final class HelpLayout {
           new Group("Applications", List.of("project", "agent", "domains", "database", "quote")),
           new Group("Models", List.of("infer", "runner", "model", "job", "key")),
           new Group("Account", List.of("login", "logout", "whoami")),
-          new Group("Provider", List.of("install", "ledger", "image", "backup")),
+          new Group("Provider", List.of("install", "ledger", "image", "backup", "node")),
           new Group("Local cluster", List.of("up", "down", "status", "env")),
           new Group("Signed protocols", List.of("spore", "signing-key", "receipt")));
 

@@ -29,15 +29,18 @@ public record Checkout(Path root, Path cache) {
       throw new Failure(
           "this command needs a checkout of Mandala or its full package: run it as ./mandala in that folder");
     }
+    return new Checkout(Path.of(home), cacheOf(environment));
+  }
+
+  /** Where the scripts of a checkout keep what they make. */
+  public static Path cacheOf(Map<String, String> environment) {
     var caches =
         Optional.ofNullable(environment.get("XDG_CACHE_HOME"))
             .map(Path::of)
             .orElseGet(() -> Path.of(System.getProperty("user.home"), ".cache"));
-    var cache =
-        Optional.ofNullable(environment.get("MANDALA_CACHE"))
-            .map(Path::of)
-            .orElse(caches.resolve("mandala"));
-    return new Checkout(Path.of(home), cache);
+    return Optional.ofNullable(environment.get("MANDALA_CACHE"))
+        .map(Path::of)
+        .orElse(caches.resolve("mandala"));
   }
 
   public Path logs() {

@@ -1,0 +1,75 @@
+package network.mandala.cli.peer;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import network.mandala.cli.console.Failure;
+import network.mandala.cli.peer.config.Assignment;
+import network.mandala.cli.peer.config.PeerConfig;
+import network.mandala.cli.peer.config.Setting;
+import network.mandala.cli.peer.model.ModelChoice;
+import network.mandala.p2p.KeyFile;
+import network.mandala.p2p.PeerId;
+import picocli.CommandLine.Command;
+
+@Command(
+    name = "info",
+    description = "Shows the peer's ID, its model, and each setting with its source.",
+    modelTransformer = SettingOptions.class)
+final class InfoCommand extends PeerCommand {
+  @Override
+  void run(PrintWriter out) {
+    var config = SettingOptions.load(command);
+    var base =
+        config.findPath(Setting.DATA_DIR).orElseGet(() -> StateFolder.defaultBase(System.getenv()));
+    var folder = StateFolder.first(base, config.text(Setting.NODE_ID));
+    out.println("RAIS Network, " + command.root().version()[0]);
+    out.println(
+        "Mode:         "
+            + (config.values(Setting.BOOTSTRAP_PEERS).isEmpty() ? "bootstrap" : "client"));
+    out.println("State folder: " + folder);
+    out.println(
+        "Peer ID:      "
+            + peerId(
+                config.findPath(Setting.KEYPAIR_PATH).orElse(folder.resolve(StateFolder.KEY))));
+    out.println("Model:        " + model(config));
+    out.println();
+    for (var setting : Setting.values()) {
+      var source = config.source(setting);
+      var line = "%-42s %s".formatted(setting.path(), String.join(" ", config.values(setting)));
+      out.println(
+          source == Assignment.Source.DEFAULT
+              ? line.strip()
+              : line + " (" + source.name().toLowerCase(Locale.ROOT) + ")");
+    }
+  }
+
+  private static String peerId(Path keyFile) {
+    try {
+      return Files.exists(keyFile)
+          ? PeerId.of(KeyFile.load(keyFile).publicKey()).text()
+          : "none until the first start";
+    } catch (IOException e) {
+      return "unknown: " + Failure.words(e);
+    }
+  }
+
+  private static String model(PeerConfig config) {
+    try {
+      return ModelChoice.load(config)
+          .map(
+              model ->
+                  "%s, %d parameters, %s, a context of %d tokens"
+                      .formatted(
+                          model.name(),
+                          model.header().parameters(),
+                          model.header().quantization(),
+                          model.contextLength()))
+          .orElse("none");
+    } catch (Failure e) {
+      return e.getMessage().lines().findFirst().orElseThrow();
+    }
+  }
+}

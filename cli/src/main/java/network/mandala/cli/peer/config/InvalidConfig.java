@@ -1,0 +1,15 @@
+package network.mandala.cli.peer.config;
+
+import java.util.List;
+
+/** The settings cannot be used. The message has one line for each problem. */
+public final class InvalidConfig extends RuntimeException {
+  InvalidConfig(List<String> problems) {
+    super(
+        String.join("\n", problems.stream().map(line -> line.replaceAll("\\p{Cc}", " ")).toList()));
+  }
+
+  InvalidConfig(String problem) {
+    this(List.of(problem));
+  }
+}

@@ -1,0 +1,42 @@
+package network.mandala.cli.peer.log;
+
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.util.regex.Pattern;
+import network.mandala.http.Json;
+import org.slf4j.event.Level;
+
+/** How a log entry is written. */
+public enum LogFormat {
+  TEXT,
+  JSON;
+
+  private static final DateTimeFormatter TIME =
+      new DateTimeFormatterBuilder().appendInstant(3).toFormatter();
+
+  /** Control characters, line separators and the marks that reorder text. */
+  private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
+
+  /** Always one line, whatever another peer has put into the message. */
+  String line(Instant time, Level level, String target, String message) {
+    var printable = UNPRINTABLE.matcher(message).replaceAll(" ");
+    return switch (this) {
+      case TEXT ->
+          TIME.format(time)
+              + " ".repeat(6 - level.name().length())
+              + level
+              + " "
+              + target
+              + ": "
+              + printable;
+      case JSON ->
+          Json.object()
+              .put("timestamp", TIME.format(time))
+              .put("level", level.name())
+              .put("target", target)
+              .put("message", printable)
+              .toString();
+    };
+  }
+}
