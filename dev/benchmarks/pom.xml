@@ -110,6 +110,11 @@
         </dependency>
         <dependency>
           <groupId>network.mandala</groupId>
+          <artifactId>mandala-network</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>network.mandala</groupId>
           <artifactId>mandala-runner-image</artifactId>
           <scope>test</scope>
           <exclusions>

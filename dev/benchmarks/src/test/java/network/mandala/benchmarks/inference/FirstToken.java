@@ -61,7 +61,7 @@ final class FirstToken {
     return nanos;
   }
 
-  private static long measure(HttpClient http, Way way) throws IOException, InterruptedException {
+  static long measure(HttpClient http, Way way) throws IOException, InterruptedException {
     var request =
         HttpRequest.newBuilder(URI.create(way.url()))
             .header("content-type", "application/json")
