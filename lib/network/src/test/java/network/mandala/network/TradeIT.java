@@ -14,9 +14,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import network.mandala.http.Json;
+import network.mandala.network.buyer.Bid;
 import network.mandala.network.buyer.Buyer;
 import network.mandala.network.buyer.Experience;
 import network.mandala.network.buyer.Order;
@@ -277,12 +277,19 @@ class TradeIT {
   void cancelsTheJobWhenTheBuyerIsInterrupted() throws Exception {
     var provider = provider(1, Terms.PREPAID);
     provider.executor.onSubmit = (_, _) -> {};
-    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      var purchase = threads.submit(() -> buy());
-      eventually().until(() -> !provider.executor.jobs.isEmpty());
+    var interrupting =
+        new PurchaseListener() {
+          @Override
+          public void assigned(Bid bid) {
+            Thread.currentThread().interrupt();
+          }
+        };
 
-      purchase.cancel(true);
-    }
+    assertThatThrownBy(
+            () ->
+                new Buyer(buyer, TIMEOUTS, _ -> Experience.NONE)
+                    .buy(new Order("tiny", PROMPT, 1000, 16, Hosts.PATIENCE), interrupting))
+        .isInstanceOf(InterruptedException.class);
 
     eventually()
         .untilAsserted(

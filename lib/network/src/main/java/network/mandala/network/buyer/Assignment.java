@@ -182,7 +182,8 @@ final class Assignment {
     return gossiped.get().orElseThrow(() -> failed("it sent no receipt"));
   }
 
-  private boolean acknowledge(Receipt receipt) throws Failed, InterruptedException {
+  /** The debt may be public from here on, so neither an interrupt nor the host loses the output. */
+  private boolean acknowledge(Receipt receipt) throws Failed {
     Acknowledgment acknowledgment;
     try {
       acknowledgment =
@@ -190,13 +191,18 @@ final class Assignment {
               peer.gossip().publish(MessageType.ACKNOWLEDGMENT, Acknowledgment.of(receipt));
     } catch (IllegalArgumentException _) {
       throw failed("its receipt is too large to be acknowledged");
+    } catch (UncheckedIOException _) {
+      return false;
     }
     try {
       ask(
           query("acknowledge_job").set("acknowledgment", acknowledgment.body()),
           peer.clock().instant().plus(timeouts.heartbeatInterval()));
       return true;
-    } catch (Failed _) {
+    } catch (Failed | UncheckedIOException _) {
+      return false;
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
       return false;
     }
   }
@@ -223,6 +229,12 @@ final class Assignment {
       try {
         isSent = true;
         return provider.ask(query, timeouts.heartbeatInterval().multipliedBy(2));
+      } catch (UncheckedIOException e) {
+        // The host reports an interrupt so. While the flag is set, no cancellation can be sent.
+        if (Thread.interrupted()) {
+          throw new InterruptedException();
+        }
+        throw e;
       } catch (QueryFailed e) {
         if (Thread.interrupted()) {
           throw new InterruptedException();
