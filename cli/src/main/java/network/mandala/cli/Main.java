@@ -29,8 +29,11 @@ import network.mandala.cli.job.JobCommand;
 import network.mandala.cli.key.KeyCommand;
 import network.mandala.cli.ledger.LedgerCommand;
 import network.mandala.cli.model.ModelCommand;
+import network.mandala.cli.network.OfferCommand;
+import network.mandala.cli.network.PayerKeyCommand;
 import network.mandala.cli.peer.NodeCommand;
 import network.mandala.cli.project.ProjectCommand;
+import network.mandala.cli.provider.ProvidersCommand;
 import network.mandala.cli.quote.QuoteCommand;
 import network.mandala.cli.remote.LoginCommand;
 import network.mandala.cli.remote.LogoutCommand;
@@ -73,6 +76,9 @@ public final class Main {
           NodeCommand.class,
           InstallCommand.class,
           QuoteCommand.class,
+          OfferCommand.class,
+          ProvidersCommand.class,
+          PayerKeyCommand.class,
           VersionCommand.class,
           CompletionCommand.class);
 

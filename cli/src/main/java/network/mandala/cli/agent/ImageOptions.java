@@ -35,14 +35,18 @@ final class ImageOptions {
     return image != null;
   }
 
+  static String requireProject(String project) {
+    if (project == null) {
+      throw new Failure("a project is required: --project PROJECT");
+    }
+    return project;
+  }
+
   /**
    * @param name null: that of the image
    */
   PushSource source(
       AgentBackend backend, String project, String name, ProgramChoice program, Console console) {
-    if (project == null) {
-      throw new Failure("a project is required: --project PROJECT");
-    }
     if (!program.equals(
         new ProgramChoice(null, null, null, null, null, program.command(), program.ports()))) {
       throw new Failure("--image is not built: leave out --runtime, --entry, --build and the like");

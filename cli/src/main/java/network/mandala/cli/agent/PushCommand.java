@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.cli.connection.DefaultProject;
@@ -13,6 +14,7 @@ import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.Console;
 import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.TimeoutOption;
+import network.mandala.cli.network.NetworkOption;
 import network.mandala.crds.agent.Agent;
 import network.mandala.manifest.Manifest;
 import picocli.CommandLine.Command;
@@ -33,6 +35,7 @@ import picocli.CommandLine.Spec;
 final class PushCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption place;
+  @Mixin private NetworkOption network;
   @Mixin private TimeoutOption timeout = new TimeoutOption("10m");
   @Mixin private ProgramOptions program;
   @Mixin private ModelsOptions models;
@@ -95,12 +98,11 @@ final class PushCommand implements Runnable {
     }
     if (folder == null) {
       var flags = flags();
-      try (var at = place.open();
-          var source =
-              image.source(
-                  AgentBackend.at(at, console), project(null), name, flags.program(), console)) {
-        push(request(source.folder(), flags, console), at, console);
-      }
+      var chosen = ImageOptions.requireProject(project(null));
+      deploy(
+          chosen,
+          (at, progress) -> pushImage(AgentBackend.at(at, progress), chosen, flags, progress),
+          console);
       return;
     }
     var given =
@@ -108,9 +110,10 @@ final class PushCommand implements Runnable {
             .without(Stream.concat(environmentFiles.stream(), secrets.files().stream()).toList());
     try (var source = PushSource.of(given, program.choice())) {
       var request = request(source.folder(), flags(), console);
-      try (var at = place.open()) {
-        push(request, at, console);
-      }
+      deploy(
+          request.plan().project(),
+          (at, progress) -> AgentBackend.at(at, progress).push(request),
+          console);
     }
   }
 
@@ -128,11 +131,30 @@ final class PushCommand implements Runnable {
     return new PushRequest(source, manifest, plan, flags, wait ? timeout.duration() : null);
   }
 
-  private void push(PushRequest request, Target at, Console console) {
-    var pushed = AgentBackend.at(at, console).push(request);
-    console.answer(
-        () -> pushed.stream().map(this::text).collect(Collectors.joining("\n")),
-        pushed.size() == 1 ? pushed.getFirst() : pushed);
+  private List<Agent> pushImage(
+      AgentBackend backend, String chosen, PushFlags flags, Console console) {
+    try (var source = image.source(backend, chosen, name, flags.program(), console)) {
+      return backend.push(request(source.folder(), flags, console));
+    }
+  }
+
+  /** Runs the push at each provider that is named, or else at the usual target. */
+  private void deploy(
+      String chosen, BiFunction<Target, Console, List<Agent>> push, Console console) {
+    var providers = place.providers();
+    if (!providers.isEmpty()) {
+      new ProviderPush(
+              network.providers(console), place.providerLogin(), timeout.duration(), console)
+          .run(
+              providers, chosen, push, (agent, provider) -> text(agent, " --provider " + provider));
+      return;
+    }
+    try (var at = place.open()) {
+      var pushed = push.apply(at, console);
+      console.answer(
+          () -> pushed.stream().map(agent -> text(agent, "")).collect(Collectors.joining("\n")),
+          pushed.size() == 1 ? pushed.getFirst() : pushed);
+    }
   }
 
   /** A project that the manifest names takes precedence over the default. */
@@ -154,13 +176,14 @@ final class PushCommand implements Runnable {
         run.choice());
   }
 
-  private String text(Agent agent) {
+  private String text(Agent agent, String targetOptions) {
     return wait
         ? AgentText.urls(agent)
-        : "agent %s is applied; follow it: mandala agent status %s --project %s"
+        : "agent %s is applied; follow it: mandala agent status %s --project %s%s"
             .formatted(
                 agent.getMetadata().getName(),
                 agent.getMetadata().getName(),
-                Agents.project(agent));
+                Agents.project(agent),
+                targetOptions);
   }
 }

@@ -1,17 +1,19 @@
 package network.mandala.cli.connection;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.List;
 import network.mandala.cli.console.Failure;
+import network.mandala.cli.remote.ProviderLogin;
 import network.mandala.cli.remote.RemoteOption;
 import network.mandala.cluster.KubeconfigContext;
 import picocli.CommandLine.Mixin;
 
 /**
  * The options that say where a command does its work. What is named wins: {@code --remote}, {@code
- * --kubeconfig}, {@code --context}, the variable KUBECONFIG. Without them it is the local cluster
- * if it runs, else the bridge of the last {@code mandala login}, else the cluster of {@code
- * ~/.kube/config}: who has logged in to a bridge does not mean a cluster that they use for
- * something else.
+ * --provider}, {@code --kubeconfig}, {@code --context}, the variable KUBECONFIG. Without them it is
+ * the local cluster if it runs, else the bridge of the last {@code mandala login}, else the cluster
+ * of {@code ~/.kube/config}: who has logged in to a bridge does not mean a cluster that they use
+ * for something else.
  */
 public final class TargetOption {
   @Mixin private KubeconfigOption kubeconfig;
@@ -21,10 +23,7 @@ public final class TargetOption {
   public Target open() {
     var named = remote.named();
     if (named.isPresent()) {
-      if (kubeconfig.isNamed()) {
-        throw new Failure(
-            "--remote names a provider, --kubeconfig and --context a cluster: name one of them");
-      }
+      requireNoCluster();
       return new Target.Remote(named.get());
     }
     var environment = System.getenv();
@@ -51,6 +50,26 @@ public final class TargetOption {
     }
     target.close();
     throw new Failure(refusal);
+  }
+
+  /** The providers that {@code --provider} names, for a command that takes several. */
+  public List<String> providers() {
+    var providers = remote.providers();
+    if (!providers.isEmpty()) {
+      requireNoCluster();
+    }
+    return providers;
+  }
+
+  public ProviderLogin providerLogin() {
+    return remote.providerLogin();
+  }
+
+  private void requireNoCluster() {
+    if (kubeconfig.isNamed()) {
+      throw new Failure(
+          "--remote and --provider name a provider, --kubeconfig and --context a cluster: name one of them");
+    }
   }
 
   private static Target cluster(KubeconfigContext context) {

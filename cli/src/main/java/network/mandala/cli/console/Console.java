@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
@@ -25,18 +26,37 @@ public final class Console {
   private final OutputFormat format;
   private final InstantSource clock;
   private final Instant start;
+  private final UnaryOperator<String> wording;
 
   public Console(PrintWriter out, PrintWriter err, OutputFormat format, InstantSource clock) {
+    this(out, err, format, clock, clock.instant(), UnaryOperator.identity());
+  }
+
+  private Console(
+      PrintWriter out,
+      PrintWriter err,
+      OutputFormat format,
+      InstantSource clock,
+      Instant start,
+      UnaryOperator<String> wording) {
     this.out = out;
     this.err = err;
     this.format = format;
     this.clock = clock;
-    this.start = clock.instant();
+    this.start = start;
+    this.wording = wording;
+  }
+
+  /** For work at a stranger's: progress begins with the label and has no control characters. */
+  public Console labeled(String label) {
+    return new Console(
+        out, err, format, clock, start, line -> PlainText.lines(label + ": " + line));
   }
 
   /** One line about what happens now. */
   public void progress(String line) {
-    err.println("[" + seconds(Duration.between(start, clock.instant())) + "] " + line);
+    err.println(
+        "[" + seconds(Duration.between(start, clock.instant())) + "] " + wording.apply(line));
     err.flush();
   }
 

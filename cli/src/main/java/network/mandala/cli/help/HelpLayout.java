@@ -19,6 +19,7 @@ public final class HelpLayout {
       List.of(
           new Group("Applications", List.of("project", "agent", "domains", "database", "quote")),
           new Group("Models", List.of("infer", "runner", "model", "job", "key")),
+          new Group("Open network", List.of("offer", "providers", "payer-key")),
           new Group("Account", List.of("login", "logout", "whoami")),
           new Group("Provider", List.of("install", "ledger", "image", "backup", "node")),
           new Group("Local cluster", List.of("up", "down", "status", "env")),

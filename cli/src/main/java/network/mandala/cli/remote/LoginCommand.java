@@ -46,11 +46,14 @@ public final class LoginCommand implements Runnable {
     var console = output.console();
     var done = login(BridgeUrl.parse(url), keyFile, trustNewNode, Logins.ofThisPerson());
     if (done.made) {
-      console.progress(
-          "made a new key in %s: back it up and keep it secret; it controls your projects"
-              .formatted(done.keyFile));
+      console.progress(madeKey(done.keyFile));
     }
     console.answer(() -> "%s knows you as %s".formatted(done.url, done.identityKey), done);
+  }
+
+  static String madeKey(String keyFile) {
+    return "made a new key in %s: back it up and keep it secret; it controls your projects"
+        .formatted(keyFile);
   }
 
   /** What came of it. */

@@ -1,16 +1,9 @@
 package network.mandala.cli.remote;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import network.mandala.cli.console.Failure;
-import network.mandala.http.Json;
 
 /**
  * What {@code mandala login} remembers: for each bridge the file of the key and who the bridge said
@@ -19,9 +12,16 @@ import network.mandala.http.Json;
 final class Logins {
 
   private final Path folder;
+  private final ConfigFile<Content> file;
 
   Logins(Path folder) {
     this.folder = folder;
+    this.file =
+        new ConfigFile<>(
+            folder.resolve("logins.json"),
+            Content.class,
+            new Content(null, Map.of()),
+            "remove it, then mandala login --remote URL");
   }
 
   static Logins ofThisPerson() {
@@ -39,6 +39,12 @@ final class Logins {
     Content {
       nodes = nodes == null ? Map.of() : nodes;
     }
+
+    Map<String, Login> with(BridgeUrl node, Login login) {
+      var all = new TreeMap<>(nodes);
+      all.put(node.toString(), login);
+      return all;
+    }
   }
 
   /** The key that is used where none is named. */
@@ -47,56 +53,29 @@ final class Logins {
   }
 
   Optional<BridgeUrl> current() {
-    return Optional.ofNullable(read().current).map(BridgeUrl::parse);
+    return Optional.ofNullable(file.read().current).map(BridgeUrl::parse);
   }
 
   Optional<Login> at(BridgeUrl node) {
-    return Optional.ofNullable(read().nodes.get(node.toString()));
+    return Optional.ofNullable(file.read().nodes.get(node.toString()));
   }
 
   /** Remembers it, and that it was the last one. */
   void remember(BridgeUrl node, Login login) {
-    var nodes = new TreeMap<>(read().nodes);
-    nodes.put(node.toString(), login);
-    write(new Content(node.toString(), nodes));
+    file.update(before -> new Content(node.toString(), before.with(node, login)));
+  }
+
+  /** Remembers it; the last login stays what it is. */
+  void add(BridgeUrl node, Login login) {
+    file.update(before -> new Content(before.current, before.with(node, login)));
   }
 
   /** Returns the bridge that was current. Its key stays pinned for the next login. */
   Optional<BridgeUrl> clearCurrent() {
     var current = current();
     if (current.isPresent()) {
-      write(new Content(null, read().nodes));
+      file.update(before -> new Content(null, before.nodes));
     }
     return current;
-  }
-
-  private void write(Content content) {
-    try {
-      ConfigFolder.make(folder);
-      var temporary = Files.createTempFile(folder, "logins", ".new");
-      Files.write(
-          temporary, Json.PLAIN.writerWithDefaultPrettyPrinter().writeValueAsBytes(content));
-      Files.move(
-          temporary, file(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    } catch (IOException e) {
-      throw new Failure("cannot write " + file() + ": " + e.getMessage(), e);
-    }
-  }
-
-  private Content read() {
-    try {
-      return Json.PLAIN.readValue(Files.readAllBytes(file()), Content.class);
-    } catch (NoSuchFileException none) {
-      return new Content(null, Map.of());
-    } catch (JsonProcessingException e) {
-      throw new Failure(
-          "the file " + file() + " is damaged: remove it, then mandala login --remote URL", e);
-    } catch (IOException e) {
-      throw new Failure("cannot read " + file() + ": " + e.getMessage(), e);
-    }
-  }
-
-  private Path file() {
-    return folder.resolve("logins.json");
   }
 }

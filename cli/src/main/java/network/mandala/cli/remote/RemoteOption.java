@@ -1,18 +1,27 @@
 package network.mandala.cli.remote;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import network.mandala.cli.console.Failure;
 import network.mandala.identity.PublicKey;
 import picocli.CommandLine.Option;
 
-/** The options {@code --remote} and {@code --key-file}: a bridge instead of a cluster. */
+/** The options that name a bridge instead of a cluster, and the key to use there. */
 public final class RemoteOption {
   @Option(
       names = "--remote",
       paramLabel = "URL",
       description = "URL of a provider's bridge, to use a key instead of a kubeconfig.")
   private String url;
+
+  @Option(
+      names = "--provider",
+      paramLabel = "NAME",
+      description =
+          "Name or peer ID of a provider on the network. 'agent push' finds it there and takes"
+              + " several; other commands go to the bridge of the last push to it.")
+  private List<String> providers = List.of();
 
   @Option(
       names = "--key-file",
@@ -24,10 +33,31 @@ public final class RemoteOption {
 
   /** The bridge that is named. */
   public Optional<BridgeClient> named() {
+    var named = providers();
+    if (named.size() > 1) {
+      throw new Failure("only 'agent push' takes several providers: name one --provider");
+    }
+    if (named.size() == 1) {
+      return Optional.of(
+          open(new KnownProviders(ConfigFolder.ofThisPerson()).bridge(named.getFirst())));
+    }
     if (url == null && keyFile != null) {
-      throw new Failure("--key-file needs --remote URL");
+      throw new Failure("--key-file needs --remote URL or --provider NAME");
     }
     return Optional.ofNullable(url).map(BridgeUrl::parse).map(this::open);
+  }
+
+  /** The names and peer IDs of {@code --provider}, each once. */
+  public List<String> providers() {
+    if (url != null && !providers.isEmpty()) {
+      throw new Failure("--remote and --provider both name a provider: use one of them");
+    }
+    return providers.stream().distinct().toList();
+  }
+
+  /** For the bridges that those providers announce. */
+  public ProviderLogin providerLogin() {
+    return new ProviderLogin(ConfigFolder.ofThisPerson(), keyFile);
   }
 
   /** The bridge of the last login. */

@@ -1,0 +1,78 @@
+package network.mandala.cli.network;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import network.mandala.cli.console.Console;
+import network.mandala.cli.console.Failure;
+import network.mandala.cli.remote.ConfigFolder;
+import picocli.CommandLine.Option;
+
+/** The options that say how a command finds the network. */
+public final class NetworkOption {
+  private static final String VARIABLE = "MANDALA_BOOTSTRAP";
+  private static final Duration DIRECTORY_TIMEOUT = Duration.ofSeconds(10);
+
+  @Option(
+      names = "--bootstrap",
+      paramLabel = "MULTIADDR",
+      description =
+          "A peer of the network, such as /ip4/192.0.2.1/tcp/4001; may be repeated (default:"
+              + " $MANDALA_BOOTSTRAP, else the peers of last time, else mDNS).")
+  private List<String> bootstrap = List.of();
+
+  @Option(names = "--no-mdns", description = "Never look for peers on the local network.")
+  private boolean withoutMdns;
+
+  /** What the providers announce now. It asks under a new key, so nobody learns who asks. */
+  public Providers providers(Console console) {
+    try {
+      var folder = Files.createTempDirectory("mandala-");
+      var keyFile = folder.resolve("key.json");
+      try (var member = join(keyFile, console)) {
+        var directory = member.peer().directory();
+        if (directory.refresh(DIRECTORY_TIMEOUT) == 0 && directory.providers().isEmpty()) {
+          throw new Failure(
+              "the connected peers did not say which providers there are: try again, or name another peer with --bootstrap");
+        }
+        return new Providers(directory.providers(), directory.reputations());
+      } finally {
+        Files.deleteIfExists(keyFile);
+        Files.delete(folder);
+      }
+    } catch (IOException | UncheckedIOException e) {
+      throw new Failure("cannot ask the network: " + e.getMessage(), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new Failure("interrupted while asking the network", e);
+    }
+  }
+
+  /** The caller closes it. */
+  Membership join(Path keyFile, Console console) throws InterruptedException {
+    var remembered = new RememberedPeers(ConfigFolder.ofThisPerson());
+    var named = named();
+    var routes = Route.choose(named, named.isEmpty() ? remembered.load() : List.of());
+    return Membership.join(
+        routes.stream().filter(route -> !(withoutMdns && route.isMdns())).toList(),
+        keyFile,
+        remembered,
+        console);
+  }
+
+  private List<String> named() {
+    var given =
+        bootstrap.isEmpty()
+            ? Stream.of(System.getenv().getOrDefault(VARIABLE, ""))
+            : bootstrap.stream();
+    return given
+        .flatMap(list -> Stream.of(list.split("[,\\s]+")))
+        .filter(address -> !address.isEmpty())
+        .distinct()
+        .toList();
+  }
+}

@@ -1,0 +1,45 @@
+package network.mandala.cli.provider;
+
+import java.nio.file.Path;
+import network.mandala.cli.console.Failure;
+import network.mandala.cli.console.OutputOption;
+import network.mandala.cli.network.NetworkOption;
+import network.mandala.cli.quote.AgentsToPrice;
+import network.mandala.cli.remote.ConfigFolder;
+import network.mandala.cli.remote.KnownProviders;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Prices agents at every provider. */
+@Command(
+    name = "compare",
+    description =
+        "Estimates the hourly cost of agents at each provider, the cheapest first. Exit code 1 if"
+            + " none can host them.",
+    mixinStandardHelpOptions = true)
+final class CompareCommand implements Runnable {
+  @Mixin private OutputOption output;
+  @Mixin private NetworkOption network;
+
+  @Option(
+      names = {"-f", "--file"},
+      required = true,
+      paramLabel = "PATH",
+      description =
+          "A file with Agents (YAML or JSON), - for the standard input, or an agent-manifest.json or its folder.")
+  private Path path;
+
+  @Override
+  public void run() {
+    var console = output.console();
+    var agents = AgentsToPrice.read(path, System.in);
+    var pins = new KnownProviders(ConfigFolder.ofThisPerson()).pins();
+    var comparison = Comparison.of(agents, network.providers(console), pins);
+    console.answer(comparison::text, comparison.rows());
+    if (!comparison.hasHost()) {
+      throw new Failure(
+          "no provider on this network can host it: ask for less, or join another network with --bootstrap");
+    }
+  }
+}

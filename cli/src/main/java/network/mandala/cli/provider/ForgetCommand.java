@@ -1,0 +1,36 @@
+package network.mandala.cli.provider;
+
+import network.mandala.cli.console.Failure;
+import network.mandala.cli.console.OutputOption;
+import network.mandala.cli.remote.ConfigFolder;
+import network.mandala.cli.remote.KnownProviders;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Unpins a name. */
+@Command(
+    name = "forget",
+    description = "Forgets which key a provider's name is pinned to. Your projects there stay.",
+    mixinStandardHelpOptions = true)
+final class ForgetCommand implements Runnable {
+  @Mixin private OutputOption output;
+
+  @Parameters(paramLabel = "NAME", description = "Name of the provider.")
+  private String name;
+
+  private record Forgotten(String name, String peerId) {}
+
+  @Override
+  public void run() {
+    var peerId =
+        new KnownProviders(ConfigFolder.ofThisPerson())
+            .forget(name)
+            .orElseThrow(() -> new Failure("the name " + name + " is not pinned to a key"));
+    output
+        .console()
+        .answer(
+            () -> "the name %s is no longer pinned to %s".formatted(name, peerId),
+            new Forgotten(name, peerId));
+  }
+}

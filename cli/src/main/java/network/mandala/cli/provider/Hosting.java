@@ -1,0 +1,89 @@
+package network.mandala.cli.provider;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.Optional;
+import network.mandala.cli.quote.AgentsToPrice;
+import network.mandala.ledger.money.Millisatoshis;
+import network.mandala.ledger.price.PriceList;
+import network.mandala.ledger.price.PriceListJson;
+import network.mandala.ledger.quote.PricingContext;
+import network.mandala.ledger.quote.Quote;
+import network.mandala.ledger.quote.QuoteLine;
+import network.mandala.ledger.usage.Meter;
+import network.mandala.ledger.usage.MeterItem;
+import network.mandala.network.message.ProviderOffering;
+
+/** Whether a provider can host some agents and at what cost, going by its announcement. */
+sealed interface Hosting {
+
+  /** The amounts mean what they do in {@code mandala quote}. */
+  record Priced(
+      long satoshisPerHourMin,
+      long satoshisPerHourUsual,
+      long satoshisPerHourMax,
+      long networkMsatPerGib)
+      implements Hosting {}
+
+  record Unable(String reason) implements Hosting {}
+
+  static Hosting of(AgentsToPrice agents, ProviderOffering offering) {
+    if (!offering.hostsAgents()) {
+      return new Unable(
+          offering.models().isEmpty() ? "it hosts no agents" : "it serves models only");
+    }
+    PriceList prices;
+    try {
+      prices = PriceListJson.read(offering.priceList());
+    } catch (IllegalArgumentException e) {
+      return new Unable("its price list cannot be read");
+    }
+    var awake = agents.quote(prices, new PricingContext(false, false));
+    var usual = agents.quote(prices, PricingContext.usual());
+    var traffic = prices.priceOf(MeterItem.of(Meter.NETWORK)).orElse(Millisatoshis.ZERO);
+    var free = offering.free();
+    return missingGpu(awake, offering)
+        .or(() -> shortage(awake, Meter.CPU, 1000, free.cpuMillicores(), "%dm of CPU"))
+        .or(() -> shortage(awake, Meter.MEMORY, 1024, mebibytes(free.memoryBytes()), "%d MiB"))
+        .<Hosting>map(Unable::new)
+        .orElseGet(
+            () ->
+                new Priced(
+                    usual.perHourMin().value(),
+                    awake.perHourMin().value(),
+                    usual.perHourMax().value(),
+                    traffic.value()));
+  }
+
+  private static Optional<String> missingGpu(Quote quote, ProviderOffering offering) {
+    return quote.lines().stream()
+        .map(QuoteLine::item)
+        .filter(item -> item.meter() == Meter.GPU && !offering.gpus().contains(item.item()))
+        .findFirst()
+        .map(item -> "it has no GPU of type " + item.item());
+  }
+
+  /**
+   * @param partsPerUnit how many of what {@code free} counts are in the meter's unit
+   * @param free null: not announced
+   */
+  private static Optional<String> shortage(
+      Quote quote, Meter meter, int partsPerUnit, Long free, String amount) {
+    var needed =
+        quote.lines().stream()
+            .filter(line -> line.item().meter() == meter)
+            .map(QuoteLine::least)
+            .reduce(BigDecimal.ZERO, BigDecimal::add)
+            .multiply(BigDecimal.valueOf(partsPerUnit))
+            .setScale(0, RoundingMode.CEILING);
+    return free == null || needed.compareTo(BigDecimal.valueOf(free)) <= 0
+        ? Optional.empty()
+        : Optional.of(
+            "it has %s free, and %s is needed"
+                .formatted(amount.formatted(free), amount.formatted(needed.toBigInteger())));
+  }
+
+  private static Long mebibytes(Long bytes) {
+    return bytes == null ? null : bytes >> 20;
+  }
+}

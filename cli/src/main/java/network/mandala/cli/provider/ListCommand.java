@@ -1,0 +1,32 @@
+package network.mandala.cli.provider;
+
+import network.mandala.cli.console.OutputOption;
+import network.mandala.cli.network.NetworkOption;
+import network.mandala.cli.network.PurchaseHistory;
+import network.mandala.cli.remote.ConfigFolder;
+import network.mandala.cli.remote.KnownProviders;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Lists the announced providers. */
+@Command(
+    name = "list",
+    aliases = "ls",
+    description = "Lists the providers and what they say that they offer.",
+    mixinStandardHelpOptions = true)
+final class ListCommand implements Runnable {
+  @Mixin private OutputOption output;
+  @Mixin private NetworkOption network;
+
+  @Override
+  public void run() {
+    var console = output.console();
+    var folder = ConfigFolder.ofThisPerson();
+    var pins = new KnownProviders(folder).pins();
+    var history = new PurchaseHistory(folder).load();
+    var providers = network.providers(console);
+    var views =
+        providers.all().stream().map(it -> ProviderView.of(it, providers, pins, history)).toList();
+    console.answer(() -> ProviderText.list(views), views);
+  }
+}

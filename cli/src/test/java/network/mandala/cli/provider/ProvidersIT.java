@@ -1,0 +1,82 @@
+package network.mandala.cli.provider;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import network.mandala.cli.network.Offerings;
+import network.mandala.cli.network.Person;
+import network.mandala.cli.network.TestNetwork;
+import network.mandala.cli.remote.KnownProviders;
+import network.mandala.http.Json;
+import network.mandala.p2p.PeerId;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three providers on one machine, on the real network program. */
+class ProvidersIT {
+  @TempDir static Path keys;
+  private static TestNetwork network;
+  private static PeerId dear;
+  private static PeerId thrifty;
+
+  @TempDir Path home;
+
+  @BeforeAll
+  static void start() throws IOException {
+    network = new TestNetwork(keys);
+    network.add(Offerings.ofModel("laptop", "ti\u001b[0mny"));
+    dear = network.add(Offerings.ofAgents("dear", 9000));
+    thrifty = network.add(Offerings.ofAgents("thrifty", 1000));
+  }
+
+  @AfterAll
+  static void stop() {
+    network.close();
+  }
+
+  @Test
+  void compareListsTheCheapestFirstAndListFindsThePeersAgain() throws IOException {
+    try (var person = new Person(home)) {
+      var compared =
+          person.run(
+              "providers compare -f ../examples/manifests/agent-image.yaml --bootstrap",
+              network.address());
+      var listed = person.run("providers list --no-mdns");
+
+      assertThat(compared.ok().lines().skip(1).map(line -> line.replaceAll(" +", " ")))
+          .satisfiesExactly(
+              row ->
+                  assertThat(row).isEqualTo("thrifty eu-west 164 164 1836 1.5 0 " + thrifty + " -"),
+              row -> assertThat(row).isEqualTo("dear eu-west 964 964 4236 1.5 0 " + dear + " -"),
+              row -> assertThat(row).startsWith("laptop").endsWith("it serves models only"));
+      assertThat(listed.err()).contains("at the addresses of last time");
+      assertThat(listed.ok())
+          .containsPattern("dear +eu-west +yes")
+          .containsPattern("laptop +- +no +ti\\[0mny");
+    }
+  }
+
+  @Test
+  void aNameWithANewKeyIsRefusedUntilItIsForgottenAndThenPinnedAgain() throws IOException {
+    try (var person = new Person(home).with("MANDALA_BOOTSTRAP", network.address())) {
+      var known = new KnownProviders(person.config());
+      var before = Offerings.peer(1).text();
+      known.pin("dear", before);
+
+      assertThat(person.run("providers show dear").failed()).contains(before, dear.text());
+      assertThat(
+              Json.PLAIN
+                  .readTree(person.run("providers forget dear -o json").ok())
+                  .get("peerId")
+                  .asText())
+          .isEqualTo(before);
+      assertThat(person.run("providers show dear").ok())
+          .contains("https://bridge.test")
+          .containsPattern("cpu +9000 +core-hour");
+      assertThat(known.pins()).containsEntry("dear", dear.text());
+    }
+  }
+}
