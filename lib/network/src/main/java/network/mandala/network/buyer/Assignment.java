@@ -236,9 +236,6 @@ final class Assignment {
         }
         throw e;
       } catch (QueryFailed e) {
-        if (Thread.interrupted()) {
-          throw new InterruptedException();
-        }
         wasSent |= e.isTransient() && !e.code().equals(QueryFailed.UNREACHABLE);
         isSent = wasSent;
         if (!e.isTransient()) {
@@ -254,10 +251,16 @@ final class Assignment {
 
   /** Tries once. A postpaid provider also stops by itself when the queries end. */
   private void cancel() {
+    // An interrupted thread cannot send.
+    boolean interrupted = Thread.interrupted();
     try {
       provider.ask(query("cancel_job"), timeouts.claimWindow());
     } catch (QueryFailed | UncheckedIOException _) {
       // The job ends at its deadline.
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
     }
   }
 

@@ -57,6 +57,19 @@ public final class Buyer {
   public Purchase buy(Order order, PurchaseListener listener)
       throws PurchaseFailed, InterruptedException {
     check(order);
+    try {
+      return purchase(order, listener);
+    } catch (UncheckedIOException e) {
+      // That is how the host reports an interrupt.
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      throw e;
+    }
+  }
+
+  private Purchase purchase(Order order, PurchaseListener listener)
+      throws PurchaseFailed, InterruptedException {
     var deadline = peer.clock().instant().plus(order.timeout());
     if (!peer.awaitPeer(
         MessageType.WORK_OFFER, Collections.min(List.of(order.timeout(), timeouts.takeover())))) {

@@ -75,7 +75,7 @@ public final class MessageReader {
     if (!body.has(keyMember(type))) {
       throw new InvalidMessage(Reason.FORGED, "the " + type.word() + " is not signed");
     }
-    return verify(type, body, PeerId.ofPublicKey(body.get(keyMember(type)).asText().strip()));
+    return verify(type, body, PeerId.ofPublicKey(body.get(keyMember(type)).asText()));
   }
 
   private static void checkForm(MessageType type, ObjectNode body) throws InvalidMessage {

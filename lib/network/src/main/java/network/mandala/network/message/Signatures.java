@@ -53,8 +53,8 @@ public final class Signatures {
 
   /** Whether the key that this member names has signed the body. Both have passed the schema. */
   static boolean isValid(ObjectNode body, String keyMember) {
-    var key = HexFormat.of().parseHex(body.path(keyMember).asText().strip());
-    var signature = HexFormat.of().parseHex(body.path(SIGNATURE).asText().strip());
+    var key = HexFormat.of().parseHex(body.path(keyMember).asText());
+    var signature = HexFormat.of().parseHex(body.path(SIGNATURE).asText());
     var preimage = preimage(body);
     // Bouncy Castle, because the JDK takes several times as long.
     return key.length == Ed25519.PUBLIC_KEY_SIZE
