@@ -30,8 +30,7 @@ record Installation(
         namespace,
         configuration.path("domain").asText(),
         configuration.at("/registry/host").asText(),
-        operatorPod(client, namespace).getVolumes().stream()
-            .anyMatch(v -> v.getName().equals("ledger")));
+        LedgerAccess.isEnabled(client, namespace));
   }
 
   IdentityKeys keys() {

@@ -62,7 +62,7 @@ final class Demo {
   /** The same where new projects may get no welcome credit. The project is credited once. */
   String runFundedAgent(KubernetesClient client) {
     createProject(client);
-    if (LedgerAccess.nodeKeySecret(client, HelmRelease.NAMESPACE).isPresent()) {
+    if (LedgerAccess.isEnabled(client, HelmRelease.NAMESPACE)) {
       try (var access = LedgerAccess.open(client, HelmRelease.NAMESPACE)) {
         var id = access.project(PROJECT).projectId();
         access

@@ -2,9 +2,6 @@ package network.mandala.cli.ledger;
 
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.LocalPortForward;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
@@ -12,6 +9,7 @@ import network.mandala.cli.connection.KubeconfigUser;
 import network.mandala.cli.console.Failure;
 import network.mandala.identity.PrivateKey;
 import network.mandala.identity.PublicKey;
+import network.mandala.kubernetes.PortForward;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.database.DatabaseSettings;
 import network.mandala.ledger.project.LedgerProject;
@@ -32,11 +30,11 @@ public final class LedgerAccess implements AutoCloseable {
 
   private final KubernetesClient client;
   private final String namespace;
-  private final LocalPortForward forward;
+  private final PortForward forward;
   private final Ledger ledger;
 
   private LedgerAccess(
-      KubernetesClient client, String namespace, LocalPortForward forward, Ledger ledger) {
+      KubernetesClient client, String namespace, PortForward forward, Ledger ledger) {
     this.client = client;
     this.namespace = namespace;
     this.forward = forward;
@@ -53,7 +51,7 @@ public final class LedgerAccess implements AutoCloseable {
     var forward = address.ownPort().map(port -> forward(client, namespace, port)).orElse(null);
     var settings =
         new DatabaseSettings(
-            (forward == null ? address : address.atLocalPort(forward.getLocalPort())).url(),
+            (forward == null ? address : address.atLocalPort(forward.localPort())).url(),
             value(credentials, "user"),
             value(credentials, "password"),
             CONNECTIONS);
@@ -88,7 +86,15 @@ public final class LedgerAccess implements AutoCloseable {
     return PrivateKey.parse(value(secret(client, namespace, name), "key")).publicKey();
   }
 
-  /** The name of the Secret with the installation key; empty without a ledger. */
+  /** Whether the operator uses a ledger. The ledger's Secrets stay when it is turned off. */
+  public static boolean isEnabled(KubernetesClient client, String namespace) {
+    var operator =
+        client.apps().deployments().inNamespace(namespace).withName("mandala-operator").require();
+    return operator.getSpec().getTemplate().getSpec().getVolumes().stream()
+        .anyMatch(volume -> volume.getName().equals("ledger"));
+  }
+
+  /** The name of the Secret with the installation key; empty if there never was a ledger. */
   public static Optional<String> nodeKeySecret(KubernetesClient client, String namespace) {
     return Optional.ofNullable(client.secrets().inNamespace(namespace).withName(LEDGER).get())
         .map(
@@ -108,22 +114,18 @@ public final class LedgerAccess implements AutoCloseable {
   public void close() {
     ledger.close();
     if (forward != null) {
-      try {
-        forward.close();
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+      forward.close();
     }
   }
 
-  private static LocalPortForward forward(KubernetesClient client, String namespace, int port) {
+  private static PortForward forward(KubernetesClient client, String namespace, int port) {
     var pod = client.pods().inNamespace(namespace).withName(LEDGER + "-0");
     if (!pod.isReady()) {
       throw new Failure(
           "the ledger's database is not ready: kubectl -n %s describe pod %s-0"
               .formatted(namespace, LEDGER));
     }
-    return pod.portForward(port);
+    return PortForward.open(client, namespace, LEDGER + "-0", port);
   }
 
   private static Secret secret(KubernetesClient client, String namespace, String name) {

@@ -30,8 +30,8 @@ public final class JdbiBackup {
       Set.of(Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY, Types.BLOB);
   private static final int BATCH_ROWS = 1000;
 
-  /** Statements of megabytes stall in a port-forward through the API server. */
-  private static final int BATCH_BYTES = 32 << 10;
+  /** Well below MySQL's smallest usual max_allowed_packet. */
+  private static final int BATCH_BYTES = 1 << 20;
 
   /** The fetch size with which MySQL's driver streams rows instead of loading them all. */
   private static final int STREAM = Integer.MIN_VALUE;
