@@ -17,6 +17,7 @@ import (
 const (
 	firstRedial = 500 * time.Millisecond
 	lastRedial  = 30 * time.Second
+	lazyRedial  = 2 * time.Minute // while there are enough other peers
 	// A full peer accepts a connection and closes it again, which must not reset the backoff.
 	stableAfter = gracePeriod + 5*time.Second
 )
@@ -47,6 +48,10 @@ func (d bootstrapDialer) run(tried func()) {
 		tried()
 		delay = nextRedial(delay, time.Since(connected))
 		time.Sleep(delay/2 + rand.N(delay/2))
+		// Otherwise, the peers that do not fit into a full bootstrap peer would keep replacing each other there.
+		for until := time.Now().Add(lazyRedial/2 + rand.N(lazyRedial/2)); d.peers.hasEnough() && time.Now().Before(until); {
+			time.Sleep(time.Second)
+		}
 	}
 }
 

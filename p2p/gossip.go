@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"sync"
 	"time"
 
@@ -34,8 +35,9 @@ func newGossip(h host.Host, heartbeat time.Duration, peers *peerTable, parent cl
 	g := &gossip{self: h.ID(), peers: peers, guard: newGuard(peers), parent: parent, topics: map[string]*pubsub.Topic{}}
 	parameters := pubsub.DefaultGossipSubParams()
 	parameters.HeartbeatInterval = heartbeat
+	parameters.Connectors = 2 // so that few dials are under way when there are enough peers
 	var err error
-	g.pubsub, err = pubsub.NewGossipSub(context.Background(), frameCheckingHost{h, g.guard},
+	g.pubsub, err = pubsub.NewGossipSub(context.Background(), frameCheckingHost{sparingHost{h, peers}, g.guard},
 		pubsub.WithGossipSubProtocols([]protocol.ID{pubsub.GossipSubID_v11, pubsub.GossipSubID_v10}, pubsub.GossipSubDefaultFeatures),
 		pubsub.WithGossipSubParams(parameters),
 		pubsub.WithMessageSignaturePolicy(pubsub.StrictSign),
@@ -51,6 +53,20 @@ func newGossip(h host.Host, heartbeat time.Duration, peers *peerTable, parent cl
 		pubsub.WithPeerScoreInspect(peers.setScores, 500*time.Millisecond),
 		pubsub.WithRawTracer(tracer{peers, g.guard}))
 	return g, err
+}
+
+// sparingHost dials the peers that a bootstrap peer suggests only while there are too few. Gossipsub would dial them all, until every
+// peer is full.
+type sparingHost struct {
+	host.Host
+	peers *peerTable
+}
+
+func (h sparingHost) Connect(ctx context.Context, suggested peer.AddrInfo) error {
+	if h.peers.hasEnough() {
+		return errors.New("there are enough peers")
+	}
+	return h.Host.Connect(ctx, suggested)
 }
 
 func (g *gossip) ownScore(id peer.ID) float64 {

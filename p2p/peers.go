@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -12,7 +11,10 @@ import (
 	ma "github.com/multiformats/go-multiaddr"
 )
 
-const idleTimeout = time.Minute
+const (
+	idleTimeout = time.Minute
+	enoughPeers = 8 // for a mesh of six
+)
 
 // member is a connected peer.
 type member struct {
@@ -74,6 +76,19 @@ func (t *peerTable) report(id peer.ID, m *member) {
 	for _, topic := range m.newlyJoined(t.ownTopics) {
 		t.parent.tell(notice{Type: "joined", Peer: id.String(), Topic: topic})
 	}
+}
+
+// hasEnough tells whether gossip needs no further peer.
+func (t *peerTable) hasEnough() bool {
+	t.mutex.Lock()
+	defer t.mutex.Unlock()
+	gossiping := 0
+	for id, m := range t.members {
+		if m.gossiping.Err() != nil && t.scores[id] >= 0 {
+			gossiping++
+		}
+	}
+	return gossiping >= enoughPeers
 }
 
 func (t *peerTable) mayDial(id peer.ID) bool {
@@ -168,7 +183,7 @@ func (t *peerTable) closeIdle() {
 func (t *peerTable) isProtected(id peer.ID) bool { return t.inUse[id] > 0 || t.hasBootstrap(id) }
 
 func (t *peerTable) hasBootstrap(id peer.ID) bool {
-	for known := range maps.Values(t.bootstrap) {
+	for _, known := range t.bootstrap {
 		if known == id {
 			return true
 		}
