@@ -23,7 +23,7 @@ type client interface {
 
 // session speaks the contract with the one client.
 type session struct {
-	node     atomic.Pointer[node]
+	local    atomic.Pointer[localPeer]
 	outgoing chan notice
 	stalled  chan struct{}
 	lastID   atomic.Uint64
@@ -47,8 +47,8 @@ func (s *session) serve(connection net.Conn) error {
 }
 
 func (s *session) close() {
-	if n := s.node.Load(); n != nil {
-		n.close()
+	if l := s.local.Load(); l != nil {
+		l.close()
 	}
 }
 
@@ -96,37 +96,37 @@ func (s *session) reply(c call, perform func(call) (any, error)) {
 }
 
 func (s *session) start(c call) (any, error) {
-	if c.Settings == nil || s.node.Load() != nil {
+	if c.Settings == nil || s.local.Load() != nil {
 		return nil, failure(codeInvalid, "start is called once, with settings")
 	}
-	n, err := startNode(*c.Settings, s)
+	l, err := startLocalPeer(*c.Settings, s)
 	if err != nil {
 		return nil, err
 	}
-	s.node.Store(n)
-	return n.info(), nil
+	s.local.Store(l)
+	return l.info(), nil
 }
 
 func (s *session) perform(c call) (any, error) {
-	n := s.node.Load()
-	if n == nil {
+	l := s.local.Load()
+	if l == nil {
 		return nil, failure(codeInvalid, "the first call must be start")
 	}
 	switch c.Op {
 	case "info":
-		return n.info(), nil
+		return l.info(), nil
 	case "peers":
-		return n.listPeers(), nil
+		return l.listPeers(), nil
 	case "subscribe":
-		return nil, n.subscribe(c.Topic)
+		return nil, l.subscribe(c.Topic)
 	case "publish":
-		return nil, n.publish(c.Topic, c.Data)
+		return nil, l.publish(c.Topic, c.Data)
 	case "serve":
-		return nil, n.server.serve(c.Protocol)
+		return nil, l.server.serve(c.Protocol)
 	case "request":
-		return n.request(c)
+		return l.request(c)
 	case "ping":
-		return n.ping(c)
+		return l.ping(c)
 	}
 	return nil, failure(codeInvalid, "there is no call %q", c.Op)
 }

@@ -61,6 +61,10 @@ class RequestsIT extends HostFixture {
     var other = hosts.aHost().start();
     assertFails(UNREACHABLE, () -> client.ping(other.id(), List.of(), PATIENCE));
     assertFails(UNREACHABLE, () -> client.ping(other.id(), server.addresses(), PATIENCE));
+    var closed = hosts.aHost().refusingInbound().start();
+    assertFails(
+        UNREACHABLE,
+        () -> client.request(closed.id(), closed.addresses(), ECHO, bytes("hello"), PATIENCE));
     assertFails(UNSUPPORTED, () -> ask(client, bytes("hello")));
 
     server.serve(ECHO, (_, data) -> new byte[Integer.parseInt(text(data))]);

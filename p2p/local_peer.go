@@ -19,8 +19,8 @@ const (
 	flushWait     = time.Second
 )
 
-// node is the running host with its parts.
-type node struct {
+// localPeer is the running host with its parts.
+type localPeer struct {
 	host         host.Host
 	peers        *peerTable
 	gossip       *gossip
@@ -30,19 +30,19 @@ type node struct {
 	published    atomic.Pointer[time.Time]
 }
 
-func startNode(s settings, parent client) (*node, error) {
+func startLocalPeer(s settings, parent client) (*localPeer, error) {
 	c, err := loadConfig(s)
 	if err != nil {
 		return nil, err
 	}
-	n := &node{peers: newPeerTable(c, parent)}
-	h, err := newHost(c, n.peers, &n.traffic)
+	l := &localPeer{peers: newPeerTable(c, parent)}
+	h, err := newHost(c, l.peers, &l.traffic)
 	if err != nil {
 		return nil, err
 	}
-	n.host = h
-	n.server = newServer(h, n.peers, parent)
-	if n.gossip, err = newGossip(h, c.heartbeat, n.peers, parent); err != nil {
+	l.host = h
+	l.server = newServer(h, l.peers, parent)
+	if l.gossip, err = newGossip(h, c.heartbeat, l.peers, parent); err != nil {
 		return nil, err
 	}
 	connections := h.Network().(*swarm.Swarm)
@@ -50,23 +50,23 @@ func startNode(s settings, parent client) (*node, error) {
 		return nil, err
 	}
 	h.Start()
-	go n.peers.closeIdle()
-	n.bootstrap(c, parent)
+	go l.peers.closeIdle()
+	l.bootstrap(c, parent)
 	if c.mdns {
 		if err := startMDNS(h); err != nil {
 			slog.Warn("mDNS is off", "error", err)
 		}
 	}
-	return n, nil
+	return l, nil
 }
 
-func (n *node) bootstrap(c config, parent client) {
+func (l *localPeer) bootstrap(c config, parent client) {
 	var tried sync.WaitGroup
 	var done context.CancelFunc
-	n.bootstrapped, done = context.WithTimeout(context.Background(), bootstrapWait)
+	l.bootstrapped, done = context.WithTimeout(context.Background(), bootstrapWait)
 	for _, address := range c.bootstrap {
 		tried.Add(1)
-		dialer := bootstrapDialer{n.host, n.peers, parent, address, c.dialTimeout}
+		dialer := bootstrapDialer{l.host, l.peers, parent, address, c.dialTimeout}
 		go dialer.run(sync.OnceFunc(tried.Done))
 	}
 	go func() {
@@ -77,28 +77,28 @@ func (n *node) bootstrap(c config, parent client) {
 
 // subscribe waits for the bootstrap peers, because gossipsub grafts the peers that it knows at once, but later ones only at a heartbeat.
 // What they would forward until then is lost.
-func (n *node) subscribe(topic string) error {
-	<-n.bootstrapped.Done()
-	return n.gossip.subscribe(topic)
+func (l *localPeer) subscribe(topic string) error {
+	<-l.bootstrapped.Done()
+	return l.gossip.subscribe(topic)
 }
 
-func (n *node) publish(topic string, data []byte) error {
-	n.published.Store(new(time.Now()))
-	return n.gossip.publish(topic, data)
+func (l *localPeer) publish(topic string, data []byte) error {
+	l.published.Store(new(time.Now()))
+	return l.gossip.publish(topic, data)
 }
 
-func (n *node) info() infoResult {
+func (l *localPeer) info() infoResult {
 	return infoResult{
-		Peer: n.host.ID().String(), Addresses: texts(n.host.Addrs()),
-		SentBytes: n.traffic.sent.Load(), ReceivedBytes: n.traffic.received.Load(), Dropped: n.gossip.guard.dropped(),
+		Peer: l.host.ID().String(), Addresses: texts(l.host.Addrs()),
+		SentBytes: l.traffic.sent.Load(), ReceivedBytes: l.traffic.received.Load(), Dropped: l.gossip.guard.dropped(),
 	}
 }
 
-func (n *node) listPeers() []peerResult {
+func (l *localPeer) listPeers() []peerResult {
 	results := []peerResult{}
-	for _, id := range n.host.Network().Peers() {
-		if topics, score, ok := n.peers.describe(id); ok {
-			results = append(results, peerResult{id.String(), texts(n.host.Peerstore().Addrs(id)), topics, score})
+	for _, id := range l.host.Network().Peers() {
+		if topics, score, ok := l.peers.describe(id); ok {
+			results = append(results, peerResult{id.String(), texts(l.host.Peerstore().Addrs(id)), topics, score})
 		}
 	}
 	return results
@@ -115,20 +115,20 @@ func texts(addresses []ma.Multiaddr) []string {
 }
 
 // close lets the last messages arrive: libp2p resets its connections, which discards what is under way.
-func (n *node) close() {
+func (l *localPeer) close() {
 	ctx, cancel := context.WithTimeout(network.WithNoDial(context.Background(), "closing"), flushWait)
 	defer cancel()
-	if last := n.published.Load(); last != nil && time.Since(*last) < 2*time.Second {
+	if last := l.published.Load(); last != nil && time.Since(*last) < 2*time.Second {
 		// Gossipsub does not tell when its queues are empty. A ping then follows the messages on each connection.
 		time.Sleep(100*time.Millisecond - time.Since(*last))
 		var pings sync.WaitGroup
-		for _, id := range n.host.Network().Peers() {
-			pings.Go(func() { <-ping.Ping(ctx, n.host, id) })
+		for _, id := range l.host.Network().Peers() {
+			pings.Go(func() { <-ping.Ping(ctx, l.host, id) })
 		}
 		pings.Wait()
 	}
 	closed := make(chan error, 1)
-	go func() { closed <- n.host.Network().Close() }()
+	go func() { closed <- l.host.Network().Close() }()
 	select {
 	case <-closed:
 	case <-ctx.Done():
