@@ -132,6 +132,7 @@ require "the package is built" build_package
 check "its checksums and signature hold" is_signed
 check "it lists its libraries" grep -q 'pkg:maven/io.fabric8/kubernetes-client@' "$DIST"/*.cdx.json
 check "its chart passes Helm's linter" package/tools/helm lint "$DIST"/mandala-chart-*.tgz --set domain=example.com --kube-version 1.31.0
+check "both Linux archives have p2p" test -x cli/tools/p2p -a -x package/tools/p2p
 check "its command line needs no JDK" env JAVA_HOME=/nonexistent cli/mandala agent plan package/examples/hello-python
 require "it runs the sample agent and model" mandala up
 require "a tenant gets an agent with MySQL, a spore, a job and a key" create_tenant
