@@ -67,6 +67,10 @@
       <version>${slf4j.version}</version>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+    </dependency>
   </dependencies>
 
   <profiles>
@@ -79,6 +83,16 @@
         </property>
       </activation>
       <dependencies>
+        <dependency>
+          <groupId>network.mandala</groupId>
+          <artifactId>mandala-network</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>network.mandala</groupId>
+          <artifactId>mandala-p2p</artifactId>
+          <type>test-jar</type>
+        </dependency>
         <dependency>
           <groupId>network.mandala</groupId>
           <artifactId>mandala-bridge</artifactId>
