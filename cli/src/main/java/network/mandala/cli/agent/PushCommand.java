@@ -96,6 +96,10 @@ final class PushCommand implements Runnable {
       throw new ParameterException(
           command.commandLine(), "Name either a folder (DIR) or an --image");
     }
+    if (network.isGiven() && place.providers().isEmpty()) {
+      throw new ParameterException(
+          command.commandLine(), "--bootstrap and --no-mdns need --provider NAME");
+    }
     if (folder == null) {
       var flags = flags();
       var chosen = ImageOptions.requireProject(project(null));

@@ -28,11 +28,18 @@ public final class NetworkOption {
   @Option(names = "--no-mdns", description = "Never look for peers on the local network.")
   private boolean withoutMdns;
 
-  /** What the providers announce now. It asks under a new key, so nobody learns who asks. */
+  public boolean isGiven() {
+    return !bootstrap.isEmpty() || withoutMdns;
+  }
+
+  /** What the providers announce now. It asks under a new key, not the payer's. */
   public Providers providers(Console console) {
     try {
       var folder = Files.createTempDirectory("mandala-");
       var keyFile = folder.resolve("key.json");
+      // Also after Ctrl-C. The last one goes first.
+      folder.toFile().deleteOnExit();
+      keyFile.toFile().deleteOnExit();
       try (var member = join(keyFile, console)) {
         var directory = member.peer().directory();
         if (directory.refresh(DIRECTORY_TIMEOUT) == 0 && directory.providers().isEmpty()) {
@@ -40,9 +47,6 @@ public final class NetworkOption {
               "the connected peers did not say which providers there are: try again, or name another peer with --bootstrap");
         }
         return new Providers(directory.providers(), directory.reputations());
-      } finally {
-        Files.deleteIfExists(keyFile);
-        Files.delete(folder);
       }
     } catch (IOException | UncheckedIOException e) {
       throw new Failure("cannot ask the network: " + e.getMessage(), e);

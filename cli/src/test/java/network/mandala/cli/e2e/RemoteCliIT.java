@@ -12,6 +12,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import network.mandala.cli.network.Offerings;
+import network.mandala.cli.network.TestNetwork;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.project.Project;
 import org.junit.jupiter.api.AfterAll;
@@ -180,6 +182,34 @@ class RemoteCliIT {
     assertThat(agent.toString()).doesNotContain("hunter2");
     assertThat(agent("status", "bot").at("/spec/secretEnv/TOKEN/name").textValue())
         .startsWith("bot-secret-");
+  }
+
+  @Test
+  @Order(6)
+  void aPushGoesOnToTheSecondProviderWhenTheFirstFails(@TempDir Path keys) throws IOException {
+    try (var network = new TestNetwork(keys)) {
+      network.add(Offerings.ofModel("laptop", "tiny"));
+      network.add(Offerings.ofBridge("north", NODE, null));
+
+      var pushed =
+          remote(
+              home,
+              "agent",
+              "push",
+              Sources.example("hello-node").toString(),
+              "--provider=laptop",
+              "--provider=north",
+              "--bootstrap=" + network.address(),
+              "--project=demo",
+              "--name=agent",
+              "--env=FOUND=yes");
+
+      assertThat(pushed.failed()).contains("failed at 1 of 2 providers", "laptop: it hosts no");
+      var agent = new ObjectMapper().readTree(pushed.out()).at("/1/agents/0");
+      Web.awaitWords(agent.at("/status/url").textValue(), "Hello from hello-node!");
+    }
+    assertThat(json(remote(home, "agent", "releases", "agent", "--provider=north", "-p", "demo")))
+        .hasSize(2);
   }
 
   @Test

@@ -4,10 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Clock;
 import java.util.Map;
+import network.mandala.cli.console.Console;
+import network.mandala.cli.console.OutputFormat;
 import network.mandala.identity.bsv.WalletKey;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -118,6 +123,26 @@ class LoginTest {
 
     assertThat(logins.at(node.url()).orElseThrow().node())
         .isEqualTo(WalletKey.parse("33".repeat(32)).publicKey().hex());
+  }
+
+  @Test
+  void aProviderGetsTheKeyOfTheLoginButCannotReplaceThePinOfABridge() {
+    var logins = new Logins(home);
+    var first = LoginCommand.login(node.url(), home.resolve("mine"), false, logins);
+    var nowhere = new PrintWriter(Writer.nullWriter());
+    var console = new Console(nowhere, nowhere, OutputFormat.TEXT, Clock.systemUTC());
+    var login = new ProviderLogin(home, null);
+
+    try (var second = new PlayNode();
+        var opened = login.open("peer", second.url().toString(), null, console)) {
+      assertThat(opened.identityKey()).isEqualTo(first.identityKey());
+      assertThat(logins.current()).contains(node.url());
+    }
+
+    node.be("33", "ab");
+    var announced = WalletKey.parse("33".repeat(32)).publicKey().hex();
+    assertThatThrownBy(() -> login.open("peer", node.url().toString(), announced, console))
+        .hasMessageContaining("has changed its identity key");
   }
 
   @Test
