@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.OutputOption;
@@ -41,7 +42,10 @@ final class ReceiptVerifyCommand implements Runnable {
 
   @Override
   public void run() {
-    var receipt = JobReceipt.of(members());
+    var given = members();
+    // A receipt from gossip has this member too, which is not signed.
+    given.remove("type", "receipt");
+    var receipt = JobReceipt.of(given);
     var members = receipt.members();
     if (!receipt.isSigned()) {
       throw new Failure(
@@ -66,7 +70,9 @@ final class ReceiptVerifyCommand implements Runnable {
 
   private Map<String, Object> members() {
     try (var in = "-".equals(file) ? System.in : open()) {
-      return Json.PLAIN.readValue(in.readNBytes(LARGEST), new TypeReference<>() {});
+      Map<String, Object> members =
+          Json.PLAIN.readValue(in.readNBytes(LARGEST), new TypeReference<>() {});
+      return members == null ? new HashMap<>() : members;
     } catch (JsonProcessingException e) {
       throw new Failure("this is not a receipt: a receipt is a JSON object", e);
     } catch (IOException e) {

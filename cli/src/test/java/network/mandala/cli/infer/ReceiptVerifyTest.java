@@ -35,6 +35,12 @@ class ReceiptVerifyTest {
         .contains("signed by fd1724385aa0", "job job-1", "42.0 tokens", "3c96baa113b8");
   }
 
+  @Test
+  void oneFromGossipIsProvedWithItsType() throws IOException {
+    assertThat(verify(RECEIPT.replace("{", "{\"type\": \"receipt\", "))).isZero();
+    assertThat(verify(RECEIPT.replace("{", "{\"type\": \"other\", "))).isEqualTo(1);
+  }
+
   @ParameterizedTest
   @CsvSource({"job-1, job-2", "42.0, 43.0", "fd17, fd18", "1128, 1129", "\"signature\", \"x\""})
   void oneThatWasChangedIsNone(String before, String after) throws IOException {
