@@ -6,6 +6,7 @@ import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
+import javax.net.ssl.SSLParameters;
 
 /**
  * Creates HTTP clients. They have a connect timeout and follow no redirects, which could carry
@@ -27,6 +28,15 @@ public final class HttpClients {
     return caFile == null
         ? create(connectTimeout)
         : builder(connectTimeout).sslContext(Trust.in(caFile)).build();
+  }
+
+  /** For a child process on this machine: no TLS and no proxy, which makes it quick to create. */
+  public static HttpClient local(Duration connectTimeout) {
+    return builder(connectTimeout)
+        .proxy(HttpClient.Builder.NO_PROXY)
+        .sslContext(NoTls.context())
+        .sslParameters(new SSLParameters())
+        .build();
   }
 
   /** For clients that also need a proxy, an executor or their own TLS context. */

@@ -79,7 +79,7 @@ public final class JobScheduler implements AutoCloseable {
   private final Map<String, Assignment> assignments = new HashMap<>();
   private final Map<String, Integer> lostAttempts = new HashMap<>();
 
-  private final Runners client = new Runners(CallTracer.NONE);
+  private final Runners client;
   private final ExecutorService reservations =
       Executors.newFixedThreadPool(
           CONCURRENT_RESERVATIONS, Thread.ofVirtual().name("job-reservation-", 0).factory());
@@ -93,19 +93,21 @@ public final class JobScheduler implements AutoCloseable {
       Consumer<QueuedJob> onChange,
       Preemption preemption,
       Clock clock) {
-    this(runners, RunnerKind.HTTP, admissionControl, onChange, preemption, clock);
+    this(runners, RunnerKind.HTTP, new Runners(CallTracer.NONE), admissionControl, onChange, preemption, clock);
   }
 
-  /** The same for Runners that speak another protocol than the Runner contract. */
+  /** The same for Runners that speak another protocol than the Runner contract. Closes the client. */
   public JobScheduler(
       Supplier<List<RunnerCandidate>> runners,
       RunnerKind kind,
+      Runners client,
       AdmissionControl admissionControl,
       Consumer<QueuedJob> onChange,
       Preemption preemption,
       Clock clock) {
     this.runners = runners;
     this.kind = kind;
+    this.client = client;
     this.admissionControl = admissionControl;
     this.onChange = onChange;
     this.preemption = preemption;

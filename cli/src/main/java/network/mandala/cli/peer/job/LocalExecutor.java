@@ -9,7 +9,11 @@ import java.util.function.Supplier;
 import network.mandala.cli.peer.job.LocalJob.Ending;
 import network.mandala.cli.peer.load.LoadDecision;
 import network.mandala.cli.peer.load.LoadReading;
+import network.mandala.http.HttpClients;
+import network.mandala.inference.client.CallTracer;
+import network.mandala.inference.client.RunnerClient;
 import network.mandala.inference.client.RunnerKind;
+import network.mandala.inference.client.Runners;
 import network.mandala.network.job.Capacity;
 import network.mandala.network.job.Job;
 import network.mandala.network.job.JobExecutor;
@@ -69,6 +73,7 @@ public final class LocalExecutor implements JobExecutor, AutoCloseable {
         new JobScheduler(
             () -> model.get().stream().map(served -> Scheduling.runner(served, policy)).toList(),
             RunnerKind.LLAMA_CPP,
+ new Runners(CallTracer.NONE, HttpClients.local(RunnerClient.SHORT)),
             new Admissions(),
             this::changed,
             JobScheduler.Preemption.NEVER,

@@ -62,7 +62,7 @@ public final class LocalModel implements AutoCloseable {
       MemoryBudget.ofMachine(Math.max(0, resources.availableBytes() - cacheBytes)).require(header);
       var server =
           new LlamaServer(
-              HttpClients.create(Duration.ofSeconds(5)),
+              HttpClients.local(Duration.ofSeconds(5)),
               locator.prepare(program, apiKey),
               new LlamaProgram.Load(
                   choice.file(),

@@ -4,10 +4,16 @@ import java.net.http.HttpClient;
 
 /** Opens backends that share one HTTP client. Opening one is cheap. Thread-safe. */
 public final class Runners implements AutoCloseable {
-  private final HttpClient http = RunnerClient.http();
+  private final HttpClient http;
   private final CallTracer tracer;
 
   public Runners(CallTracer tracer) {
+    this(tracer, RunnerClient.http());
+  }
+
+  /** Takes over the client, and closes it. */
+  public Runners(CallTracer tracer, HttpClient http) {
+    this.http = http;
     this.tracer = tracer;
   }
 
