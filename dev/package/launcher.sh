@@ -15,5 +15,7 @@ case "${1:-} ${2:-}" in
   "model push" | "runner create" | "image push" | "agent push" | "agent exec" | "backup "* | "install "* | "spore build" | "spore publish" | "node "*) level=4 ;;
   *) level=1 ;;
 esac
-exec "$java" -XX:TieredStopAtLevel=$level -XX:+UseSerialGC -Dmandala.home="$home" --enable-native-access=ALL-UNNAMED \
+# A peer starts sooner if code that runs only at its start is not compiled.
+if [ "${1:-}" = node ]; then scaling=5; else scaling=1; fi
+exec "$java" -XX:TieredStopAtLevel=$level -XX:CompileThresholdScaling=$scaling -XX:+UseSerialGC -Dmandala.home="$home" --enable-native-access=ALL-UNNAMED \
   --sun-misc-unsafe-memory-access=allow -cp "$home/lib/*" network.mandala.cli.Main "$@"

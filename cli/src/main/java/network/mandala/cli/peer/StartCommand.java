@@ -1,6 +1,7 @@
 package network.mandala.cli.peer;
 
 import java.io.PrintWriter;
+import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -10,6 +11,7 @@ import network.mandala.cli.console.Failure;
 import network.mandala.cli.peer.config.Setting;
 import network.mandala.cli.peer.log.LogFormat;
 import network.mandala.cli.peer.log.PeerLogging;
+import network.mandala.identity.fedai.Ed25519PrivateKey;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -29,6 +31,8 @@ final class StartCommand extends PeerCommand {
   }
 
   static void serve(CommandSpec command) {
+    // Java checks the signature of the library's jar at its first use, which takes long.
+    Thread.ofPlatform().name("preload").daemon().start(() -> Ed25519PrivateKey.generate(new SecureRandom()));
     var config = SettingOptions.load(command);
     PeerLogging.install(
         config.text(Setting.LOG_LEVEL),
