@@ -32,7 +32,10 @@ final class StartCommand extends PeerCommand {
 
   static void serve(CommandSpec command) {
     // Java checks the signature of the library's jar at its first use, which takes long.
-    Thread.ofPlatform().name("preload").daemon().start(() -> Ed25519PrivateKey.generate(new SecureRandom()));
+    Thread.ofPlatform()
+        .name("preload")
+        .daemon()
+        .start(() -> Ed25519PrivateKey.generate(new SecureRandom()));
     var config = SettingOptions.load(command);
     PeerLogging.install(
         config.text(Setting.LOG_LEVEL),

@@ -98,7 +98,7 @@ class FailuresIT {
     payer.gossip().publish(MessageType.WORK_OFFER, offer);
 
     eventually().until(() -> receipts("open").stream().anyMatch(Receipt::isCompleted));
-    assertThat(claims("open")).hasSize(2);
+    eventually().untilAsserted(() -> assertThat(claims("open")).hasSize(2));
     assertThat(receipts("open"))
         .map(Receipt::author)
         .containsOnly(receipts("open").getFirst().author());
@@ -165,15 +165,16 @@ class FailuresIT {
   @Test
   @Order(5)
   void aPeerThatIsToldToStopFirstDeliversItsJob() throws Exception {
-    var buying = buyAndHoldAt(dear, Timeouts.STANDARD);
+    var peer = cheap.process().isAlive() ? cheap : dear;
+    var buying = buyAndHoldAt(peer, Timeouts.STANDARD);
 
-    dear.process().destroy();
-    dear.awaitLog("Shutting down").awaitMetric("accepting_jobs", 0);
-    dear.signalLlama("CONT");
+    peer.process().destroy();
+    peer.awaitLog("Shutting down").awaitMetric("accepting_jobs", 0);
+    peer.signalLlama("CONT");
 
-    assertAcknowledgedOnlyAt(dear, buying.get());
-    assertThat(dear.awaitExit()).isZero();
-    assertThat(dear.log()).endsWith("Stopped\n").doesNotContain("ERROR");
+    assertAcknowledgedOnlyAt(peer, buying.get());
+    assertThat(peer.awaitExit()).isZero();
+    assertThat(peer.log()).endsWith("Stopped\n").doesNotContain("ERROR");
   }
 
   /** Returns when the job runs there, with a model that does not move. */

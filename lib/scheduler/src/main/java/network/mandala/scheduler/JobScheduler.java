@@ -93,10 +93,19 @@ public final class JobScheduler implements AutoCloseable {
       Consumer<QueuedJob> onChange,
       Preemption preemption,
       Clock clock) {
-    this(runners, RunnerKind.HTTP, new Runners(CallTracer.NONE), admissionControl, onChange, preemption, clock);
+    this(
+        runners,
+        RunnerKind.HTTP,
+        new Runners(CallTracer.NONE),
+        admissionControl,
+        onChange,
+        preemption,
+        clock);
   }
 
-  /** The same for Runners that speak another protocol than the Runner contract. Closes the client. */
+  /**
+   * The same for Runners that speak another protocol than the Runner contract. Closes the client.
+   */
   public JobScheduler(
       Supplier<List<RunnerCandidate>> runners,
       RunnerKind kind,

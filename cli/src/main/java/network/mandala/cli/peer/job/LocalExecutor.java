@@ -73,7 +73,7 @@ public final class LocalExecutor implements JobExecutor, AutoCloseable {
         new JobScheduler(
             () -> model.get().stream().map(served -> Scheduling.runner(served, policy)).toList(),
             RunnerKind.LLAMA_CPP,
- new Runners(CallTracer.NONE, HttpClients.local(RunnerClient.SHORT)),
+            new Runners(CallTracer.NONE, HttpClients.local(RunnerClient.SHORT)),
             new Admissions(),
             this::changed,
             JobScheduler.Preemption.NEVER,
