@@ -100,6 +100,8 @@ get_gateway_api() { # target
   go_environment
   mkdir -p "$1/bin"
   (cd "$HERE/programs/gateway-api" && go mod download && cp -r "$(go list -m -f '{{.Dir}}' sigs.k8s.io/gateway-api)/config/crd/standard" "$1/crds")
+  # This admission policy refuses older definitions, so an older checkout could not start the cluster again.
+  chmod u+w "$1/crds"; rm -f "$1"/crds/*_vap_*.yaml
 }
 
 get() ( # name, folder: nothing half-made is left under the final name

@@ -2,4 +2,4 @@ module mandala.network/local-cluster/gateway-api
 
 go 1.26.8
 
-require sigs.k8s.io/gateway-api v1.4.0 // indirect
+require sigs.k8s.io/gateway-api v1.5.1 // indirect
