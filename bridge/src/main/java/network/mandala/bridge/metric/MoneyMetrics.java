@@ -24,6 +24,11 @@ public final class MoneyMetrics {
     for (var result : PaymentResult.values()) {
       counter("mandala.bridge.payments", "result", result).increment(0);
     }
+    // Prometheus does not see a series' first value as an increase.
+    for (var network : List.of("main", "test")) {
+      credited(network, 0);
+      reversed(network, 0);
+    }
   }
 
   /** Metrics that are not exported. */

@@ -21,6 +21,14 @@ class MoneyMetricsTest {
   private final MoneyMetrics metrics = new MoneyMetrics(registry);
 
   @Test
+  void satoshisStartAtZeroSoThatTheFirstPaymentIsAnIncrease() {
+    assertThat(registry.scrape())
+        .contains(
+            "mandala_bridge_payment_credited_satoshis_total{network=\"main\"} 0.0",
+            "mandala_bridge_payment_reversed_satoshis_total{network=\"main\"} 0.0");
+  }
+
+  @Test
   void whatWalletsHoldIsWhatTheDatabaseSaidLast() {
     metrics.holds(List.of(funds("main", 5), funds("test", 6)));
     metrics.holds(List.of(funds("main", 7), funds("test", 8)));
