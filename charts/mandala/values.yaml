@@ -201,6 +201,13 @@ ingress:
   ports: [80, 443, 8000, 8443]
   # The controller's source ranges, passed to agents as MANDALA_TRUSTED_PROXIES.
   trustedProxies: [10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16, 100.64.0.0/10, "fc00::/7"]
+  gateway:
+    # A Gateway of the Gateway API. If set, all hosts get HTTPRoutes instead of Ingresses, and classes and annotations are unused.
+    name: ""
+    # Empty: ingress.namespace.
+    namespace: ""
+    # Listeners for the installation's own hosts, at most 32. Empty: all. Custom domains always use all.
+    listeners: []
 
 domains:
   # Requires a TXT record. If false, the first claim wins.
@@ -371,7 +378,7 @@ edge:
     # Empty: mandala-edge-tls. Unused if url.scheme is http.
     tlsSecretName: ""
   gateway:
-    # Gateways for an HTTPRoute instead of the Ingress. Their pods must be in ingress.namespace.
+    # Gateways for the edge alone, instead of the Ingress or ingress.gateway. Their pods must be in ingress.namespace.
     parentRefs: []
 
 gpu:

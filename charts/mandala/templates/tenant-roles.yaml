@@ -31,6 +31,11 @@
   - apiGroups: [networking.k8s.io]
     resources: [ingresses, networkpolicies]
     verbs: [get, list, watch]
+  {{- if include "mandala.routes.gateway" . }}
+  - apiGroups: [gateway.networking.k8s.io]
+    resources: [httproutes]
+    verbs: [get, list, watch]
+  {{- end }}
   - apiGroups: [metrics.k8s.io]
     resources: [pods]
     verbs: [get, list]

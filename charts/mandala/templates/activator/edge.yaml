@@ -25,6 +25,14 @@ spec:
         - path: {type: PathPrefix, value: /}
       backendRefs:
         - {name: mandala-edge, port: 80}
+{{- else if and .Values.edge.ingress.enabled (include "mandala.routes.gateway" .) }}
+---
+{{ include "mandala.routes.head" (list . "mandala-edge" $hosts) }}
+  rules:
+    - matches:
+        - path: {type: PathPrefix, value: /}
+      backendRefs:
+        - {name: mandala-edge, port: 80}
 {{- else if .Values.edge.ingress.enabled }}
 ---
 apiVersion: networking.k8s.io/v1

@@ -123,7 +123,15 @@ spec:
   selector: {{- include "mandala.selector" (list . "bridge") | nindent 4 }}
   ports:
     - {name: http, port: {{ .Values.bridge.service.port }}, targetPort: http}
-{{- if .Values.bridge.ingress.enabled }}
+{{- if and .Values.bridge.ingress.enabled (include "mandala.routes.gateway" .) }}
+---
+{{ include "mandala.routes.head" (list . "mandala-bridge" (list (include "mandala.bridge.host" .))) }}
+  rules:
+    - matches:
+        - path: {type: PathPrefix, value: /}
+      backendRefs:
+        - {name: mandala-bridge, port: {{ .Values.bridge.service.port }}}
+{{- else if .Values.bridge.ingress.enabled }}
 ---
 apiVersion: networking.k8s.io/v1
 kind: Ingress

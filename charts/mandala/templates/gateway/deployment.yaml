@@ -115,7 +115,19 @@ spec:
   selector: {{- include "mandala.selector" (list . "gateway") | nindent 4 }}
   ports:
     - {name: http, port: {{ .Values.gateway.service.port }}, targetPort: http}
-{{- if .Values.gateway.ingress.enabled }}
+{{- /* Metrics are for the provider alone. */}}
+{{- $paths := concat (list "/infer" "/v1" "/health" "/status" "/manifest") (ternary (list "/admin") (list) (ne .Values.gateway.admin.keys "")) }}
+{{- if and .Values.gateway.ingress.enabled (include "mandala.routes.gateway" .) }}
+---
+{{ include "mandala.routes.head" (list . "mandala-gateway" (list (include "mandala.gateway.host" .))) }}
+  rules:
+    - matches:
+        {{- range $paths }}
+        - path: {type: PathPrefix, value: {{ . }}}
+        {{- end }}
+      backendRefs:
+        - {name: mandala-gateway, port: {{ .Values.gateway.service.port }}}
+{{- else if .Values.gateway.ingress.enabled }}
 ---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
@@ -138,8 +150,7 @@ spec:
     - host: {{ include "mandala.gateway.host" . }}
       http:
         paths:
-          # Metrics are for the provider alone.
-          {{- range concat (list "/infer" "/v1" "/health" "/status" "/manifest") (ternary (list "/admin") (list) (ne .Values.gateway.admin.keys "")) }}
+          {{- range $paths }}
           - path: {{ . }}
             pathType: Prefix
             backend: {service: {name: mandala-gateway, port: {name: http}}}

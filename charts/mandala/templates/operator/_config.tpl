@@ -18,6 +18,15 @@ ingress:
   {{- with .Values.ingress.annotations }}
   annotations: {{- toYaml . | nindent 4 }}
   {{- end }}
+  {{- if include "mandala.routes.gateway" . }}
+  {{- if .Values.tls.acme.enabled }}
+  {{- fail "tls.acme.enabled: an HTTPRoute cannot carry a certificate. Set it to false, and give the Gateway an HTTPS listener for each custom domain" }}
+  {{- end }}
+  gateway:
+    name: {{ include "mandala.routes.gateway" . | quote }}
+    namespace: {{ include "mandala.routes.namespace" . | quote }}
+    listeners: {{ .Values.ingress.gateway.listeners | default list | toJson }}
+  {{- end }}
 domains:
   requireProof: {{ .Values.domains.requireProof }}
   recheck: {{ .Values.domains.recheck | quote }}

@@ -49,6 +49,21 @@ rules:
   - apiGroups: [networking.k8s.io]
     resources: [networkpolicies, ingresses]
     verbs: [get, list, watch, create, patch, delete]
+  {{- with include "mandala.routes.gateway" . }}
+  - apiGroups: [gateway.networking.k8s.io]
+    resources: [httproutes]
+    verbs: [get, list, watch, create, patch, delete]
+  # Whether the Gateway exists, and which hosts have an HTTPS listener.
+  - apiGroups: [gateway.networking.k8s.io]
+    resources: [gateways]
+    resourceNames: [{{ . | quote }}]
+    verbs: [get]
+  {{- else }}
+  # Agents' routes that remain after going back from a Gateway to Ingresses.
+  - apiGroups: [gateway.networking.k8s.io]
+    resources: [httproutes]
+    verbs: [list, delete]
+  {{- end }}
   # Whether the RuntimeClass that a Project names exists.
   - apiGroups: [node.k8s.io]
     resources: [runtimeclasses]

@@ -3,6 +3,20 @@
 {{- if contains ":" $host }}
 {{- fail (printf "registry.host: an Ingress cannot serve %q, which has a port; leave the port out or set registry.ingress.enabled=false" $host) }}
 {{- end }}
+{{- if include "mandala.routes.gateway" . }}
+{{ include "mandala.routes.head" (list . "mandala-registry" (list $host)) }}
+  rules:
+    - matches:
+        - path: {type: Exact, value: /token}
+      backendRefs:
+        - {name: mandala-token, port: 8082}
+    {{- if .Values.registry.enabled }}
+    - matches:
+        - path: {type: PathPrefix, value: /v2}
+      backendRefs:
+        - {name: mandala-registry, port: {{ .Values.registry.port }}}
+    {{- end }}
+{{- else }}
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
@@ -32,4 +46,5 @@ spec:
             pathType: Prefix
             backend: {service: {name: mandala-registry, port: {name: registry}}}
           {{- end }}
+{{- end }}
 {{- end }}

@@ -168,6 +168,16 @@ public enum AgentReason implements ConditionReason {
       Actor.PROVIDER,
       "The provider's certificate does not cover the host.",
       "Extend tls.wildcard, or use cert-manager."),
+  NO_HTTPS_LISTENER(
+      "NoHttpsListener",
+      Actor.PROVIDER,
+      "No HTTPS listener of the Gateway names the custom domain.",
+      "Add one with a certificate."),
+  ROUTE_NOT_ACCEPTED(
+      "RouteNotAccepted",
+      Actor.PROVIDER,
+      "The Gateway is missing or rejects the HTTPRoute.",
+      "Check ingress.gateway, and the listeners' hostname and allowedRoutes."),
   RELEASE_NOT_FOUND(
       "ReleaseNotFound",
       Actor.TENANT,

@@ -28,6 +28,16 @@ public final class Programs {
     return Optional.of(folder().resolve(name)).filter(Files::isExecutable);
   }
 
+  /** The files of a package that has no program, such as gateway-api. */
+  public static Path packageFolder(String name) {
+    Path folder = cache().resolve("packages").resolve(name);
+    if (!Files.isDirectory(folder)) {
+      throw new IllegalStateException(
+          "There is no folder " + folder + ". Run dev/local-cluster/programs.sh " + name);
+    }
+    return folder;
+  }
+
   private static Path folder() {
     String given = System.getenv("MANDALA_PROGRAMS");
     if (given != null && !given.isBlank()) {

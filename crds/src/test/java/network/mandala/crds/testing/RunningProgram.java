@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** One process that we started, with its log. It does not outlive the JVM. */
@@ -27,6 +28,12 @@ public final class RunningProgram implements AutoCloseable {
   }
 
   public static RunningProgram start(Path folder, String name, List<String> arguments) {
+    return start(folder, name, arguments, Map.of());
+  }
+
+  /** As above, with more environment variables. */
+  public static RunningProgram start(
+      Path folder, String name, List<String> arguments, Map<String, String> environment) {
     var command = new ArrayList<String>();
     command.add(Programs.find(name).toString());
     command.addAll(arguments);
@@ -35,6 +42,7 @@ public final class RunningProgram implements AutoCloseable {
       var builder = new ProcessBuilder(command);
       // These programs are written in Go. They collect garbage less often so.
       builder.environment().put("GOGC", "300");
+      builder.environment().putAll(environment);
       Process process =
           builder
               .directory(folder.toFile())

@@ -56,7 +56,7 @@ final class Steps {
           runner.follow(script("getting the packages that tests need", "packages.sh", PROGRAMS));
           runner.follow(
               script("getting the programs that tests start", "programs.sh", PROGRAMS)
-                  .withArguments("kubernetes", "registry", "prometheus", "pebble"));
+                  .withArguments("kubernetes", "registry", "prometheus", "pebble", "gateway-api"));
           runner.lines(
               Program.of("compiling p2p", checkout.root(), PROGRAMS, "bash", "p2p/build.sh"));
           runner.follow(

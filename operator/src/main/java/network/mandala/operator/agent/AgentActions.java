@@ -50,13 +50,15 @@ final class AgentActions {
   private final AgentEvents events;
   private final BuildLogArchiver buildLogs;
   private final ModelKeys modelKeys;
+  private final RouteObjects routes;
   private final StatusWriter<AgentStatus, Agent> statusWriter =
       new StatusWriter<>(Agent::new, status -> status == null ? AgentStatus.empty() : status);
 
-  AgentActions(Platform platform, BuildGrants grants, ModelKeys modelKeys) {
+  AgentActions(Platform platform, BuildGrants grants, ModelKeys modelKeys, RouteObjects routes) {
     this.platform = platform;
     this.grants = grants;
     this.modelKeys = modelKeys;
+    this.routes = routes;
     this.buildLogs = new BuildLogArchiver(platform.client());
     this.events = new AgentEvents(platform.events(), platform.metrics());
   }
@@ -82,7 +84,8 @@ final class AgentActions {
         modelKeys.desired(observed).ifPresent(desired::add);
       }
       desired.addAll(rest.desired());
-      platform.children().apply(agent, context, desired, rest.kinds());
+      platform.children().apply(agent, context, desired, routes.withHttpRoutes(rest.kinds()));
+      routes.deleteLeftovers(agent, rest.kinds());
       scale(plan, observed, context, now);
       stopRuns(plan, observed);
       retryPodCreation(plan, observed, now);
@@ -99,7 +102,8 @@ final class AgentActions {
       Namespaces.projectOf(agent.getMetadata().getNamespace())
           .ifPresent(project -> modelKeys.revoke(project, agent.getMetadata().getName()));
     }
-    platform.children().apply(agent, context, List.of(), AgentChildren.ALL);
+    platform.children().apply(agent, context, List.of(), routes.withHttpRoutes(AgentChildren.ALL));
+    routes.deleteLeftovers(agent, AgentChildren.ALL);
     // Includes Secrets of a push that ended before the spec referenced them.
     context.getSecondaryResources(Secret.class).stream()
         .filter(secret -> AgentSecrets.holdsVariable(secret) && !secret.isMarkedForDeletion())

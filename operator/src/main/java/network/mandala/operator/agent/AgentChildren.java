@@ -162,14 +162,14 @@ public final class AgentChildren {
           AgentSleep.holdsRequests(observed, run, now)
               ? AgentRoutes.holdingActivator(observed)
               : AgentRoutes.activator(observed));
-      desired.add(AgentRoutes.ingress(observed));
+      desired.addAll(AgentRoutes.routes(observed));
     }
     if (content.hasFrontend()) {
       var spec = observed.spec().frontend();
       desired.add(
           frontend(observed, run.project(), content).desired(spec == null ? 1 : spec.replicas()));
       desired.add(AgentService.ofFrontend(observed.names()));
-      desired.add(AgentRoutes.frontendIngress(observed));
+      desired.addAll(AgentRoutes.frontendRoutes(observed));
     }
     if (!content.isScheduled() && AgentReplicas.isAutoscaled(observed, content)) {
       desired.add(AgentAutoscaler.desired(observed.names(), observed.spec().scaling()));
@@ -205,9 +205,9 @@ public final class AgentChildren {
     }
     if (AgentFunds.isUnpaid(observed)) {
       desired.addAll(AgentRoutes.activator(observed));
-      desired.add(AgentRoutes.ingress(observed));
+      desired.addAll(AgentRoutes.routes(observed));
       if (observed.spec().frontend() != null) {
-        desired.add(AgentRoutes.frontendIngress(observed));
+        desired.addAll(AgentRoutes.frontendRoutes(observed));
       }
     }
     desired.addAll(RetainedObjects.of(observed, desired, observed.status().releases()));

@@ -54,7 +54,9 @@ public final class AgentController {
     var tags =
         context.lifecycle().closeOnShutdown(new TagDigests(cleaner::digestOf, platform.clock()));
     var settings = AgentSettings.of(config);
-    var eventSources = new AgentEventSources(context.stale());
+    var gateway = config.ingress().gateway();
+    var routes = new RouteObjects(platform.client(), gateway);
+    var eventSources = new AgentEventSources(context.stale(), routes);
     if (ledgerClient.isConnected()) {
       series.register(
           new AllocationMetrics(
@@ -74,6 +76,7 @@ public final class AgentController {
             tags,
             new ActivatorAddress(client, config.activator(), platform.clock()),
             new WildcardCertificate(client, config.wildcard(), platform.clock()),
+            new GatewayReader(client, gateway, platform.clock()),
             ledgerClient,
             eventSources,
             new SymptomReader(client));
@@ -81,7 +84,8 @@ public final class AgentController {
         new AgentActions(
             platform,
             new BuildGrants(context.registry().grants(), settings.registryHost(), settings.build()),
-            new ModelKeys(client, ledgerClient, eventSources));
+            new ModelKeys(client, ledgerClient, eventSources),
+            routes);
     var removal = new AgentRemoval(cleaner::deleteRepository, eventSources);
     var reconciler =
         new AgentReconciler(platform, eventSources, observer, actions, removal, certificates, tags);

@@ -17,14 +17,15 @@ import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
-import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.inbound.SimpleInboundEventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,7 +36,6 @@ import java.util.stream.Stream;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.project.Project;
 import network.mandala.operator.agent.domain.DomainClaim;
-import network.mandala.operator.agent.observed.AgentNames;
 import network.mandala.operator.agent.release.AgentSecrets;
 import network.mandala.operator.agent.workload.ActivatorObjects;
 import network.mandala.operator.build.BuildQueue;
@@ -57,6 +57,7 @@ final class AgentEventSources {
   private static final String WAITING_OR_RUNNING = "dockerfile-builds";
 
   private final StaleResources stale;
+  private final RouteObjects routes;
   private EventSourceContext<Agent> context;
   private InformerEventSource<Pod, Agent> pods;
   private InformerEventSource<Deployment, Agent> deployments;
@@ -64,12 +65,12 @@ final class AgentEventSources {
   private InformerEventSource<Job, Agent> jobs;
   private InformerEventSource<ResourceQuota, Agent> quotas;
   private InformerEventSource<Project, Agent> projects;
-  private InformerEventSource<Ingress, Agent> ingresses;
   private InformerEventSource<PersistentVolumeClaim, Agent> claims;
   private final SimpleInboundEventSource<Agent> domains = new SimpleInboundEventSource<>("domains");
   private final SimpleInboundEventSource<Agent> woken = new SimpleInboundEventSource<>("woken");
 
-  AgentEventSources(StaleResources stale) {
+  AgentEventSources(StaleResources stale, RouteObjects routes) {
+    this.routes = routes;
     this.stale = stale;
   }
 
@@ -98,12 +99,12 @@ final class AgentEventSources {
             job -> BuildQueue.counts(job) ? List.of(WAITING_OR_RUNNING) : List.of()));
     quotas = QuotaWatch.of(Agent.class, context);
     projects = projects();
-    ingresses = children(Ingress.class);
     claims = children(PersistentVolumeClaim.class);
-    return List.of(
+    var sources = new ArrayList<>(routes.eventSources(context));
+    Collections.addAll(
+        sources,
         deployments,
         children(Service.class),
-        ingresses,
         quietChildren(HorizontalPodAutoscaler.class, HorizontalPodAutoscaler::getSpec),
         quietChildren(PodDisruptionBudget.class, PodDisruptionBudget::getSpec),
         children(Lease.class),
@@ -119,6 +120,7 @@ final class AgentEventSources {
         projects,
         domains,
         woken);
+    return sources;
   }
 
   Optional<Project> project(String name) {
@@ -162,11 +164,8 @@ final class AgentEventSources {
     return quotas.byIndex(QuotaWatch.BY_NAMESPACE, namespace);
   }
 
-  Optional<Ingress> frontendIngressOf(Agent agent) {
-    return ingresses.get(
-        new ResourceID(
-            AgentNames.frontendOf(agent.getMetadata().getName()),
-            agent.getMetadata().getNamespace()));
+  RouteObjects routes() {
+    return routes;
   }
 
   /** Reconciles the project's other frontends: the short host name may have a new owner. */

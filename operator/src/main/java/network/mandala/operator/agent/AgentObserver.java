@@ -55,6 +55,7 @@ final class AgentObserver {
   private final TagDigests tags;
   private final ActivatorAddress activator;
   private final WildcardCertificate certificate;
+  private final GatewayReader gateway;
   private final LedgerClient ledgerClient;
   private final AgentEventSources sources;
   private final SymptomReader symptoms;
@@ -66,6 +67,7 @@ final class AgentObserver {
       TagDigests tags,
       ActivatorAddress activator,
       WildcardCertificate certificate,
+      GatewayReader gateway,
       LedgerClient ledgerClient,
       AgentEventSources sources,
       SymptomReader symptoms) {
@@ -75,6 +77,7 @@ final class AgentObserver {
     this.tags = tags;
     this.activator = activator;
     this.certificate = certificate;
+    this.gateway = gateway;
     this.ledgerClient = ledgerClient;
     this.sources = sources;
     this.symptoms = symptoms;
@@ -96,6 +99,7 @@ final class AgentObserver {
         deployment,
         named(agent, CronJob.class, context),
         named(agent, Ingress.class, context),
+        gateway.load(context),
         frontend,
         all(ControllerRevision.class, context).stream().filter(AgentRevision::isRelease).toList(),
         all(Secret.class, context),

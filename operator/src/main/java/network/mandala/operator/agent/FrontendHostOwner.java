@@ -38,17 +38,12 @@ record FrontendHostOwner(AgentEventSources sources) {
   }
 
   private boolean hasFrontend(Agent agent) {
-    return agent.getSpec().frontend() != null || sources.frontendIngressOf(agent).isPresent();
+    return agent.getSpec().frontend() != null || !sources.routes().frontendHostsOf(agent).isEmpty();
   }
 
   private boolean hasShortName(Agent agent) {
-    return sources
-        .frontendIngressOf(agent)
-        .filter(
-            ingress ->
-                ingress.getSpec().getRules().stream()
-                    .anyMatch(rule -> rule.getHost().startsWith(AgentNames.SHORT_FRONTEND + ".")))
-        .isPresent();
+    return sources.routes().frontendHostsOf(agent).stream()
+        .anyMatch(host -> host.startsWith(AgentNames.SHORT_FRONTEND + "."));
   }
 
   private static boolean isSame(Agent a, Agent b) {

@@ -60,13 +60,15 @@ public record OperatorConfig(
       Map<String, String> annotations,
       String namespace,
       List<String> trustedProxies,
-      List<Integer> ports) {
+      List<Integer> ports,
+      GatewayRef gateway) {
 
     private static final String CERT_MANAGER = "cert-manager.io/";
 
     /** Whether cert-manager issues the certificates of Ingresses. */
     public boolean certManager() {
-      return annotations.keySet().stream().anyMatch(key -> key.startsWith(CERT_MANAGER));
+      return !gateway.isSet()
+          && annotations.keySet().stream().anyMatch(key -> key.startsWith(CERT_MANAGER));
     }
   }
 
@@ -207,7 +209,8 @@ public record OperatorConfig(
                 "CIDRs of the ingress controller, passed to agents as MANDALA_TRUSTED_PROXIES"),
             in.ports(
                 "ingress.ports",
-                "ingress controller ports through which builds and agents reach this installation")),
+                "ingress controller ports through which builds and agents reach this installation"),
+            GatewayRef.read(in)),
         readDomains(in),
         readAcme(in),
         new Wildcard(

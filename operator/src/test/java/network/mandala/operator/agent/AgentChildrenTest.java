@@ -22,10 +22,12 @@ import network.mandala.crds.project.ProjectSpec;
 import network.mandala.operator.agent.observed.AgentSettings;
 import network.mandala.operator.agent.observed.LiveDeployment;
 import network.mandala.operator.agent.observed.Observed;
+import network.mandala.operator.agent.observed.ObservedGateway;
 import network.mandala.operator.agent.plan.AgentPlan;
 import network.mandala.operator.agent.plan.BuildStep;
 import network.mandala.operator.agent.workload.AgentCronJob;
 import network.mandala.operator.build.BuildGrantSecret;
+import network.mandala.operator.config.GatewayRef;
 import network.mandala.operator.config.OperatorConfig;
 import network.mandala.operator.funding.ProjectFunds;
 import network.mandala.operator.project.ProjectGate;
@@ -73,6 +75,22 @@ class AgentChildrenTest {
   void anAgentThatMaySleep() {
     Golden.assertMatches(
         "agent-sleepy", desired(agent("agent-sleepy").behindTheActivator().observed()));
+  }
+
+  @Test
+  void routesThroughAGateway() {
+    var agent =
+        AnAgent.asking(
+                "{source: {image: a}, domains: [api.example.com], scaling: {sleep: {}},"
+                    + " frontend: {image: 'f@sha256:%s'}}".formatted("b".repeat(64)))
+            .behindTheActivator()
+            .behind(ObservedGateway.NONE, "https");
+
+    Golden.assertMatches(
+        "agent-http-routes",
+        desired(agent.observed()).stream()
+            .filter(child -> List.of("HTTPRoute", "Ingress").contains(child.getKind()))
+            .toList());
   }
 
   @Test
@@ -272,7 +290,8 @@ class AgentChildrenTest {
             Map.of("cert-manager.io/cluster-issuer", "letsencrypt"),
             "ingress",
             List.of(),
-            List.of()),
+            List.of(),
+            GatewayRef.NONE),
         settings.domains(),
         settings.acme(),
         settings.registryHost(),

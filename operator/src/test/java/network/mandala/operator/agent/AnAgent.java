@@ -36,6 +36,7 @@ import network.mandala.operator.agent.observed.AgentSettings;
 import network.mandala.operator.agent.observed.DomainDecision;
 import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.agent.observed.ObservedFrontend;
+import network.mandala.operator.agent.observed.ObservedGateway;
 import network.mandala.operator.agent.observed.Symptoms;
 import network.mandala.operator.agent.plan.AgentRoutes;
 import network.mandala.operator.agent.release.AgentRevision;
@@ -45,6 +46,7 @@ import network.mandala.operator.agent.workload.AgentCronJob;
 import network.mandala.operator.build.BuildLimits;
 import network.mandala.operator.certificate.ProvidedNames;
 import network.mandala.operator.config.FundingSettings;
+import network.mandala.operator.config.GatewayRef;
 import network.mandala.operator.config.OperatorConfig;
 import network.mandala.operator.funding.ProjectFunds;
 import network.mandala.operator.project.ProjectGate;
@@ -85,6 +87,7 @@ public final class AnAgent {
   private Deployment deployment;
   private CronJob schedule;
   private Ingress ingress;
+  private ObservedGateway gateway = ObservedGateway.NONE;
   private TagAnswer tag;
   private ProvidedNames certificate;
   private ObservedFrontend frontend = ObservedFrontend.none();
@@ -134,10 +137,16 @@ public final class AnAgent {
   }
 
   private static AgentSettings settings(boolean trustBundle, OperatorConfig.Domains domains) {
+    return settings(trustBundle, domains, GatewayRef.NONE);
+  }
+
+  private static AgentSettings settings(
+      boolean trustBundle, OperatorConfig.Domains domains, GatewayRef gateway) {
     return new AgentSettings(
         "example.org",
         new OperatorConfig.Url("https", 0),
-        new OperatorConfig.Ingress("", Map.of(), "kube-system", List.of("10.42.0.0/16"), List.of()),
+        new OperatorConfig.Ingress(
+            "", Map.of(), "kube-system", List.of("10.42.0.0/16"), List.of(), gateway),
         domains,
         false,
         "registry.example.org",
@@ -256,6 +265,12 @@ public final class AnAgent {
   public AnAgent with(ResourceQuota quota) {
     quotas.add(quota);
     return this;
+  }
+
+  /** In an installation with the Gateway edge/public. */
+  public AnAgent behind(ObservedGateway observed, String... listeners) {
+    gateway = observed;
+    return on(settings(false, DOMAINS, new GatewayRef("public", "edge", List.of(listeners))));
   }
 
   public AnAgent behindTheActivator() {
@@ -420,6 +435,7 @@ public final class AnAgent {
         deployment,
         schedule,
         ingress,
+        gateway,
         frontend,
         List.copyOf(revisions),
         List.copyOf(secrets),

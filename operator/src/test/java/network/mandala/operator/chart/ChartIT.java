@@ -199,6 +199,8 @@ class ChartIT {
     var known = new TreeSet<>(in.keys().stream().map(ConfigKey::name).toList());
     // The ports are fixed: probes, services and policies name them.
     known.removeIf(key -> key.startsWith("http."));
+    // A Gateway excludes tls.acme; GatewayValuesIT reads its keys.
+    known.removeIf(key -> key.startsWith("ingress.gateway."));
 
     var rendered = Helm.yaml(configuration(Installation.EVERYTHING));
 

@@ -40,7 +40,9 @@ public record AgentSettings(
         config.url(),
         config.ingress(),
         config.domains(),
-        config.acme().enabled() && !config.ingress().certManager(),
+        config.acme().enabled()
+            && !config.ingress().certManager()
+            && !config.ingress().gateway().isSet(),
         config.registry().host(),
         config.images(),
         config.prices(),

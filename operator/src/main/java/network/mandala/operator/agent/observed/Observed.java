@@ -32,6 +32,7 @@ import network.mandala.operator.registry.TagAnswer;
  * @param deployment null when there is none
  * @param schedule null when there is none
  * @param ingress null when there is none
+ * @param gateway never null
  * @param frontend never null
  * @param servers of its databases
  * @param claims of volumes
@@ -53,6 +54,7 @@ public record Observed(
     Deployment deployment,
     CronJob schedule,
     Ingress ingress,
+    ObservedGateway gateway,
     ObservedFrontend frontend,
     List<ControllerRevision> revisions,
     List<Secret> secrets,
@@ -96,6 +98,11 @@ public record Observed(
   /** Whether the spec asks for a program that requests can reach. */
   public boolean wantsPort() {
     return spec().schedule() == null && !spec().ports().isEmpty();
+  }
+
+  /** Whether its routes are HTTPRoutes instead of Ingresses. */
+  public boolean usesGateway() {
+    return settings.ingress().gateway().isSet();
   }
 
   public AgentStatus status() {

@@ -18,6 +18,7 @@ import network.mandala.operator.agent.observed.LiveDeployment;
 import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.agent.release.Target;
 import network.mandala.operator.agent.workload.ActivatorObjects;
+import network.mandala.operator.agent.workload.AgentHttpRoutes;
 import network.mandala.operator.agent.workload.AgentIngress;
 import network.mandala.operator.agent.workload.AgentService;
 
@@ -29,7 +30,7 @@ public final class AgentRoutes {
 
   private AgentRoutes() {}
 
-  /** The Ingress backend: the agent's Service or the activator's. */
+  /** The backend: the agent's Service or the activator's. */
   static String serviceFor(Observed observed) {
     return needsActivator(observed) ? observed.names().activatorService() : observed.name();
   }
@@ -43,6 +44,34 @@ public final class AgentRoutes {
     return service;
   }
 
+  /** The agent's Ingress, or its HTTPRoutes. */
+  public static List<? extends HasMetadata> routes(Observed observed) {
+    return observed.usesGateway()
+        ? httpRoutes(observed)
+            .desired(observed.name(), serviceFor(observed), AgentHosts.routed(observed))
+        : List.of(ingress(observed));
+  }
+
+  /** The frontend's Ingress, or its HTTPRoutes. */
+  public static List<? extends HasMetadata> frontendRoutes(Observed observed) {
+    return observed.usesGateway()
+        ? httpRoutes(observed)
+            .desired(
+                observed.names().frontend(),
+                frontendService(observed),
+                FrontendHosts.routed(observed))
+        : List.of(frontendIngress(observed));
+  }
+
+  private static AgentHttpRoutes httpRoutes(Observed observed) {
+    return new AgentHttpRoutes(observed.names(), observed.settings().ingress().gateway());
+  }
+
+  private static String frontendService(Observed observed) {
+    var agent = observed.names();
+    return AgentFunds.isUnpaid(observed) ? agent.activatorService() : agent.frontend();
+  }
+
   public static Ingress ingress(Observed observed) {
     return new AgentIngress(observed.names(), observed.settings(), observed.secrets())
         .desired(observed.name(), serviceFor(observed), AgentHosts.routed(observed));
@@ -50,9 +79,8 @@ public final class AgentRoutes {
 
   public static Ingress frontendIngress(Observed observed) {
     var agent = observed.names();
-    var service = AgentFunds.isUnpaid(observed) ? agent.activatorService() : agent.frontend();
     return new AgentIngress(agent, observed.settings(), observed.secrets())
-        .desired(agent.frontend(), service, FrontendHosts.routed(observed));
+        .desired(agent.frontend(), frontendService(observed), FrontendHosts.routed(observed));
   }
 
   /** True even with a fixed replica count, so that scaling never changes a route. */

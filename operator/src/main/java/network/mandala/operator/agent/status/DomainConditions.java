@@ -30,7 +30,13 @@ final class DomainConditions {
   private DomainConditions() {}
 
   static Condition routed(Observed observed) {
-    if (observed.ingress() == null) {
+    if (observed.usesGateway()) {
+      var unserved =
+          new GatewayConditions(observed).findUnserved(AgentCondition.ROUTED, DomainTarget.AGENT);
+      if (unserved.isPresent()) {
+        return unserved.get();
+      }
+    } else if (observed.ingress() == null) {
       return Conditions.pending(AgentCondition.ROUTED);
     }
     var refused =
@@ -81,7 +87,10 @@ final class DomainConditions {
 
   /** Null if no host needs a certificate. HTTP works regardless. */
   static Condition certified(Observed observed, Instant now) {
-    var domains = domainsCertified(observed);
+    var domains =
+        observed.usesGateway()
+            ? new GatewayConditions(observed).domainsCertified()
+            : domainsCertified(observed);
     var own = ownCertified(observed, now);
     return own == null || (domains != null && Conditions.FALSE.equals(domains.getStatus()))
         ? domains

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.time.Instant;
 import network.mandala.crds.agent.AgentCondition;
 import network.mandala.crds.agent.AgentReason;
+import network.mandala.crds.agent.DomainTarget;
 import network.mandala.operator.agent.diagnosis.FrontendDiagnosis;
 import network.mandala.operator.agent.domain.FrontendHosts;
 import network.mandala.operator.agent.observed.LiveDeployment;
@@ -26,16 +27,22 @@ final class FrontendCondition {
     }
     var diagnosis = FrontendDiagnosis.of(observed, content, now);
     var rollout = Rollout.ofFrontend(observed, content);
-    if (observed.frontend().ingress() != null
+    if ((observed.usesGateway() || observed.frontend().ingress() != null)
         && answers(observed.frontend().deployment(), rollout)) {
-      return Conditions.met(
-          AgentCondition.FRONTEND_READY,
-          AgentReason.RUNNING,
-          "Answers at %s.%s%s"
-              .formatted(
-                  String.join(", ", FrontendHosts.routed(observed)),
-                  shortName(observed),
-                  diagnosis.map(problem -> " " + problem.message()).orElse("")));
+      var running =
+          Conditions.met(
+              AgentCondition.FRONTEND_READY,
+              AgentReason.RUNNING,
+              "Answers at %s.%s%s"
+                  .formatted(
+                      String.join(", ", FrontendHosts.routed(observed)),
+                      shortName(observed),
+                      diagnosis.map(problem -> " " + problem.message()).orElse("")));
+      return observed.usesGateway()
+          ? new GatewayConditions(observed)
+              .findUnserved(AgentCondition.FRONTEND_READY, DomainTarget.FRONTEND)
+              .orElse(running)
+          : running;
     }
     return Conditions.unmet(
         AgentCondition.FRONTEND_READY,

@@ -12,7 +12,8 @@ import network.mandala.operator.agent.observed.AgentNames;
 
 /**
  * The objects that route an agent through the activator: a Service in the agent's namespace, since
- * an Ingress can name no other, and the Lease that records the last request.
+ * an Ingress can name no other and an HTTPRoute would need a ReferenceGrant, and the Lease that
+ * records the last request.
  */
 public final class ActivatorObjects {
 

@@ -16,7 +16,7 @@ public final class AgentService {
   /** The name of port 80, which routes use. */
   static final String HTTP = AgentActivity.SERVICE_PORT_NAME;
 
-  private static final int HTTP_PORT = 80;
+  static final int HTTP_PORT = 80;
 
   private AgentService() {}
 

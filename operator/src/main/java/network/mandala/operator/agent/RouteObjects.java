@@ -1,0 +1,84 @@
+package network.mandala.operator.agent;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPRoute;
+import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
+import io.fabric8.kubernetes.api.model.networking.v1.IngressRule;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import network.mandala.crds.agent.Agent;
+import network.mandala.operator.agent.observed.AgentNames;
+import network.mandala.operator.config.GatewayRef;
+import network.mandala.operator.reconcile.Informers;
+import network.mandala.operator.reconcile.Labels;
+
+/**
+ * The live Ingresses and HTTPRoutes of agents. Both kinds are read and pruned whichever is
+ * configured, so that an installation can switch. HTTPRoutes are watched only with a Gateway.
+ */
+final class RouteObjects {
+
+  private final GatewayRef gateway;
+  private final LeftoverHttpRoutes leftovers;
+  private InformerEventSource<Ingress, Agent> ingresses;
+  private InformerEventSource<HTTPRoute, Agent> httpRoutes;
+
+  RouteObjects(KubernetesClient client, GatewayRef gateway) {
+    this.gateway = gateway;
+    this.leftovers = new LeftoverHttpRoutes(client);
+  }
+
+  List<EventSource<?, Agent>> eventSources(EventSourceContext<Agent> context) {
+    ingresses = watch(Ingress.class, context);
+    if (!gateway.isSet()) {
+      return List.of(ingresses);
+    }
+    httpRoutes = watch(HTTPRoute.class, context);
+    return List.of(ingresses, httpRoutes);
+  }
+
+  /** Hosts that lead to the agent's frontend now, at least those below the project's. */
+  List<String> frontendHostsOf(Agent agent) {
+    var name = AgentNames.frontendOf(agent.getMetadata().getName());
+    var id = new ResourceID(name, agent.getMetadata().getNamespace());
+    var routes =
+        gateway.isSet()
+            ? httpRoutes.get(id).stream()
+            : leftovers.of(agent).stream().filter(it -> it.getMetadata().getName().equals(name));
+    return Stream.concat(
+            routes.flatMap(route -> route.getSpec().getHostnames().stream()),
+            ingresses.get(id).stream()
+                .flatMap(ingress -> ingress.getSpec().getRules().stream())
+                .map(IngressRule::getHost))
+        .toList();
+  }
+
+  /** The kinds to prune: watched HTTPRoutes go wherever Ingresses do. */
+  Set<Class<? extends HasMetadata>> withHttpRoutes(Set<Class<? extends HasMetadata>> kinds) {
+    var all = new HashSet<>(kinds);
+    if (gateway.isSet() && kinds.contains(Ingress.class)) {
+      all.add(HTTPRoute.class);
+    }
+    return all;
+  }
+
+  /** Prunes the HTTPRoutes that are not watched. Call it after the Ingresses are applied. */
+  void deleteLeftovers(Agent agent, Set<Class<? extends HasMetadata>> kinds) {
+    if (!gateway.isSet() && kinds.contains(Ingress.class)) {
+      leftovers.delete(agent);
+    }
+  }
+
+  private static <R extends HasMetadata> InformerEventSource<R, Agent> watch(
+      Class<R> kind, EventSourceContext<Agent> context) {
+    return Informers.ofChildren(
+        kind, Agent.class, Labels.AGENT_CHILDREN_SELECTOR, Labels.AGENT, context);
+  }
+}
