@@ -38,6 +38,7 @@ public record ClusterObserver(KubernetesClient client) {
         client.network().v1().ingressClasses().list().getItems().stream()
             .map(found -> controller(found, workloads))
             .toList(),
+        new GatewayObserver(client).observe(workloads),
         client.storage().v1().storageClasses().list().getItems().stream()
             .anyMatch(
                 found ->

@@ -15,6 +15,7 @@ public record ClusterSurvey(
     Set<String> architectures,
     List<String> publicAddresses,
     List<IngressController> ingressControllers,
+    List<Gateway> gateways,
     boolean hasDefaultStorageClass,
     boolean hasMetricsApi,
     boolean hasNodeLocalDns,
@@ -27,6 +28,25 @@ public record ClusterSurvey(
    * @param namespaces where its controller seems to run
    */
   public record IngressController(String className, boolean isDefault, Set<String> namespaces) {}
+
+  /**
+   * A Gateway of the Gateway API.
+   *
+   * @param podNamespaces where its proxies seem to run
+   */
+  public record Gateway(
+      String name,
+      String namespace,
+      boolean isProgrammed,
+      List<Listener> listeners,
+      Set<String> podNamespaces) {}
+
+  /**
+   * A listener of a Gateway.
+   *
+   * @param routesFrom the namespaces whose routes it allows: All, Selector or Same
+   */
+  public record Listener(String name, String protocol, String routesFrom) {}
 
   /**
    * @param name empty if the CRDs were applied without Helm

@@ -21,13 +21,14 @@ public record Preflight(ClusterSurvey cluster, ChartValues given) {
   private static final String NODE_LOCAL_DNS = "169.254.20.10/32";
 
   public List<CheckResult> results() {
+    var gateway = new GatewayCheck(cluster, given);
     return List.of(
         version(),
         nodes(),
         release(),
-        ingress(),
+        gateway.applies() ? gateway.routes() : ingress(),
         storage(),
-        certificates(),
+        gateway.applies() ? gateway.certificates() : certificates(),
         dns(),
         autoscaling(),
         metering());
@@ -92,7 +93,8 @@ public record Preflight(ClusterSurvey cluster, ChartValues given) {
     var all = cluster.ingressControllers();
     if (all.isEmpty()) {
       return failed(
-          "ingress", "there is no IngressClass: install an ingress controller, such as Traefik");
+          "ingress",
+          "there is no IngressClass and no Gateway: install an ingress controller, such as Traefik");
     }
     var named = given.text("ingress.className");
     var chosen =

@@ -13,7 +13,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import network.mandala.cli.preflight.CheckResult.Level;
+import network.mandala.cli.preflight.ClusterSurvey.Gateway;
 import network.mandala.cli.preflight.ClusterSurvey.IngressController;
+import network.mandala.cli.preflight.ClusterSurvey.Listener;
 import network.mandala.cli.preflight.ClusterSurvey.Release;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +33,7 @@ class PreflightTest {
     String version = "v1.33.4+k3s1";
     Set<String> architectures = Set.of("amd64");
     List<IngressController> controllers = List.of(TRAEFIK);
+    List<Gateway> gateways = List.of();
     boolean storage = true;
     boolean metrics = true;
     boolean localDns;
@@ -39,6 +42,14 @@ class PreflightTest {
     final Map<String, Object> values =
         new HashMap<>(Map.of("billing.prometheus.url", "http://prometheus"));
 
+    /** Its only way in is the Gateway edge/public, with one listener named web. */
+    Case withGateway(String protocol, String routesFrom, String... podNamespaces) {
+      var listeners = List.of(new Listener("web", protocol, routesFrom));
+      controllers = List.of();
+      gateways = List.of(new Gateway("public", "edge", true, listeners, Set.of(podNamespaces)));
+      return this;
+    }
+
     List<CheckResult> results() {
       var cluster =
           new ClusterSurvey(
@@ -46,6 +57,7 @@ class PreflightTest {
               architectures,
               List.of("203.0.113.7/32"),
               controllers,
+              gateways,
               storage,
               metrics,
               localDns,
@@ -71,6 +83,30 @@ class PreflightTest {
             Level.FAILED, "one of: traefik, nginx", c -> c.controllers = List.of(TRAEFIK, NGINX)),
         problem(Level.FAILED, "one of: traefik", c -> c.values.put("ingress.className", "treafik")),
         problem(Level.FAILED, "set ingress.namespace", c -> c.controllers = List.of(NGINX)),
+        problem(
+            Level.FAILED,
+            "set allowedRoutes",
+            c -> c.withGateway("HTTP", "Same", "a").values.put("url.scheme", "http")),
+        problem(Level.FAILED, "pods of Gateway edge/public", c -> c.withGateway("HTTPS", "All")),
+        problem(Level.WARNING, "no HTTPS listener", c -> c.withGateway("HTTP", "All", "a")),
+        problem(
+            Level.FAILED,
+            "tls.acme.enabled=false",
+            c -> c.withGateway("HTTPS", "All", "a").values.put("tls.acme.enabled", true)),
+        problem(
+            Level.FAILED,
+            "one of: edge/public",
+            c ->
+                c.withGateway("HTTP", "All", "a")
+                    .values
+                    .putAll(Map.of("ingress.gateway.name", "other", "url.scheme", "http"))),
+        problem(
+            Level.FAILED,
+            "some of: web",
+            c ->
+                c.withGateway("HTTPS", "All", "a")
+                    .values
+                    .put("ingress.gateway.listeners", List.of("web", "tls"))),
         problem(Level.FAILED, "for the registry and the ledger", c -> c.storage = false),
         problem(
             Level.WARNING,
@@ -138,6 +174,23 @@ class PreflightTest {
                 List.of("203.0.113.7/32"),
                 "network.dns.cidrs",
                 List.of("169.254.20.10/32")));
+  }
+
+  @Test
+  void aGatewayIsUsedBesideAnIngressClassOnlyIfTheValuesNameIt() {
+    var given = new Case().withGateway("HTTPS", "Selector", "proxies");
+    given.controllers = List.of(TRAEFIK);
+    assertThat(given.derived())
+        .containsKey("ingress.className")
+        .doesNotContainKey("ingress.gateway.name");
+
+    given.values.put("ingress.gateway.name", "public");
+
+    assertThat(given.results()).allMatch(result -> result.level() == Level.OK);
+    assertThat(given.derived())
+        .containsEntry("ingress.gateway.namespace", "edge")
+        .containsEntry("ingress.namespace", "proxies")
+        .doesNotContainKeys("ingress.className", "ingress.annotations");
   }
 
   @Test
