@@ -806,6 +806,11 @@ metrics:
     # Installs the rules in files/alerts.yaml.
     enabled: false
     labels: {}
+  dashboards:
+    # ConfigMaps with Grafana dashboards.
+    enabled: false
+    # Added to grafana_dashboard: "1", which Grafana's sidecar selects.
+    labels: {}
   serviceMonitor:
     # Scrapes only the operator, instead of its PodMonitor.
     enabled: false
