@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ValidationBenchmark {
   private static final int SENDERS = 16;
   private static final int SECONDS = 5;
-  private static final int WARM_UPS = 4;
+  private static final int WARM_UPS = 8;
   private static final List<Integer> RATES = List.of(1000, 1500, 2000, 3000);
 
   private record Sender(Host host, Ed25519PrivateKey key) {}
