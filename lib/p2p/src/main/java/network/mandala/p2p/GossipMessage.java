@@ -1,7 +1,5 @@
 package network.mandala.p2p;
 
-
-
 /**
  * A message whose gossipsub signature is valid.
  *

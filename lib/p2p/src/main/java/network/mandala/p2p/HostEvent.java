@@ -1,7 +1,5 @@
 package network.mandala.p2p;
 
-
-
 /** A change of a {@link Host}'s connections. */
 public sealed interface HostEvent {
   record Connected(PeerId peer) implements HostEvent {}

@@ -15,8 +15,16 @@ import java.util.List;
  * @param maxPeers inbound and outbound together
  */
 public record HostSettings(
-    Path program, Path keyFile, List<String> listen, List<String> announce, List<String> bootstrap,
-    boolean mdns, boolean acceptsInbound, int maxPeers, Duration dialTimeout, Duration heartbeatInterval) {
+    Path program,
+    Path keyFile,
+    List<String> listen,
+    List<String> announce,
+    List<String> bootstrap,
+    boolean mdns,
+    boolean acceptsInbound,
+    int maxPeers,
+    Duration dialTimeout,
+    Duration heartbeatInterval) {
 
   public HostSettings {
     listen = List.copyOf(listen);
@@ -25,7 +33,18 @@ public record HostSettings(
   }
 
   /** With the network's usual limits, and without mDNS. */
-  public static HostSettings of(Path program, Path keyFile, List<String> listen, List<String> bootstrap) {
-    return new HostSettings(program, keyFile, listen, List.of(), bootstrap, false, true, 50, Duration.ofSeconds(30), Duration.ofSeconds(1));
+  public static HostSettings of(
+      Path program, Path keyFile, List<String> listen, List<String> bootstrap) {
+    return new HostSettings(
+        program,
+        keyFile,
+        listen,
+        List.of(),
+        bootstrap,
+        false,
+        true,
+        50,
+        Duration.ofSeconds(30),
+        Duration.ofSeconds(1));
   }
 }

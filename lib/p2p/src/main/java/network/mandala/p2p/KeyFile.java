@@ -42,7 +42,9 @@ public final class KeyFile {
       }
       return key;
     } catch (JsonProcessingException | InvalidKey _) {
-      throw new IOException(file + " is no key file: it must be JSON with public_key and secret_key, 64 hexadecimal digits each.");
+      throw new IOException(
+          file
+              + " is no key file: it must be JSON with public_key and secret_key, 64 hexadecimal digits each.");
     }
   }
 
@@ -50,7 +52,10 @@ public final class KeyFile {
     var seed = new byte[SEED_BYTES];
     new SecureRandom().nextBytes(seed);
     var secret = HexFormat.of().formatHex(seed);
-    var json = Json.object().put("public_key", Ed25519PrivateKey.parse(secret).publicKey().hex()).put("secret_key", secret);
+    var json =
+        Json.object()
+            .put("public_key", Ed25519PrivateKey.parse(secret).publicKey().hex())
+            .put("secret_key", secret);
     // A temporary file is private. A link appears whole, and never replaces another process's key.
     var written = Files.createTempFile(Files.createDirectories(file.getParent()), "key", null);
     try {

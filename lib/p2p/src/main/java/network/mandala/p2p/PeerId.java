@@ -13,7 +13,8 @@ import network.mandala.identity.fedai.Ed25519PublicKey;
  * @param text begins with {@code 12D3KooW} for an Ed25519 key
  */
 public record PeerId(String text) {
-  private static final String ALPHABET = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
+  private static final String ALPHABET =
+      "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
   private static final Pattern BASE58 = Pattern.compile("[" + ALPHABET + "]{32,64}");
   private static final BigInteger BASE = BigInteger.valueOf(ALPHABET.length());
 
@@ -27,7 +28,8 @@ public record PeerId(String text) {
    */
   public PeerId {
     if (!isValid(text)) {
-      throw new IllegalArgumentException("a peer ID is 32 to 64 characters of base58, such as 12D3KooW...");
+      throw new IllegalArgumentException(
+          "a peer ID is 32 to 64 characters of base58, such as 12D3KooW...");
     }
   }
 
@@ -42,7 +44,9 @@ public record PeerId(String text) {
   /** From the 64 hexadecimal digits of an Ed25519 key, without the cost of decoding its point. */
   public static PeerId ofPublicKey(String hex) {
     var text = new StringBuilder();
-    for (var rest = new BigInteger(ED25519_PREFIX + hex, 16); rest.signum() > 0; rest = rest.divide(BASE)) {
+    for (var rest = new BigInteger(ED25519_PREFIX + hex, 16);
+        rest.signum() > 0;
+        rest = rest.divide(BASE)) {
       text.append(ALPHABET.charAt(rest.mod(BASE).intValue()));
     }
     // The leading zero byte.

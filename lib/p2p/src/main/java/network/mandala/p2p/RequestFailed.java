@@ -1,7 +1,5 @@
 package network.mandala.p2p;
 
-
-
 /** A peer did not answer a request. */
 public final class RequestFailed extends Exception {
   private static final long serialVersionUID = 1L;

@@ -1,7 +1,5 @@
 package network.mandala.p2p;
 
-
-
 /** Gossipsub's validation result. */
 public enum Verdict {
   /** Forward it. */
