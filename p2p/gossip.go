@@ -32,7 +32,7 @@ type gossip struct {
 }
 
 func newGossip(h host.Host, heartbeat time.Duration, peers *peerTable, parent client) (*gossip, error) {
-	g := &gossip{self: h.ID(), peers: peers, guard: newGuard(peers), parent: parent, topics: map[string]*pubsub.Topic{}}
+	g := &gossip{self: h.ID(), peers: peers, guard: newGuard(h.ID(), peers), parent: parent, topics: map[string]*pubsub.Topic{}}
 	parameters := pubsub.DefaultGossipSubParams()
 	parameters.HeartbeatInterval = heartbeat
 	parameters.Connectors = 2 // so that few dials are under way when there are enough peers

@@ -43,6 +43,7 @@ func newPeerLimits() *peerLimits {
 
 // guard drops gossip that is over a limit, before it costs a signature check or a verdict.
 type guard struct {
+	self  peer.ID
 	peers *peerTable
 	// For all peers together. They bound gossipsub's caches, which keep IDs for two minutes and messages for five heartbeats.
 	messages, bytes *rate.Limiter
@@ -54,9 +55,9 @@ type guard struct {
 	drops    map[string]int64
 }
 
-func newGuard(peers *peerTable) *guard {
+func newGuard(self peer.ID, peers *peerTable) *guard {
 	return &guard{
-		peers: peers, departed: newPeerLimits(), messages: rate.NewLimiter(5000, 10000), bytes: rate.NewLimiter(8<<20, 16<<20),
+		self: self, peers: peers, departed: newPeerLimits(), messages: rate.NewLimiter(5000, 10000), bytes: rate.NewLimiter(8<<20, 16<<20),
 		authors:  expirable.NewLRU[peer.ID, *rate.Limiter](rememberedPeers, nil, penaltyDuration),
 		offenses: expirable.NewLRU[peer.ID, int](rememberedPeers, nil, penaltyDuration),
 		drops:    map[string]int64{dropOversized: 0, dropForged: 0, dropRateLimited: 0, dropOverloaded: 0},
@@ -72,6 +73,10 @@ func (g *guard) inspect(sender peer.ID, frame *pubsub.RPC) error {
 	}
 	limits := g.limitsOf(sender)
 	frame.Publish = slices.DeleteFunc(frame.Publish, func(message *pb.Message) bool {
+		// Gossipsub would punish this. But we ask for our own messages when a peer has other IDs for them, or after a restart.
+		if peer.ID(message.From) == g.self {
+			return true
+		}
 		// The two make the message's ID, which is remembered.
 		if len(message.Seqno) != sequenceNumberBytes || len(message.From) > maxPeerIDBytes {
 			g.punish(sender, dropForged)

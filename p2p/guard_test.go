@@ -23,7 +23,7 @@ func withGuard(t *testing.T, test func(*testing.T, *guard)) {
 	for _, id := range []peer.ID{"loud", "quiet"} {
 		peers.members[id] = &member{limits: newPeerLimits(), topicState: newTopicState()}
 	}
-	g := newGuard(peers)
+	g := newGuard("self", peers)
 	synctest.Test(t, func(t *testing.T) { test(t, g) })
 }
 
@@ -63,6 +63,14 @@ func TestPunishesAnOverlongMessageID(t *testing.T) {
 		expect(t, "long sequence number", passing(g, "loud", 1, long), 0)
 		expect(t, "long author", passing(g, "loud", 1, message(strings.Repeat("a", 1000), 1)), 0)
 		expect(t, "score", (&gossip{guard: g, peers: g.peers}).ownScore("loud"), -80)
+	})
+}
+
+func TestDropsOwnMessagesWithoutPunishment(t *testing.T) {
+	withGuard(t, func(t *testing.T, g *guard) {
+		expect(t, "passing", passing(g, "quiet", 1, message("self", 1)), 0)
+		expect(t, "offenses", g.offensesOf("quiet"), 0)
+		expect(t, "counted", g.dropped()[dropForged], 0)
 	})
 }
 

@@ -24,6 +24,8 @@ func scoreThresholds() *pubsub.PeerScoreThresholds {
 	}
 }
 
+// There is no penalty for offering a message ID and not delivering it. js-libp2p and older peers compute other IDs, so that is what
+// every honest offer of theirs looks like.
 func peerScoring(own func(peer.ID) float64) *pubsub.PeerScoreParams {
 	var shared []*net.IPNet
 	for _, prefix := range localNetworks {
@@ -33,7 +35,6 @@ func peerScoring(own func(peer.ID) float64) *pubsub.PeerScoreParams {
 		Topics: map[string]*pubsub.TopicScoreParams{}, TopicScoreCap: maxEarnedScore,
 		AppSpecificScore: own, AppSpecificWeight: 1,
 		IPColocationFactorWeight: -5, IPColocationFactorThreshold: 5, IPColocationFactorWhitelist: shared,
-		BehaviourPenaltyWeight: -5, BehaviourPenaltyThreshold: 6, BehaviourPenaltyDecay: pubsub.ScoreParameterDecay(penaltyDuration),
 		DecayInterval: pubsub.DefaultDecayInterval, DecayToZero: pubsub.DefaultDecayToZero, RetainScore: penaltyDuration,
 	}
 }

@@ -30,7 +30,7 @@ func (t tracer) Prune(id peer.ID, topic string) {
 
 func (t tracer) RejectMessage(_ *pubsub.Message, reason string) {
 	switch reason {
-	case pubsub.RejectMissingSignature, pubsub.RejectInvalidSignature, pubsub.RejectSelfOrigin:
+	case pubsub.RejectMissingSignature, pubsub.RejectInvalidSignature:
 		t.guard.count(dropForged)
 	case pubsub.RejectValidationQueueFull, pubsub.RejectValidationThrottled:
 		t.guard.count(dropOverloaded)

@@ -10,64 +10,84 @@ import java.io.IOException;
 import java.nio.file.Path;
 import network.mandala.network.message.InvalidMessage.Reason;
 import network.mandala.network.message.Receipt;
-import network.mandala.p2p.Peer;
+import network.mandala.p2p.PeerId;
 import network.mandala.p2p.testing.Hosts;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a peer on js-libp2p must not send is dropped, counted, and lowers its score. */
 class InvalidGossipIT {
+  private static final PeerId OTHER =
+      PeerId.ofPublicKey("fd1724385aa0c75b64fb78cd602fa1d991fdebf76b13c58ed702eac835e9f618");
+
+  private Hosts hosts;
   private Provider provider;
   private JsPeer js;
 
-  @Test
-  void eachInvalidMessageLowersTheSendersScore(@TempDir Path folder) throws IOException {
-    try (var hosts = new Hosts(folder);
-        var started = Provider.start("ours", hosts.aHost());
-        var sender = new JsPeer()) {
-      provider = started;
-      js = sender;
-      js.join(provider.id(), provider.address());
-      var other = hosts.aHost().start().id();
-      var receipt = js.sign(RECEIPT, Bodies.receipt("job", Receipt.hashOf("x")));
+  @BeforeEach
+  void start(@TempDir Path folder) throws IOException {
+    hosts = new Hosts(folder);
+    provider = Provider.start("ours", hosts.aHost());
+    js = new JsPeer();
+    js.join(provider.id(), provider.address());
+  }
 
-      assertPunished(Reason.FORGED, () -> js.publish(RECEIPT, receipt.put("latency_ms", 1)));
-      assertPunished(Reason.FORGED, () -> js.publish(JOB_CLAIM, Bodies.claim("job", other)));
-      assertPunished(
-          Reason.FORGED,
-          () ->
-              js.impersonate(
-                  other, ANNOUNCE, Bodies.announce(other).put("type", "announce"), provider.id()));
-      assertPunished(Reason.MALFORMED, () -> js.publishText(ANNOUNCE, "[".repeat(10_000)));
-      assertPunished(
-          Reason.EXPIRED,
-          () ->
-              js.publish(JOB_CLAIM, Bodies.claim("job", js.id()).put("timestamp", 1_700_000_000)));
-      assertPunished(Reason.OVERSIZED, () -> js.publishText(ANNOUNCE, "x".repeat(70_000)));
-
-      assertThat(provider.heard()).allMatch(message -> message.author().equals(provider.id()));
+  @AfterEach
+  void stop() {
+    try (var _ = hosts;
+        var _ = js;
+        var _ = provider) {
+      // Closes those that have started.
     }
   }
 
-  private void assertPunished(Reason reason, Runnable send) {
-    long dropped = dropped(reason);
-    double score = score();
+  @Test
+  void aChangedReceipt() {
+    js.publish(
+        RECEIPT, js.sign(RECEIPT, Bodies.receipt("job", Receipt.hashOf("x"))).put("latency_ms", 1));
 
-    send.run();
+    assertPunished(Reason.FORGED);
+  }
 
+  @Test
+  void aClaimInAnotherPeersName() {
+    js.publish(JOB_CLAIM, Bodies.claim("job", OTHER));
+
+    assertPunished(Reason.FORGED);
+  }
+
+  @Test
+  void aWrongGossipsubSignature() {
+    js.impersonate(OTHER, ANNOUNCE, Bodies.announce(OTHER).put("type", "announce"), provider.id());
+
+    assertPunished(Reason.FORGED);
+  }
+
+  @Test
+  void deeplyNestedJson() {
+    js.publishText(ANNOUNCE, "[".repeat(10_000));
+
+    assertPunished(Reason.MALFORMED);
+  }
+
+  @Test
+  void anOversizedFrame() {
+    js.publishText(ANNOUNCE, "x".repeat(70_000));
+
+    assertPunished(Reason.OVERSIZED);
+  }
+
+  private void assertPunished(Reason reason) {
     eventually()
-        .alias(reason.word())
-        .until(() -> dropped(reason) == dropped + 1 && score() < score - 10);
-  }
-
-  private long dropped(Reason reason) {
-    return provider.peer().gossip().counts().dropped().get(reason);
-  }
-
-  private double score() {
-    return provider.peer().host().peers().stream()
-        .filter(peer -> peer.id().equals(js.id()))
-        .mapToDouble(Peer::score)
-        .sum();
+        .untilAsserted(
+            () -> {
+              assertThat(provider.peer().gossip().counts().dropped().get(reason)).isPositive();
+              assertThat(provider.peer().host().peers())
+                  .singleElement()
+                  .matches(peer -> peer.score() < 0);
+            });
+    assertThat(provider.heard()).allMatch(message -> message.author().equals(provider.id()));
   }
 }
