@@ -24,6 +24,12 @@
       <artifactId>mandala-crds</artifactId>
     </dependency>
     <dependency>
+      <!-- For the package "runner" alone. -->
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-scheduler</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-client</artifactId>
     </dependency>

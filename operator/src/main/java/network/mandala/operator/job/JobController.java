@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import network.mandala.crds.job.InferenceJob;
 import network.mandala.crds.runner.Runner;
 import network.mandala.identity.fedai.Ed25519PrivateKey;
+import network.mandala.kubernetes.runner.RunnerCandidates;
 import network.mandala.operator.controller.ControllerContext;
 import network.mandala.operator.image.JobOutputs;
 import network.mandala.operator.jobpod.Kueue;
@@ -38,8 +39,7 @@ public final class JobController implements AutoCloseable {
 
   /** Whether the scheduler considers the Runner for the job, ready or not. */
   public static boolean matches(Runner runner, InferenceJob job, List<String> sharedProjects) {
-    return SchedulerMapping.candidate(runner, sharedProjects)
-        .matches(SchedulerMapping.requirements(job));
+    return RunnerCandidates.of(runner, sharedProjects).matches(SchedulerMapping.requirements(job));
   }
 
   /**

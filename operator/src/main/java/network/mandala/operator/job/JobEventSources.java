@@ -21,6 +21,7 @@ import network.mandala.crds.job.InferenceJob;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.runner.Runner;
+import network.mandala.kubernetes.runner.RunnerCandidates;
 import network.mandala.operator.funding.ProjectFunds;
 import network.mandala.operator.project.ProjectWatch;
 import network.mandala.operator.quota.QuotaWatch;
@@ -93,7 +94,7 @@ final class JobEventSources {
   List<RunnerCandidate> candidates() {
     return runners == null
         ? List.of()
-        : runners.list().map(runner -> SchedulerMapping.candidate(runner, sharedProjects)).toList();
+        : runners.list().map(runner -> RunnerCandidates.of(runner, sharedProjects)).toList();
   }
 
   List<ResourceQuota> quotasOf(String namespace) {

@@ -13,6 +13,7 @@ import network.mandala.crds.runner.Runner;
 import network.mandala.crds.runner.RunnerSpec;
 import network.mandala.crds.runner.RunnerStatus;
 import network.mandala.inference.RunnerLoad;
+import network.mandala.kubernetes.runner.RunnerCandidates;
 import network.mandala.scheduler.job.Cause.Reason;
 import network.mandala.scheduler.job.DispatchState;
 import network.mandala.scheduler.job.RunnerCandidate;
@@ -46,7 +47,7 @@ class SchedulerMappingTest {
         " | runner: tiny | means another",
       })
   void aRunnerSaysWhichJobsItDoes(String runner, String job, String answer) {
-    var candidate = SchedulerMapping.candidate(runner("models", runner), List.of("models"));
+    var candidate = RunnerCandidates.of(runner("models", runner), List.of("models"));
     var requirements = SchedulerMapping.requirements(job(job));
 
     var said =
@@ -66,7 +67,7 @@ class SchedulerMappingTest {
     runner.setStatus(
         new RunnerStatus(1L, "http://tiny", null, null, 2, 1, null, null, List.of(notReady)));
 
-    assertThat(SchedulerMapping.candidate(runner, List.of("models")).ready()).isTrue();
+    assertThat(RunnerCandidates.of(runner, List.of("models")).ready()).isTrue();
   }
 
   @Test
@@ -74,20 +75,15 @@ class SchedulerMappingTest {
     var requirements = SchedulerMapping.requirements(job(null));
     var elsewhere = "endpoint: 'http://10.0.0.1'";
 
-    assertThat(
-            SchedulerMapping.candidate(runner("bob", null), List.of("models"))
-                .matches(requirements))
+    assertThat(RunnerCandidates.of(runner("bob", null), List.of("models")).matches(requirements))
         .isFalse();
-    assertThat(
-            SchedulerMapping.candidate(runner("ada", null), List.of("models"))
-                .matches(requirements))
+    assertThat(RunnerCandidates.of(runner("ada", null), List.of("models")).matches(requirements))
         .isTrue();
     assertThat(
-            SchedulerMapping.candidate(runner("ada", elsewhere), List.of("models"))
-                .matches(requirements))
+            RunnerCandidates.of(runner("ada", elsewhere), List.of("models")).matches(requirements))
         .isFalse();
     assertThat(
-            SchedulerMapping.candidate(runner("models", elsewhere), List.of("models"))
+            RunnerCandidates.of(runner("models", elsewhere), List.of("models"))
                 .matches(requirements))
         .isTrue();
   }
@@ -114,7 +110,7 @@ class SchedulerMappingTest {
     "'{}', 0, 0",
   })
   void whatItMayCostIsKnownBefore(String pricing, long max, long cost) {
-    var runner = SchedulerMapping.candidate(runner("models", "pricing: " + pricing), List.of());
+    var runner = RunnerCandidates.of(runner("models", "pricing: " + pricing), List.of());
 
     assertThat(runner.rates().maxSatoshis(8, 20, runner.limits().timeout())).isEqualTo(max);
     assertThat(runner.rates().satoshis(12, 10, java.time.Duration.ofMillis(1001))).isEqualTo(cost);
@@ -131,7 +127,7 @@ class SchedulerMappingTest {
             PendingReason.explain(
                 queued,
                 requirements,
-                List.of(SchedulerMapping.candidate(runner("models", null), List.of("models")))))
+                List.of(RunnerCandidates.of(runner("models", null), List.of("models")))))
         .isEqualTo(
             Reason.NO_RUNNER.because(
                 "Runner mandala-project-models/tiny serves model tiny, but has less than 100.0 GiB"
@@ -156,7 +152,7 @@ class SchedulerMappingTest {
             null,
             null,
             List.of(new ConditionBuilder().withType("Ready").withStatus("True").build())));
-    return SchedulerMapping.candidate(runner, List.of("models"));
+    return RunnerCandidates.of(runner, List.of("models"));
   }
 
   private static Runner runner(String project, String spec) {
