@@ -104,7 +104,8 @@ final class JobActions {
       }
       case JobPlan.Fetch fetch -> fetch(fetch, observed, context, now);
       case JobPlan.Begin begin -> {
-        report(observed, JobStatuses.running(observed, begin.admission(), now), context);
+        var signer = settings.key().publicKey().hex();
+        report(observed, JobStatuses.running(observed, begin.admission(), signer, now), context);
         scheduler.start(
             observed.uid(),
             observed.spec().mode() == Mode.SESSION

@@ -48,12 +48,18 @@ final class JobStatuses {
         conditions(observed, why, false, false, now));
   }
 
-  static InferenceJobStatus running(Observed observed, Admission admission, Instant now) {
+  /**
+   * @param signer the public key of receipts; a session shows it, so that its windows can be
+   *     verified before it ends
+   */
+  static InferenceJobStatus running(
+      Observed observed, Admission admission, String signer, Instant now) {
     var runner = admission.runner().id();
     return running(
         observed,
         runner,
         admission.hold() == 0 ? null : admission.reservedSatoshis(),
+        observed.spec().mode() == Mode.SESSION ? new Receipt(null, signer, null, null) : null,
         "Running on Runner %s.".formatted(runner),
         now,
         now);
@@ -66,6 +72,7 @@ final class JobStatuses {
             observed,
             program.pod(),
             null,
+            null,
             "Running in Pod %s.".formatted(program.pod()),
             program.since(),
             now);
@@ -75,6 +82,7 @@ final class JobStatuses {
       Observed observed,
       String runner,
       Long reservedSatoshis,
+      Receipt receipt,
       String message,
       Instant startedAt,
       Instant now) {
@@ -93,7 +101,7 @@ final class JobStatuses {
         null,
         null,
         reservedSatoshis,
-        null,
+        receipt,
         conditions(observed, new Problem(InferenceJobReason.RUNNING, message), true, false, now));
   }
 

@@ -320,6 +320,10 @@ class JobsOnTheApiServerIT {
                     .containsEntry("sequence", 2)
                     .containsEntry("output_tokens", 2));
     assertThat(bob.secret("novel-output", "output")).isEqualTo("once there was a ");
+    assertThat(receipt(bob, "novel", ReceiptPages.entryOf(1)).members())
+        .containsEntry(
+            "executor_pubkey",
+            bob.await("novel", InferenceJobReason.RUNNING).receipt().executorPublicKey());
 
     operator.close();
     operator = TestOperator.start(api, folder, settings, Writes.unlimited());
