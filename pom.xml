@@ -33,6 +33,7 @@
     <module>billing</module>
     <module>bridge</module>
     <module>gateway</module>
+    <module>market</module>
     <module>runner-image</module>
     <module>dev/local-cluster</module>
     <module>cli</module>

@@ -134,5 +134,11 @@ funding:
   welcomeSatoshis: 10000000
 network:
   deniedCidrs: [10.40.0.0/16, 10.42.0.0/16, 10.43.0.0/16]
+  # With enabled=true, the host dials the node's address. Anybody may offer, on the welcome credit of the project "network".
+  name: local
+  announceAddresses: [/ip4/10.40.0.2/tcp/30401]
+  service: {type: NodePort, nodePort: 30401}
+  policy:
+    postpaidProject: network
 # networkPolicy.registryFrom stays empty: the command line on the host comes in through the node, and a network sees that as "from
 # anywhere". Tenants' agents are kept from the registry by the policies of their own namespaces, and everybody needs a token.

@@ -25,6 +25,7 @@ images:
   billing: ""
   bridge: ""
   gateway: ""
+  market: ""
   runner: ""
   # For GGUF models on GPUs. Empty: such Runners must name an image.
   runnerGpu: ""
@@ -101,6 +102,7 @@ serviceAccountAnnotations:
   activator: {}
   bridge: {}
   gateway: {}
+  market: {}
   registry: {}
 
 crds:
@@ -342,6 +344,51 @@ network:
     podLabels: {k8s-app: kube-dns}
     # DNS servers that are not pods, such as 169.254.20.10/32 for NodeLocal DNSCache.
     cidrs: []
+  # Runs the market, which joins the open network (docs/providers/network.md). Requires the ledger. The values below are the market's.
+  enabled: false
+  # Name in the list of providers. Empty: the domain.
+  name: ""
+  # Announced, if set.
+  region: ""
+  key:
+    # Secret with `key`: the Ed25519 key behind the peer ID, 64 hex digits.
+    existingSecret: ""
+  # Multiaddresses of peers to connect to, such as /dns4/peer.example.com/tcp/4001.
+  bootstrapPeers: []
+  # Multiaddresses at which others reach the Service.
+  announceAddresses: []
+  maxPeers: 50
+  service:
+    # With ClusterIP, only connections that the market opens leave the cluster.
+    type: ClusterIP
+    port: 4001
+    # 0: Kubernetes picks one.
+    nodePort: 0
+    # Local keeps the peers' addresses, by which connections are limited.
+    externalTrafficPolicy: Local
+    annotations: {}
+  policy:
+    # The lowest price that is claimed, so offers with a lower reward are refused. Only actual usage is charged.
+    minPriceSatoshis: 1
+    # Model IDs to sell. Empty: those of all shared Runners.
+    models: []
+    # Maps a payer's peer ID or public key (64 hex digits) to the Project whose balance pays.
+    payers: {}
+    # Project that pays for all other payers; its balance is the credit that you extend. Empty: they are refused.
+    postpaidProject: ""
+    # Unfinished jobs.
+    maxJobs: 32
+    # Unfinished jobs of one payer.
+    maxJobsPerPayer: 4
+    # Per Project, with finished jobs, which are kept for 70 minutes.
+    maxStoredJobs: 1000
+    maxPromptBytes: 65536
+  resources:
+    requests: {cpu: 50m, memory: 192Mi}
+    limits: {memory: 512Mi}
+  nodeSelector: {}
+  tolerations: []
+  affinity: {}
 
 # Pod Security Standards version of project namespaces, or latest.
 podSecurityVersion: v1.31

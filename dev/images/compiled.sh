@@ -4,7 +4,7 @@
 REPOSITORY=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 LIBRARIES=("$REPOSITORY"/lib/*)
 LIBRARIES=(crds "${LIBRARIES[@]#"$REPOSITORY"/}")
-PROCESSES=(operator builder activator billing bridge gateway runner-image images) # images: the program that writes the images
+PROCESSES=(operator builder activator billing bridge gateway market runner-image images) # images: the program that writes the images
 CLI_MODULES=(cli dev/suite dev/local-cluster "${LIBRARIES[@]}")
 PROCESS_MODULES=("${PROCESSES[@]/#images/dev/images}" webhook "${LIBRARIES[@]}")
 

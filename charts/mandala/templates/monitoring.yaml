@@ -4,10 +4,11 @@
   "billing" (include "mandala.billing.enabled" .)
   "bridge" (include "mandala.bridge.enabled" .)
   "gateway" (include "mandala.gateway.enabled" .)
+  "market" (include "mandala.market.enabled" .)
   "ledger" .Values.ledger.enabled
   "registry" .Values.registry.enabled }}
 {{- if (.Values.metrics.podMonitor).enabled }}
-{{- $ports := dict "activator" "health" "billing" "http" "bridge" "health" "gateway" "health" "registry" "debug" }}
+{{- $ports := dict "activator" "health" "billing" "http" "bridge" "health" "gateway" "health" "market" "health" "registry" "debug" }}
 {{- if not .Values.metrics.serviceMonitor.enabled }}
 {{- $_ := set $ports "operator" "http" }}
 {{- end }}

@@ -132,6 +132,9 @@ activator:
 bridge:
   enabled: {{ include "mandala.bridge.enabled" . | default "false" }}
   namespace: {{ .Release.Namespace }}
+market:
+  projects: {{ include "mandala.market.projects" . }}
+  namespace: {{ .Release.Namespace }}
 gpu:
   runtimeClassName: {{ .Values.gpu.runtimeClassName | quote }}
 tee:

@@ -108,13 +108,13 @@ rules:
   - apiGroups: [""]
     resources: [pods/log]
     verbs: [get]
-  # Lets the bridge into the namespace of each project, with the rights of this one role and no other.
+  # Lets the bridge and the market into the namespaces of projects, with the rights of these roles and no others.
   - apiGroups: [rbac.authorization.k8s.io]
     resources: [rolebindings]
     verbs: [get, list, watch, create, patch, delete]
   - apiGroups: [rbac.authorization.k8s.io]
     resources: [clusterroles]
-    resourceNames: [mandala-bridge-tenant]
+    resourceNames: [mandala-bridge-tenant, mandala-market-tenant]
     verbs: [bind]
   - apiGroups: [""]
     resources: [events]

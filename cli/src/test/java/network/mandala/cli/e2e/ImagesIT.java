@@ -52,7 +52,8 @@ class ImagesIT {
 
   /** As dev/images/build.sh tells it; nothing is built anew. */
   private static String ofTheActivator() {
-    return CommandLine.run("bash", CommandLine.CHECKOUT.resolve("dev/images/build.sh").toString())
+    return CommandLine.run(
+            "bash", CommandLine.CHECKOUT.resolve("dev/images/build.sh").toString(), "activator")
         .ok()
         .lines()
         .filter(line -> line.startsWith("activator "))

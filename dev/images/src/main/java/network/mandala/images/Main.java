@@ -14,7 +14,7 @@ import java.util.concurrent.Executors;
 
 /** Builds images of ours; {@code build.sh} calls it with those whose content has changed. */
 public final class Main {
-  private static final int WORDS = 5;
+  private static final int WORDS = 6;
 
   /** Trainings wait for a while, in which the next image can use the processor. */
   private static final int AT_ONCE = 2;
@@ -24,11 +24,12 @@ public final class Main {
   /**
    * @param args the folder for what is kept between runs and meanwhile; then for each image its
    *     name, the file with its class path, its base ({@code FILE.tar!REFERENCE} or a reference),
-   *     its own reference and the tar file to write
+   *     its own reference, the tar file to write, and a program that its process starts (or
+   *     nothing)
    */
   public static void main(String[] args) throws Exception {
     if (args.length <= WORDS || args.length % WORDS != 1) {
-      System.err.println("usage: Main FOLDER (NAME CLASS_PATH_FILE BASE REFERENCE TAR)...");
+      System.err.println("usage: Main FOLDER (NAME CLASS_PATH_FILE BASE REFERENCE TAR PROGRAM)...");
       System.exit(2);
     }
     try {
@@ -55,7 +56,12 @@ public final class Main {
   }
 
   private record Order(
-      OwnImage image, List<Path> jars, String base, String reference, Path archive) {
+      OwnImage image,
+      List<Path> jars,
+      String base,
+      String reference,
+      Path archive,
+      List<Path> executables) {
     static Order of(List<String> words) throws IOException {
       var jars = Files.readString(Path.of(words.get(1))).strip().split(":");
       return new Order(
@@ -63,7 +69,8 @@ public final class Main {
           Arrays.stream(jars).map(Path::of).toList(),
           words.get(2),
           words.get(3),
-          Path.of(words.get(4)));
+          Path.of(words.get(4)),
+          words.get(5).isEmpty() ? List.of() : List.of(Path.of(words.get(5))));
     }
   }
 
@@ -86,6 +93,9 @@ public final class Main {
       var program = order.image().program(order.jars());
       var own = Files.createDirectory(work.resolve(program.name()));
       var stage = Stage.create(own.resolve("opt"), runtime, program);
+      for (var executable : order.executables()) {
+        stage.addExecutable(executable);
+      }
       train(order.image(), program, stage, own);
       var unfinished = own.resolve("image.tar");
       try (var base = BaseImage.open(order.base(), own)) {

@@ -8,6 +8,7 @@ import java.util.Map;
 import network.mandala.images.training.ActivatorTraining;
 import network.mandala.images.training.BuilderTraining;
 import network.mandala.images.training.LedgerlessTraining;
+import network.mandala.images.training.MarketTraining;
 import network.mandala.images.training.OperatorTraining;
 import network.mandala.images.training.RunnerTraining;
 import network.mandala.images.training.Training;
@@ -20,6 +21,7 @@ enum OwnImage {
   BILLING("network.mandala.billing.Main", JvmFlags.WAITING, LedgerlessTraining::billing),
   BRIDGE("network.mandala.bridge.Main", JvmFlags.SERVING, LedgerlessTraining::bridge),
   GATEWAY("network.mandala.gateway.Main", JvmFlags.SERVING, LedgerlessTraining::gateway),
+  MARKET("network.mandala.market.Main", JvmFlags.WAITING, MarketTraining::new),
   RUNNER("network.mandala.runner.Main", JvmFlags.BESIDE_A_MODEL, _ -> new RunnerTraining()),
   RUNNER_GPU("network.mandala.runner.Main", JvmFlags.BESIDE_A_MODEL, _ -> new RunnerTraining()),
   RUNNER_CUDA("network.mandala.runner.Main", JvmFlags.BESIDE_A_MODEL, _ -> new RunnerTraining());

@@ -5,6 +5,7 @@ import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
@@ -40,6 +41,12 @@ final class Stage {
         stage.local(Program.ARGUMENTS), String.join("\n", program.launcherArguments()) + "\n");
     setTimes(stage.local(Program.HOME));
     return stage;
+  }
+
+  /** Puts a program that the process starts into the folder bin. */
+  void addExecutable(Path file) throws IOException {
+    var folder = Files.createDirectories(local(Program.HOME + "/bin"));
+    Files.copy(file, folder.resolve(file.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
   }
 
   /** The folder that stands for {@code /opt}. */

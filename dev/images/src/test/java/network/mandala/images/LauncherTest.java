@@ -45,7 +45,7 @@ class LauncherTest {
     for (var module :
         """
         cli crds builder lib/ledger dev/local-cluster dev/suite operator activator billing
-        bridge gateway webhook runner-image dev/images
+        bridge gateway market webhook runner-image dev/images
         """
             .strip()
             .split("\\s+")) {

@@ -32,6 +32,7 @@ public record OperatorConfig(
     Tee tee,
     Activator activator,
     Bridge bridge,
+    Market market,
     Prices prices,
     MoneyConfig money,
     SporeConfig spores,
@@ -156,6 +157,9 @@ public record OperatorConfig(
 
   /** The bridge, which acts for tenants that have a key but no cluster account. */
   public record Bridge(boolean enabled, String namespace) {}
+
+  /** The market, which creates InferenceJobs for peers of the open network. */
+  public record Market(List<String> projects, String namespace) {}
 
   /** Satoshis per five minutes. */
   public record Prices(
@@ -332,6 +336,9 @@ public record OperatorConfig(
         new Bridge(
             in.flag("bridge.enabled", false, "give the bridge access to project namespaces"),
             in.text("bridge.namespace", "mandala-system", "namespace of its ServiceAccount")),
+        new Market(
+            in.names("market.projects", "projects in which the market may create jobs"),
+            in.text("market.namespace", "mandala-system", "namespace of its ServiceAccount")),
         new Prices(
             in.longBetween("prices.cpuPerCore5Min", 0, 1L << 40, 1000, "satoshis per core"),
             in.longBetween("prices.memoryPerGb5Min", 0, 1L << 40, 500, "satoshis per GiB"),

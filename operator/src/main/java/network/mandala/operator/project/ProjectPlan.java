@@ -86,9 +86,7 @@ sealed interface ProjectPlan {
           ProjectSecrets.desiredTrust(name, Namespaces.ofProject(name), settings.trustBundle()));
     }
     children.add(ProjectNamespace.desiredAccount(name, Namespaces.ofProject(name)));
-    if (settings.config().bridge().enabled()) {
-      children.add(ProjectBridge.desired(name, settings.config().bridge()));
-    }
+    children.addAll(ProjectBindings.desired(name, settings.config()));
     if (observed.builds().needed()
         || observed.builds().namespace() instanceof Observed.NamespaceState.Ours) {
       children.addAll(builds(observed, credentials, settings));

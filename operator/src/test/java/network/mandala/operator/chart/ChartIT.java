@@ -69,6 +69,8 @@ class ChartIT {
         "--set",
         "gateway.enabled=true,gateway.runner.allowMock=true",
         "--set",
+        "network.enabled=true",
+        "--set",
         "gateway.router.anybody=true",
         "--set",
         "gateway.node.existingSecret=gateway,gateway.node.endpoint=https://infer.example.com",
@@ -229,8 +231,14 @@ class ChartIT {
             .filter(object -> object.path("kind").asText().endsWith("Role"))
             .toList();
 
-    // The gateway is not in the least installation.
-    assertThat(roles).hasSize(installation == Installation.LEAST ? 8 : 10);
+    // The gateway and the market have two each.
+    assertThat(roles)
+        .hasSize(
+            switch (installation) {
+              case LEAST -> 8;
+              case LOCAL_CLUSTER -> 10;
+              case EVERYTHING -> 12;
+            });
     for (var role : roles) {
       for (var rule : role.path("rules")) {
         assertThat(words(rule, "apiGroups")).doesNotContain("*");
@@ -239,7 +247,8 @@ class ChartIT {
             .doesNotContain("*", "escalate", "impersonate", "deletecollection");
         if (words(rule, "verbs").contains("bind")) {
           assertThat(words(rule, "verbs")).containsExactly("bind");
-          assertThat(words(rule, "resourceNames")).containsExactly("mandala-bridge-tenant");
+          assertThat(words(rule, "resourceNames"))
+              .containsExactly("mandala-bridge-tenant", "mandala-market-tenant");
           continue;
         }
         assertThat(words(rule, "resources"))
@@ -293,6 +302,9 @@ class ChartIT {
         new ArrayList<>(List.of("mandala-operator", "mandala-activator", "mandala-bridge"));
     if (installation != Installation.LEAST) {
       watching.add("mandala-gateway");
+    }
+    if (installation == Installation.EVERYTHING) {
+      watching.add("mandala-market");
     }
     assertThat(withToken).containsExactlyInAnyOrderElementsOf(watching);
   }

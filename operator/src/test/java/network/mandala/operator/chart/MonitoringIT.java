@@ -50,7 +50,7 @@ class MonitoringIT {
             "--set",
             VALUES,
             "--set",
-            "gateway.enabled=true,billing.prometheus.url=http://p.example");
+            "gateway.enabled=true,network.enabled=true,billing.prometheus.url=http://p.example");
     rules = Helm.named(objects, "PrometheusRule", "mandala").path("spec");
   }
 

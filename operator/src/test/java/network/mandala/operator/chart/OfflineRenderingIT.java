@@ -25,7 +25,8 @@ class OfflineRenderingIT {
   @RegisterExtension static final ApiServer API = ApiServer.shared();
 
   private static final String NAMESPACE = "offline-rendering";
-  private static final String VALUES = "domain=a.example,gateway.enabled=true,crds.install=false";
+  private static final String VALUES =
+      "domain=a.example,gateway.enabled=true,network.enabled=true,crds.install=false";
 
   private static List<JsonNode> first;
   private static List<JsonNode> second;
@@ -59,6 +60,7 @@ class OfflineRenderingIT {
     "mandala-registry, registry.uploadKey",
     "mandala-bridge-session, bridge.session",
     "mandala-gateway-key, gateway.node",
+    "mandala-network-key, network.key",
     "mandala-receipt-key, jobs.receiptKey"
   })
   void aKeyIsReplacedOnlyAfterItsSecretIsDeleted(String name, String value) {

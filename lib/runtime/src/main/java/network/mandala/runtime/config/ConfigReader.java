@@ -158,6 +158,10 @@ public final class ConfigReader {
     return read(new ConfigKey(key, "none", meaning), Values::ports, List.of());
   }
 
+  public List<String> texts(String key, String meaning) {
+    return read(new ConfigKey(key, "none", meaning), Values::texts, List.of());
+  }
+
   /** Names of Projects, or of other objects of the cluster. */
   public List<String> names(String key, String meaning) {
     return read(new ConfigKey(key, "none", meaning), Values::names, List.of());

@@ -32,8 +32,12 @@ final class Values {
 
   private Values() {}
 
+  static List<String> texts(Object value) {
+    return list(value).stream().map(String::valueOf).toList();
+  }
+
   static List<String> names(Object value) {
-    var names = list(value).stream().map(String::valueOf).toList();
+    var names = texts(value);
     if (!names.stream().allMatch(name -> name.matches("[a-z0-9]([-a-z0-9.]*[a-z0-9])?"))) {
       throw new IllegalArgumentException("must hold names such as models");
     }

@@ -1,0 +1,2 @@
+/** Watches the Runners, and the Projects that pay with their jobs. */
+package network.mandala.market.cluster;

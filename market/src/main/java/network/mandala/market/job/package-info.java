@@ -1,0 +1,2 @@
+/** Runs the network's jobs as InferenceJobs, and reads their results back. */
+package network.mandala.market.job;

@@ -1,0 +1,49 @@
+package network.mandala.market;
+
+import static network.mandala.market.policy.ARequest.CUSTOMER;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MarketConfigTest {
+
+  /** The chart's tests keep it current. */
+  private static final Path FILE = Path.of("src", "test", "resources", "chart", "market.yaml");
+
+  @Test
+  void readsWhatTheChartWrites() throws IOException {
+    var config = MarketConfig.load(FILE, Map.of());
+
+    assertThat(config.provider().name()).isEqualTo("a.example");
+    assertThat(config.provider().gpus()).containsExactly("nvidia.com/gpu");
+    assertThat(config.peering().bootstrapPeers()).containsExactly("/dns4/peer.example/tcp/4001");
+    assertThat(config.policy().minPriceSatoshis()).isEqualTo(1_000_000);
+    assertThat(config.policy().projects()).containsExactly("acme", "network");
+  }
+
+  @Test
+  void aPayerIsNamedByItsPeerIdOrItsPublicKey() throws IOException {
+    for (var name : new String[] {CUSTOMER.text(), CUSTOMER.publicKey().orElseThrow().hex()}) {
+      var environment = Map.of("MANDALA_CONFIG_POLICY_PAYERS", "{%s: acme}".formatted(name));
+
+      assertThat(MarketConfig.load(FILE, environment).policy().payers())
+          .isEqualTo(Map.of(CUSTOMER, "acme"));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "POLICY_PAYERS, '{alice: acme}', 'policy.payers: the payer of project acme is neither'",
+    "NAME, 'two words', 'name: must be'"
+  })
+  void namesWhatIsWrong(String variable, String value, String message) {
+    assertThatThrownBy(() -> MarketConfig.load(FILE, Map.of("MANDALA_CONFIG_" + variable, value)))
+        .hasMessageContaining(message);
+  }
+}

@@ -1,0 +1,86 @@
+package network.mandala.market;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import network.mandala.market.job.Supply;
+import network.mandala.network.message.ProviderOffering;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class OfferingIT {
+  private static final String BRIDGE_KEY = "02" + "ab".repeat(32);
+
+  private HttpServer bridge;
+  private Path prices;
+  private Offering offering;
+
+  @BeforeEach
+  void start(@TempDir Path folder) throws IOException {
+    bridge = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    bridge.createContext(
+        "/api/v1/public",
+        exchange -> {
+          try (exchange) {
+            exchange.sendResponseHeaders(200, 0);
+            var body = "{\"nodeId\": \"%s\"}".formatted(BRIDGE_KEY);
+            exchange.getResponseBody().write(body.getBytes(UTF_8));
+          }
+        });
+    bridge.start();
+    prices = folder.resolve("prices.json");
+    offering =
+        new Offering(
+            new MarketConfig.Provider(
+                "a.example",
+                "",
+                "1",
+                URI.create("https://bridge.a.example"),
+                URI.create("http://127.0.0.1:" + bridge.getAddress().getPort()),
+                prices,
+                List.of("nvidia.com/gpu")));
+  }
+
+  @AfterEach
+  void stop() {
+    offering.close();
+    bridge.stop(0);
+  }
+
+  @Test
+  void agentsAreOfferedOnceThereIsAPriceListAndFollowItsChanges() throws IOException {
+    assertThat(refreshed().hostsAgents()).isFalse();
+
+    Files.writeString(prices, "{\n  \"version\": 1\n}");
+    assertThat(refreshed())
+        .extracting(ProviderOffering::bridgeUrl, ProviderOffering::bridgeIdentityKey)
+        .containsExactly("https://bridge.a.example", BRIDGE_KEY);
+
+    Files.writeString(prices, "{\"version\": 2}");
+    bridge.stop(0);
+    assertThat(refreshed())
+        .extracting(ProviderOffering::priceList, ProviderOffering::bridgeIdentityKey)
+        .containsExactly("{\"version\":2}", BRIDGE_KEY);
+  }
+
+  @Test
+  void aPriceListThatPeersWouldDropIsLeftOut() throws IOException {
+    Files.writeString(prices, "{\"prices\": \"%s\"}".formatted("x".repeat(8192)));
+
+    assertThat(refreshed().hostsAgents()).isFalse();
+  }
+
+  private ProviderOffering refreshed() {
+    offering.refresh();
+    return offering.of(new Supply(List.of(), 0, 32, 0, false, 0));
+  }
+}
