@@ -21,7 +21,13 @@ record IdentityKeys(KubernetesClient client, String namespace) {
   private static final String GENERATED = "mandala.network/override-value";
 
   private static final Map<String, String> ENABLED_BY =
-      Map.of("installation", "ledger.enabled", "gateway", "gateway.enabled");
+      Map.of(
+          "installation",
+          "ledger.enabled",
+          "gateway",
+          "gateway.enabled",
+          "network",
+          "network.enabled");
 
   Map<String, String> read() {
     var keys = new TreeMap<String, String>();
@@ -66,6 +72,7 @@ record IdentityKeys(KubernetesClient client, String namespace) {
     names.put("installation", LedgerAccess.nodeKeySecret(client, namespace));
     names.put("jobs", mounted("mandala-operator", "receipt-key"));
     names.put("gateway", mounted("mandala-gateway", "key"));
+    names.put("network", mounted("mandala-market", "key"));
     var secrets = new TreeMap<String, Secret>();
     names.forEach(
         (purpose, name) ->

@@ -24,7 +24,7 @@ record RestoreState(KubernetesClient client, String namespace) {
   private static final String PHASE = "phase";
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
   private static final List<String> COMPONENTS =
-      List.of("operator", "billing", "bridge", "gateway", "activator");
+      List.of("operator", "billing", "bridge", "gateway", "market", "activator");
 
   enum Phase {
     NOT_STARTED,
