@@ -35,12 +35,13 @@ final class BackgroundInstall {
     return checkout.logs().resolve("complete.log");
   }
 
-  void start(List<Path> values) {
+  /** Starts it with these options of {@code mandala up}. */
+  void start(List<String> options) {
     // A session of its own: it goes on when the terminal is closed.
     var command =
         new ArrayList<>(
             List.of("setsid", checkout.root().resolve("mandala").toString(), "up", OPTION));
-    values.forEach(file -> command.addAll(List.of("--values", file.toAbsolutePath().toString())));
+    command.addAll(options);
     try {
       Files.createDirectories(checkout.logs());
       var process =

@@ -42,6 +42,7 @@ final class ClusterCheck {
       deployment("billing").ifPresent(parts::add);
       deployment("bridge").ifPresent(parts::add);
       deployment("gateway").ifPresent(parts::add);
+      deployment("market").ifPresent(parts::add);
       if (parts.get(1).healthy()) {
         parts.add(
             resources(

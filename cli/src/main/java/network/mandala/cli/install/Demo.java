@@ -13,6 +13,7 @@ import network.mandala.cli.follow.ResourceWaiter;
 import network.mandala.cli.ledger.LedgerAccess;
 import network.mandala.cli.ledger.LedgerFailure;
 import network.mandala.cli.model.Models;
+import network.mandala.cli.preflight.ChartValues;
 import network.mandala.cli.process.Checkout;
 import network.mandala.cli.project.Projects;
 import network.mandala.cli.runner.RequestedRunner;
@@ -109,6 +110,18 @@ final class Demo {
             .run(PROJECT, AGENT, checkout.root().resolve("examples/hello-node"), AGENT_TIMEOUT);
     tellBalance(new Projects(client, console).get(PROJECT));
     return url;
+  }
+
+  /** Creates the project on whose balance the market runs the jobs of unknown payers, if any. */
+  void createPostpaidProject(KubernetesClient client, ChartValues values) {
+    var name = values.text("network.policy.postpaidProject");
+    if (values.at("network.enabled").asBoolean(false)
+        && !name.isEmpty()
+        && client.resources(Project.class).withName(name).get() == null) {
+      var projects = new Projects(client, console);
+      console.progress("creating the project " + name);
+      projects.awaitReady(projects.apply(name, Map.of()), PROJECT_TIMEOUT);
+    }
   }
 
   /** Serves the first model. */

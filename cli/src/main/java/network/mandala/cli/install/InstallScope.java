@@ -2,6 +2,8 @@ package network.mandala.cli.install;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import network.mandala.cli.preflight.ChartValues;
 
 /** How much of Mandala an installation has. */
 enum InstallScope {
@@ -15,7 +17,8 @@ enum InstallScope {
           "edge", Map.of("enabled", false),
           "billing", Map.of("prometheus", Map.of("url", "")),
           "bridge", Map.of("enabled", false),
-          "gateway", Map.of("enabled", false))),
+          "gateway", Map.of("enabled", false),
+          "network", Map.of("enabled", false))),
 
   ALL(
       List.of("operator", "builder", "activator", "billing", "bridge", "gateway", "runner"),
@@ -35,6 +38,13 @@ enum InstallScope {
   /** The names of our own images that it needs. */
   List<String> images() {
     return images;
+  }
+
+  /** The same with the market's, if the values enable it: it takes minutes to compile. */
+  List<String> images(ChartValues given) {
+    return this == ALL && given.at("network.enabled").asBoolean(false)
+        ? Stream.concat(images.stream(), Stream.of("market")).toList()
+        : images;
   }
 
   /** What agents and frontends are built on, as dev/local-cluster/ names it. */

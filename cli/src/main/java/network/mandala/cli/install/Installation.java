@@ -12,6 +12,7 @@ import network.mandala.cli.console.Console;
 import network.mandala.cli.console.Failure;
 import network.mandala.cli.image.RegistryAdministrator;
 import network.mandala.cli.infer.OwnKey;
+import network.mandala.cli.preflight.ChartValues;
 import network.mandala.cli.process.Checkout;
 import network.mandala.cli.process.ProgramRunner;
 import network.mandala.cluster.Cluster;
@@ -82,7 +83,7 @@ public final class Installation {
 
   private void installFromHere(
       Cluster cluster, KubernetesClient client, InstallScope parts, List<Path> values) {
-    var own = OwnImages.build(checkout, runner, parts.images());
+    var own = OwnImages.build(checkout, runner, parts.images(ChartValues.load(values)));
     var caller = Map.of(OwnKey.npub(console), Demo.PROJECT);
     var helm = new HelmRelease(checkout, runner);
     try (var release = helm.values(cluster, parts, List.of(own), caller, values)) {
@@ -99,6 +100,7 @@ public final class Installation {
       if (!isFilled) {
         fillRegistry(cluster, client, parts, own);
       }
+      new Demo(checkout, console).createPostpaidProject(client, ChartValues.load(release.files()));
     }
   }
 

@@ -5,10 +5,12 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import network.mandala.cli.connection.ClusterOption;
 import network.mandala.cli.console.Console;
 import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.OutputOption;
+import network.mandala.cli.preflight.ChartValues;
 import network.mandala.cli.process.Checkout;
 import network.mandala.cluster.Cluster;
 import picocli.CommandLine.Command;
@@ -34,7 +36,13 @@ public final class UpCommand implements Runnable {
       names = {"-f", "--values"},
       paramLabel = "FILE",
       description = "Additional chart values; may be repeated.")
-  private List<Path> values = List.of();
+  private List<Path> valueFiles = List.of();
+
+  @Option(
+      names = "--set",
+      paramLabel = "KEY=VALUE",
+      description = "One chart value, such as network.enabled=true; may be repeated.")
+  private List<String> assignments = List.of();
 
   @Option(names = "--no-demo", description = "Skip the sample agent and model.")
   private boolean withoutDemo;
@@ -48,7 +56,17 @@ public final class UpCommand implements Runnable {
   @Override
   public void run() {
     var checkout = Checkout.find();
-    requireFiles(values);
+    requireFiles(valueFiles);
+    try (var values = new ReleaseValues()) {
+      valueFiles.forEach(values::add);
+      if (!assignments.isEmpty()) {
+        values.add("set.yaml", ChartValues.parse(assignments).asMap());
+      }
+      up(checkout, values.files());
+    }
+  }
+
+  private void up(Checkout checkout, List<Path> values) {
     var console = output.console();
     var installation = new Installation(checkout, console);
     var cluster = installation.cluster(this.cluster.select(checkout));
@@ -60,7 +78,8 @@ public final class UpCommand implements Runnable {
       installation.install(cluster, values);
       tellNextStep(console, cluster);
     } else {
-      tellReady(console, cluster, installWithDemo(checkout, console, installation, cluster));
+      tellReady(
+          console, cluster, installWithDemo(checkout, console, installation, cluster, values));
     }
   }
 
@@ -68,7 +87,11 @@ public final class UpCommand implements Runnable {
   private record Result(String url, BackgroundInstall completion) {}
 
   private Result installWithDemo(
-      Checkout checkout, Console console, Installation installation, Cluster cluster) {
+      Checkout checkout,
+      Console console,
+      Installation installation,
+      Cluster cluster,
+      List<Path> values) {
     var demo = new Demo(checkout, console);
     var completion = new BackgroundInstall(checkout);
     if (installation.isInstalled(cluster)) {
@@ -81,8 +104,15 @@ public final class UpCommand implements Runnable {
     }
     installation.installForFirstAgent(cluster, values);
     var url = demo.runAgent(cluster);
-    completion.start(values);
+    completion.start(valueOptions());
     return new Result(url, completion);
+  }
+
+  private List<String> valueOptions() {
+    return Stream.concat(
+            valueFiles.stream().map(file -> "--values=" + file.toAbsolutePath()),
+            assignments.stream().map(assignment -> "--set=" + assignment))
+        .toList();
   }
 
   private static void tellNextStep(Console console, Cluster cluster) {

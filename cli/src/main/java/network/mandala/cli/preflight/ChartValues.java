@@ -45,6 +45,24 @@ public final class ChartValues {
     return new ChartValues(merged);
   }
 
+  /** From {@code dotted.path=VALUE}, where the value is YAML. Later ones take precedence. */
+  public static ChartValues parse(List<String> assignments) {
+    var values = EMPTY;
+    for (var assignment : assignments) {
+      var parts = assignment.split("=", 2);
+      if (parts.length < 2 || !parts[0].matches("[\\w-]+(\\.[\\w-]+)*")) {
+        throw new Failure("--set needs KEY=VALUE, such as network.enabled=true");
+      }
+      try {
+        var value = new YAMLMapper().readTree(parts[1]);
+        values = values.with(Map.of(parts[0], value.isMissingNode() ? "" : value));
+      } catch (IOException e) {
+        throw new Failure("--set %s: the value is not valid YAML".formatted(parts[0]), e);
+      }
+    }
+    return values;
+  }
+
   /** The value at a dotted path; a missing node if there is none. */
   public JsonNode at(String path) {
     return tree.at("/" + path.replace('.', '/'));
