@@ -77,7 +77,7 @@ final class TestRun {
         steps.install(
             "installation",
             () -> {
-              installation.install(cluster, List.of());
+              installation.install(cluster, testValues(cluster));
               cluster.provideLanguages(List.of(), console::progressOfScript);
               steps.prepareForTests(cluster);
             }));
@@ -89,6 +89,13 @@ final class TestRun {
       results.add(steps.lifecycle());
     }
     return results;
+  }
+
+  /** Set from the start, so that no test upgrades the release. A provider's is left as it is. */
+  private List<Path> testValues(Cluster cluster) {
+    return cluster.facts().ownNetwork()
+        ? List.of(checkout.root().resolve("cli/src/test/resources/e2e/network-values.yaml"))
+        : List.of();
   }
 
   /** Surefire's tests alone. */

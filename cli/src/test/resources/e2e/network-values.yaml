@@ -1,0 +1,6 @@
+# What the test installation has beyond ./mandala up. The payer's key is in OpenNetworkIT.
+network:
+  enabled: true
+  policy:
+    payers:
+      fd1724385aa0c75b64fb78cd602fa1d991fdebf76b13c58ed702eac835e9f618: t-prepaid
