@@ -24,7 +24,6 @@ public record Announce(
     int peerCount)
     implements Message {
   static final int MAX_ADDRESSES = 16;
-  static final int MAX_MODELS = 100;
   private static final int MAX_GPUS = 64;
   private static final double BYTES_PER_GB = 1L << 30;
 
@@ -58,7 +57,7 @@ public record Announce(
             .put("uptime_seconds", uptime.toSeconds())
             .put("peer_count", peerCount);
     body.set("addresses", Members.array(addresses, MAX_ADDRESSES));
-    body.set("available_models", Members.array(models, MAX_MODELS));
+    body.set("available_models", Members.array(models, ProviderOffering.MAX_MODELS));
     body.putArray("payment_preferences").add("sat");
     var capabilities =
         body.putObject("capabilities")

@@ -31,7 +31,7 @@ public final class ExecutionManifest {
             .put("issued_at", issuedAt.getEpochSecond());
     manifest
         .putObject("policies")
-        .set("models_allowed", Members.array(models, Announce.MAX_MODELS));
+        .set("models_allowed", Members.array(models, ProviderOffering.MAX_MODELS));
     manifest.putObject("capabilities").putArray("execution_modes").add("batch").add("session");
     return Signatures.signManifest(manifest, key);
   }

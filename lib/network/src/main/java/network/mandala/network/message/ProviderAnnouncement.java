@@ -70,7 +70,7 @@ public record ProviderAnnouncement(
             .put("price_list", offering.priceList())
             .put("uptime_seconds", uptime.toSeconds());
     var models = body.putArray("models");
-    for (var model : offering.models().stream().limit(Announce.MAX_MODELS).toList()) {
+    for (var model : offering.models().stream().limit(ProviderOffering.MAX_MODELS).toList()) {
       models
           .addObject()
           .put("id", model.id())

@@ -13,10 +13,21 @@ import java.util.List;
  * @param priceList the ledger's price list as JSON; null unless it hosts agents
  */
 public record ProviderOffering(
-    String name, String region, String bridgeUrl, String bridgeIdentityKey, List<Model> models, List<String> gpus, String priceList, FreeCapacity free) {
+    String name,
+    String region,
+    String bridgeUrl,
+    String bridgeIdentityKey,
+    List<Model> models,
+    List<String> gpus,
+    String priceList,
+    FreeCapacity free) {
+
+  /** How many models a message lists. */
+  static final int MAX_MODELS = 100;
 
   /** Prices are millisatoshis per 1000 tokens, or per 1000 seconds. */
-  public record Model(String id, long inputMillisatoshis, long outputMillisatoshis, long timeMillisatoshis) {}
+  public record Model(
+      String id, long inputMillisatoshis, long outputMillisatoshis, long timeMillisatoshis) {}
 
   /**
    * @param cpuMillicores left for agents; null if it does not say
