@@ -85,11 +85,6 @@
       <dependencies>
         <dependency>
           <groupId>network.mandala</groupId>
-          <artifactId>mandala-network</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>network.mandala</groupId>
           <artifactId>mandala-p2p</artifactId>
           <type>test-jar</type>
         </dependency>
