@@ -36,6 +36,8 @@ final class StartCommand extends PeerCommand {
         .name("preload")
         .daemon()
         .start(() -> Ed25519PrivateKey.generate(new SecureRandom()));
+    // llama-server may close a connection after a stream, just as the next call reuses it.
+    System.setProperty("jdk.httpclient.enableAllMethodRetry", "true");
     var config = SettingOptions.load(command);
     PeerLogging.install(
         config.text(Setting.LOG_LEVEL),

@@ -45,6 +45,8 @@ class OfferBenchmark {
 
   @Test
   void startAndFirstToken() throws Exception {
+    // llama-server may close a connection after a stream, just as the next call reuses it.
+    System.setProperty("jdk.httpclient.enableAllMethodRetry", "true");
     var model = model();
     var starts = new ArrayList<Long>();
     for (int run = 0; run < RUNS; run++) {
