@@ -6,22 +6,33 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import network.mandala.crds.job.InferenceJob;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
+import network.mandala.network.LocalPeer;
 import network.mandala.network.job.JobKey;
+import network.mandala.network.message.MessageType;
+import network.mandala.network.message.Receipt;
+import network.mandala.p2p.HostSettings;
+import network.mandala.p2p.KeyFile;
+import network.mandala.p2p.P2pProcess;
+import network.mandala.p2p.P2pProgram;
 import network.mandala.p2p.PeerId;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -41,6 +52,12 @@ class OpenNetworkIT {
       """
       {"public_key": "fd1724385aa0c75b64fb78cd602fa1d991fdebf76b13c58ed702eac835e9f618",
        "secret_key": "0909090909090909090909090909090909090909090909090909090909090909"}
+      """;
+  private static final String SESSION =
+      """
+      {"job_id": "session-1", "model": "tiny", "reward": 500, "currency": "sat", "mode": "session",
+       "requirements": {}, "policy_refs": [], "input_data": "hello", "max_tokens": 12,
+       "session": {"session_id": "s1", "max_tokens_per_window": 1}}
       """;
   private static final Pattern UNCLAIMED = Pattern.compile("nobody claimed|no provider announces");
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -118,6 +135,44 @@ class OpenNetworkIT {
     TestCluster.awaitDeployment("mandala-market");
   }
 
+  /** The command line offers no sessions, so the test is the peer. */
+  @Test
+  void aSessionHasAReceiptForEachWindowAndOneForAll() throws Exception {
+    var keyFile = home.resolve("key.json");
+    var key = KeyFile.loadOrCreate(keyFile);
+    var settings = HostSettings.of(P2pProgram.find(), keyFile, List.of(), List.of(address));
+    var receipts = new CopyOnWriteArrayList<Receipt>();
+    try (var host = P2pProcess.start(settings)) {
+      var peer = LocalPeer.join(host, key, Clock.systemUTC());
+      peer.gossip()
+          .addListener(
+              message -> {
+                if (message instanceof Receipt receipt && receipt.isFor(host.id())) {
+                  receipts.add(receipt);
+                }
+              });
+
+      // Repeated offers make one job. The final receipt may overtake those of the windows.
+      TestCluster.await()
+          .pollInterval(Duration.ofSeconds(1))
+          .untilAsserted(
+              () -> {
+                peer.gossip().publish(MessageType.WORK_OFFER, (ObjectNode) JSON.readTree(SESSION));
+
+                var whole = receipts.stream().filter(Receipt::isCompleted).toList();
+                var windows = receipts.stream().filter(receipt -> !receipt.isFinal()).toList();
+                assertThat(whole).hasSize(1);
+                assertThat(windows).isNotEmpty();
+                assertThat(sum(windows, "output_tokens")).isEqualTo(sum(whole, "output_tokens"));
+                assertThat(sum(windows, "cost_satoshis")).isEqualTo(sum(whole, "cost_satoshis"));
+              });
+    }
+  }
+
+  private static long sum(List<Receipt> receipts, String member) {
+    return receipts.stream().mapToLong(receipt -> receipt.body().path(member).asLong()).sum();
+  }
+
   @Test
   void theProviderIsListedWithItsModelAndItsPricesForAgents() {
     TestCluster.await()
@@ -155,15 +210,21 @@ class OpenNetworkIT {
     return mandala(Map.of("XDG_CONFIG_HOME", home.toString()), arguments.toArray(String[]::new));
   }
 
+  /** The hold takes the price out of the balance, and the capture returns what was not used. */
   private static void assertChargedOnce(String project, InferenceJob job, JsonNode purchase)
       throws IOException {
-    var entries = mandala("ledger", "entries", project, "--kind", "capture", "-o", "json").ok();
+    var entries =
+        JSON.readTree(mandala("ledger", "entries", project, "-o", "json").ok())
+            .valueStream()
+            .filter(entry -> entry.toString().contains(job.getMetadata().getUid()))
+            .toList();
 
-    assertThat(JSON.readTree(entries))
-        .filteredOn(entry -> entry.path("reason").asText().endsWith(job.getMetadata().getUid()))
-        .map(entry -> Math.abs(entry.path("satoshis").asLong()))
-        .containsExactly(purchase.path("costSatoshis").asLong())
-        .doesNotContain(0L);
+    assertThat(entries)
+        .map(entry -> entry.path("kind").asText())
+        .containsExactly("capture", "hold");
+    assertThat(-entries.stream().mapToLong(entry -> entry.path("satoshis").asLong()).sum())
+        .isPositive()
+        .isEqualTo(purchase.path("costSatoshis").asLong());
   }
 
   private static Resource<InferenceJob> job(String project, JsonNode purchase) {
