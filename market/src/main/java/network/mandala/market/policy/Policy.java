@@ -88,6 +88,9 @@ public record Policy(
           "The reward is %d satoshis. Offer at least %d.".formatted(request.maxSatoshis(), price));
     }
     requireRoom(request, project, observed.jobs());
+    if (terms == Terms.POSTPAID && !payers.isEmpty()) {
+      requireRoomForStrangers(observed.jobs());
+    }
     requireFunds(project, terms, price, observed);
     return new Acceptance(project, new Quote(price, terms));
   }
@@ -124,6 +127,14 @@ public record Policy(
     }
     if (count(jobs, job -> job.project().equals(project)) >= limits.storedJobs()) {
       throw new JobRefused(OVERLOADED, "This provider stores no more jobs now. Try again later.");
+    }
+  }
+
+  /** Keys cost nothing, so the limit per payer does not keep strangers from filling the queue. */
+  private void requireRoomForStrangers(List<StoredJob> jobs) throws JobRefused {
+    if (count(jobs, job -> job.isUnfinished() && job.project().equals(postpaidProject))
+        >= Math.ceilDiv(limits.jobs(), 2)) {
+      throw new JobRefused(QUEUE_FULL, "The queue for postpaid jobs is full. Try again later.");
     }
   }
 

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import network.mandala.network.job.JobRefused;
 import network.mandala.network.job.JobState;
+import network.mandala.p2p.PeerId;
 import network.mandala.scheduler.job.RunnerCandidate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -162,6 +163,15 @@ class PolicyTest {
     jobs.add(new StoredJob(CUSTOMER, "acme", other, 52));
 
     assertThat(decide(offer().by(CUSTOMER))).isEqualTo(expected);
+  }
+
+  @Test
+  void strangersLeaveHalfOfTheQueueToKnownPayers() {
+    var another = new PeerId("1".repeat(32));
+    jobs.addAll(Collections.nCopies(2, new StoredJob(another, "network", JobState.PENDING, 1)));
+
+    assertThat(decide(offer())).isEqualTo("QUEUE_FULL");
+    assertThat(decide(offer().by(CUSTOMER))).isEqualTo("acme prepaid 52");
   }
 
   @Test
