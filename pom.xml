@@ -77,7 +77,7 @@
     <josdk.version>5.2.3</josdk.version>
     <josdk-webhooks.version>3.0.0</josdk-webhooks.version>
     <json-canonicalization.version>1.1</json-canonicalization.version>
-    <!-- Version 3 needs Jackson 3. -->
+    <!-- Version 3 needs Jackson 3. Not managed, because CycloneDX needs version 1. -->
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <junit.version>5.13.4</junit.version>
     <logback.version>1.5.20</logback.version>
@@ -297,11 +297,6 @@
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
         <version>${logback.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.networknt</groupId>
-        <artifactId>json-schema-validator</artifactId>
-        <version>${json-schema-validator.version}</version>
       </dependency>
       <dependency>
         <groupId>com.github.ben-manes.caffeine</groupId>

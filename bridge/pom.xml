@@ -91,6 +91,7 @@
       <!-- What the bridge answers is held against the document that clients are given. -->
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>
+      <version>${json-schema-validator.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
