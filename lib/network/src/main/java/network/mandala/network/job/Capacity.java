@@ -9,7 +9,14 @@ import java.util.List;
  * @param queueSize its unfinished jobs
  * @param maxContextLength in tokens; the largest of its models
  */
-public record Capacity(List<String> models, int queueCapacity, int queueSize, boolean accepting, int maxContextLength, List<Gpu> gpus, Load load) {
+public record Capacity(
+    List<String> models,
+    int queueCapacity,
+    int queueSize,
+    boolean accepting,
+    int maxContextLength,
+    List<Gpu> gpus,
+    Load load) {
 
   /**
    * @param memoryGb 0 if unknown

@@ -15,8 +15,16 @@ import java.util.List;
  * @param published whether {@link JobExecutor#markPublished} was called
  */
 public record Job(
-    JobRequest request, Terms terms, JobState state, Instant submittedAt, Instant startedAt, Instant completedAt,
-    List<Usage> windows, Usage usage, String error, boolean published) {
+    JobRequest request,
+    Terms terms,
+    JobState state,
+    Instant submittedAt,
+    Instant startedAt,
+    Instant completedAt,
+    List<Usage> windows,
+    Usage usage,
+    String error,
+    boolean published) {
 
   public Job {
     windows = List.copyOf(windows);

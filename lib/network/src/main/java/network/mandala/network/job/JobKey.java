@@ -10,6 +10,7 @@ public record JobKey(PeerId payer, String jobId) {
 
   /** 32 hexadecimal digits that identify the job, for names of files and resources. */
   public String digest() {
-    return HexFormat.of().formatHex(Sha256.of((payer + "/" + jobId).getBytes(StandardCharsets.UTF_8)), 0, 16);
+    return HexFormat.of()
+        .formatHex(Sha256.of((payer + "/" + jobId).getBytes(StandardCharsets.UTF_8)), 0, 16);
   }
 }

@@ -1,7 +1,5 @@
 package network.mandala.network.job;
 
-
-
 /** A provider does not take a job. The message is sent to the payer. */
 public final class JobRefused extends Exception {
   private static final long serialVersionUID = 1L;

@@ -13,8 +13,16 @@ import java.util.List;
  * @param signed whether the payer signed these terms and the deadline, so they cannot be replayed
  */
 public record JobRequest(
-    JobKey key, String model, long maxSatoshis, int inputBytes, int maxTokens, Requirements requirements,
-    List<String> policyRefs, Session session, Instant deadline, boolean signed) {
+    JobKey key,
+    String model,
+    long maxSatoshis,
+    int inputBytes,
+    int maxTokens,
+    Requirements requirements,
+    List<String> policyRefs,
+    Session session,
+    Instant deadline,
+    boolean signed) {
 
   public static final int MAX_INPUT_BYTES = 512 * 1024;
   public static final int DEFAULT_MAX_TOKENS = 256;
@@ -24,10 +32,30 @@ public record JobRequest(
   }
 
   public JobRequest withMaxSatoshis(long satoshis) {
-    return new JobRequest(key, model, satoshis, inputBytes, maxTokens, requirements, policyRefs, session, deadline, signed);
+    return new JobRequest(
+        key,
+        model,
+        satoshis,
+        inputBytes,
+        maxTokens,
+        requirements,
+        policyRefs,
+        session,
+        deadline,
+        signed);
   }
 
   public JobRequest withInputBytes(int bytes) {
-    return new JobRequest(key, model, maxSatoshis, bytes, maxTokens, requirements, policyRefs, session, deadline, signed);
+    return new JobRequest(
+        key,
+        model,
+        maxSatoshis,
+        bytes,
+        maxTokens,
+        requirements,
+        policyRefs,
+        session,
+        deadline,
+        signed);
   }
 }

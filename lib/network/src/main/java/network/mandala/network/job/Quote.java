@@ -1,7 +1,5 @@
 package network.mandala.network.job;
 
-
-
 /**
  * A provider's price for a job.
  *

@@ -1,7 +1,5 @@
 package network.mandala.network.job;
 
-
-
 /**
  * The hardware that a job needs. Sizes are 0 if it needs none.
  *

@@ -1,7 +1,5 @@
 package network.mandala.network.job;
 
-
-
 /**
  * A job that is receipted window by window. Numbers are 0 if the offer leaves them open.
  *
@@ -9,4 +7,9 @@ package network.mandala.network.job;
  * @param heartbeatIntervalSeconds how often the payer asks about the job; after three missed
  *     intervals the job is canceled
  */
-public record Session(String sessionId, int maxTokensPerWindow, int windowSeconds, String paymentMode, int heartbeatIntervalSeconds) {}
+public record Session(
+    String sessionId,
+    int maxTokensPerWindow,
+    int windowSeconds,
+    String paymentMode,
+    int heartbeatIntervalSeconds) {}

@@ -8,4 +8,11 @@ import java.time.Instant;
  * @param outputsHash SHA-256 of that output in UTF-8, in hexadecimal
  * @param paymentProof the ledger's reference; null without a ledger
  */
-public record Usage(String outputsHash, long inputTokens, long outputTokens, long satoshis, Instant startedAt, Instant completedAt, String paymentProof) {}
+public record Usage(
+    String outputsHash,
+    long inputTokens,
+    long outputTokens,
+    long satoshis,
+    Instant startedAt,
+    Instant completedAt,
+    String paymentProof) {}
