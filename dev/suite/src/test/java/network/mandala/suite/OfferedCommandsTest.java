@@ -21,6 +21,11 @@ class OfferedCommandsTest {
         } else {
           assertThat(command.getSubcommands().keySet()).as(line).contains(word);
           command = command.getSubcommands().get(word);
+          // As picocli does before it parses.
+          var transformer = command.getCommandSpec().modelTransformer();
+          if (transformer != null) {
+            transformer.transform(command.getCommandSpec());
+          }
         }
       }
     }
