@@ -112,7 +112,7 @@ public final class BridgeProcess implements Running {
     var services = new Services(config, secrets, client, database, clock);
     var payments =
         new Payments(
-            secrets.node(),
+            secrets.walletKeys(),
             secrets.sessions(),
             config.payments().prefixLife(),
             verifiers,
@@ -168,7 +168,7 @@ public final class BridgeProcess implements Running {
     var changes = new JdbiChanges(database);
     var progress =
         new DeploymentLogWriter(services.deploymentStore, services.projects, services.logs);
-    var wallet = new WalletJobs(config.wallet(), secrets.node(), verifiers, database, money);
+    var wallet = new WalletJobs(config.wallet(), secrets.walletKeys(), verifiers, database, money);
     var tasks =
         new PeriodicTasks(
             e -> e instanceof LedgerUnavailable || e instanceof KubernetesClientException);

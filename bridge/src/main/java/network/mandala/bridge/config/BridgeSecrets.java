@@ -4,17 +4,31 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
+import network.mandala.bridge.chain.WalletKeys;
 import network.mandala.bridge.session.SessionKeys;
 import network.mandala.identity.bsv.WalletKey;
 import network.mandala.ledger.database.DatabaseSettings;
+import network.mandala.runtime.config.KeyHistory;
 
 /**
  * The bridge's keys and ledger credentials, from mounted files.
  *
  * @param node the installation's identity key
+ * @param history all identity keys since the first rotation
  * @param sessions the keys that sign sessions
  */
-public record BridgeSecrets(WalletKey node, SessionKeys sessions, DatabaseSettings ledger) {
+public record BridgeSecrets(
+    WalletKey node, List<WalletKey> history, SessionKeys sessions, DatabaseSettings ledger) {
+
+  /** Of an installation whose key was never rotated. */
+  public BridgeSecrets(WalletKey node, SessionKeys sessions, DatabaseSettings ledger) {
+    this(node, List.of(), sessions, ledger);
+  }
+
+  public WalletKeys walletKeys() {
+    return new WalletKeys(node, history);
+  }
 
   /**
    * @throws IOException that names the file which is missing or empty
@@ -22,6 +36,7 @@ public record BridgeSecrets(WalletKey node, SessionKeys sessions, DatabaseSettin
   public static BridgeSecrets read(BridgeConfig.Secrets files) throws IOException {
     return new BridgeSecrets(
         WalletKey.parse(text(files.nodeKey())),
+        KeyHistory.loadBeside(files.nodeKey()).stream().map(WalletKey::parse).toList(),
         SessionKeys.parse(text(files.sessionKeys())),
         new DatabaseSettings(
                 text(files.ledger().resolve("url")),

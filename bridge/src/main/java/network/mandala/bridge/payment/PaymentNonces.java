@@ -13,14 +13,16 @@ import network.mandala.identity.bsv.InvalidNonce;
 import network.mandala.identity.bsv.Nonce;
 
 /**
- * Stateless derivation prefixes for payment requests: format (1 byte), expiry (5, seconds), random
- * (10), MAC (32). The MAC also covers caller, project and amount. Use is recorded in the payment's
- * row.
+ * Stateless derivation prefixes for payment requests: format (1 byte), expiry (5, seconds), a piece
+ * of the installation key (4), random (6), MAC (32). The MAC also covers caller, project and
+ * amount. Use is recorded in the payment's row.
  */
 final class PaymentNonces {
   private static final byte FORMAT = 1;
-  private static final int RANDOM_BYTES = 10;
-  private static final int HEAD = 6 + RANDOM_BYTES;
+  private static final int RANDOM_BYTES = 6;
+  private static final int PAYEE_AT = 6;
+  private static final int PAYEE_BYTES = 4;
+  private static final int HEAD = PAYEE_AT + PAYEE_BYTES + RANDOM_BYTES;
   private static final int LENGTH = HEAD + TokenKeys.BYTES;
 
   private final TokenKeys signedTokens;
@@ -42,7 +44,7 @@ final class PaymentNonces {
     FOREIGN
   }
 
-  String issue(PublicKey identity, String projectId, long satoshis) {
+  String issue(PublicKey payee, PublicKey identity, String projectId, long satoshis) {
     long expires = clock.instant().plus(life).getEpochSecond();
     var salt = new byte[RANDOM_BYTES];
     random.nextBytes(salt);
@@ -51,10 +53,26 @@ final class PaymentNonces {
             .put(FORMAT)
             .put((byte) (expires >>> 32))
             .putInt((int) expires)
+            .put(fingerprint(payee))
             .put(salt)
             .array();
     var seal = signedTokens.seal(sealed(head, identity, projectId, satoshis));
     return Nonce.of(ByteBuffer.allocate(LENGTH).put(head).put(seal).array()).text();
+  }
+
+  /** Whether it was issued under this installation key. {@link #check} says if it is authentic. */
+  static boolean names(String prefix, PublicKey payee) {
+    try {
+      var whole = Nonce.parse(prefix, LENGTH, LENGTH).bytes();
+      return Arrays.equals(
+          Arrays.copyOfRange(whole, PAYEE_AT, PAYEE_AT + PAYEE_BYTES), fingerprint(payee));
+    } catch (InvalidNonce e) {
+      return false;
+    }
+  }
+
+  private static byte[] fingerprint(PublicKey key) {
+    return Arrays.copyOfRange(key.point(), 1, 1 + PAYEE_BYTES);
   }
 
   Verdict check(String prefix, PublicKey identity, String projectId, long satoshis) {

@@ -6,10 +6,10 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import network.mandala.bridge.chain.WalletKeys;
 import network.mandala.bridge.log.JdbiProjectLogs;
 import network.mandala.bridge.metric.MoneyMetrics;
 import network.mandala.bridge.session.SessionKeys;
-import network.mandala.identity.bsv.WalletKey;
 import network.mandala.ledger.database.LedgerDatabase;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,7 +28,7 @@ public final class Payments {
    * @param prefixLife how long a payment request is valid
    */
   public Payments(
-      WalletKey node,
+      WalletKeys nodeKeys,
       SessionKeys keys,
       Duration prefixLife,
       Verifiers verifiers,
@@ -43,7 +43,7 @@ public final class Payments {
     this.work = new PaymentWork(payments, verifiers, this::publish);
     this.topUps =
         new TopUps(
-            node,
+            nodeKeys,
             new PaymentNonces(keys.deriveKeys("payment prefix 1"), prefixLife, clock, random),
             payments,
             verifiers,

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.Optional;
 import network.mandala.bridge.chain.InvalidChainData;
 import network.mandala.bridge.chain.SpvProof;
+import network.mandala.bridge.chain.TxOutput;
+import network.mandala.bridge.chain.WalletKeys;
 import network.mandala.bridge.metric.MoneyMetrics;
 import network.mandala.bridge.metric.PaymentResult;
 import network.mandala.crds.project.Network;
@@ -19,7 +21,7 @@ public final class TopUps {
   private static final Duration MAX_WAIT = Duration.ofSeconds(25);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-  private final WalletKey node;
+  private final WalletKeys keys;
   private final PaymentNonces prefixes;
   private final JdbiPayments payments;
   private final Verifiers verifiers;
@@ -27,13 +29,13 @@ public final class TopUps {
   private final MoneyMetrics metrics;
 
   TopUps(
-      WalletKey node,
+      WalletKeys keys,
       PaymentNonces prefixes,
       JdbiPayments payments,
       Verifiers verifiers,
       PaymentWork work,
       MoneyMetrics metrics) {
-    this.node = node;
+    this.keys = keys;
     this.prefixes = prefixes;
     this.payments = payments;
     this.verifiers = verifiers;
@@ -50,7 +52,7 @@ public final class TopUps {
 
   /** The derivation prefix for one payment of this caller to this project. */
   public String ask(PublicKey caller, String projectId, long satoshis) {
-    return prefixes.issue(caller, projectId, satoshis);
+    return prefixes.issue(keys.current().publicKey(), caller, projectId, satoshis);
   }
 
   /**
@@ -107,8 +109,7 @@ public final class TopUps {
           PaymentResult.UNPROVEN, "In test mode, only P2PKH inputs are accepted.");
     }
     var output = evidence.subject().outputs().getFirst();
-    var key = PaymentKeys.received(node.with(caller), paid.prefix(), paid.suffix()).publicKey();
-    if (!java.util.Arrays.equals(output.script(), PaymentKeys.lockingScript(key))) {
+    if (!paysInstallation(output, caller, paid)) {
       throw new PaymentRefused(
           PaymentResult.MISDIRECTED, "The first output does not pay to the key of this request.");
     }
@@ -131,6 +132,21 @@ public final class TopUps {
         required,
         output.satoshis(),
         paid.bytes());
+  }
+
+  /**
+   * A request from before a rotation is paid to the old key. Later ones must not be: whoever has
+   * that key could take the payment back.
+   */
+  private boolean paysInstallation(TxOutput output, PublicKey caller, PaymentHeader paid) {
+    return keys.findOwner(
+            output, key -> PaymentKeys.received(key.with(caller), paid.prefix(), paid.suffix()))
+        .map(WalletKey::publicKey)
+        .filter(
+            payee ->
+                payee.equals(keys.current().publicKey())
+                    || PaymentNonces.names(paid.prefix(), payee))
+        .isPresent();
   }
 
   private void requireFresh(String prefix, PublicKey caller, String projectId, long required) {

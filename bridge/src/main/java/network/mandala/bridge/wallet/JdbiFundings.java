@@ -8,10 +8,10 @@ import java.util.Optional;
 import network.mandala.bridge.chain.Destination;
 import network.mandala.bridge.chain.SignedSpend;
 import network.mandala.bridge.chain.TxOutput;
+import network.mandala.bridge.chain.WalletKeys;
 import network.mandala.crds.project.Network;
 import network.mandala.identity.PublicKey;
 import network.mandala.identity.bsv.PaymentKeys;
-import network.mandala.identity.bsv.WalletKey;
 import network.mandala.ledger.database.LedgerDatabase;
 import network.mandala.ledger.journal.JdbiTopUps;
 import network.mandala.ledger.money.Satoshis;
@@ -28,12 +28,12 @@ final class JdbiFundings {
   private static final int CHANGE = 1;
 
   private final LedgerDatabase database;
-  private final WalletKey node;
+  private final WalletKeys keys;
   private final SecureRandom random;
 
-  JdbiFundings(LedgerDatabase database, WalletKey node, SecureRandom random) {
+  JdbiFundings(LedgerDatabase database, WalletKeys keys, SecureRandom random) {
     this.database = database;
-    this.node = node;
+    this.keys = keys;
     this.random = random;
   }
 
@@ -73,7 +73,7 @@ final class JdbiFundings {
   }
 
   private Optional<Spend> pay(Handle tx, Network network, Funding funding, FundingPlan plan) {
-    var utxos = JdbiSpends.unlocked(tx, plan.utxos(), node);
+    var utxos = JdbiSpends.unlocked(tx, plan.utxos(), keys);
     if (utxos.size() < plan.utxos().size()) {
       return Optional.empty();
     }
@@ -82,7 +82,7 @@ final class JdbiFundings {
     var outputs = new ArrayList<TxOutput>();
     outputs.add(new TxOutput(funding.satoshis(), Destination.of(funding.key()).script()));
     if (plan.change() > 0) {
-      var own = PaymentKeys.received(node.withSelf(), prefix, suffix).publicKey();
+      var own = PaymentKeys.received(keys.current().withSelf(), prefix, suffix).publicKey();
       outputs.add(new TxOutput(plan.change(), PaymentKeys.lockingScript(own)));
     }
     long spend =
@@ -132,15 +132,15 @@ final class JdbiFundings {
   }
 
   /** Updates the funding and the change output when a transaction is final. */
-  static void settled(Handle tx, WalletKey node, Spend spend) {
+  static void settled(Handle tx, WalletKeys keys, Spend spend) {
     switch (spend.state()) {
-      case MINED -> paid(tx, node, spend);
+      case MINED -> paid(tx, keys, spend);
       case REFUSED -> undone(tx, spend);
       case SIGNED, SENT, SEEN, CONTESTED, REJECTED -> {}
     }
   }
 
-  private static void paid(Handle tx, WalletKey node, Spend spend) {
+  private static void paid(Handle tx, WalletKeys keys, Spend spend) {
     tx.createUpdate(
             "update bridge_funding set state = 'PAID', paid_at = utc_timestamp(6) where spend_id ="
                 + " :spend")
@@ -163,8 +163,17 @@ final class JdbiFundings {
                 spend.transaction().outputs().get(CHANGE),
                 found.getFirst(),
                 found.getLast(),
-                node.publicKey(),
+                changeOwner(keys, spend, found.getFirst(), found.getLast()),
                 null));
+  }
+
+  /** The key may have been rotated since the transaction was signed. */
+  private static PublicKey changeOwner(WalletKeys keys, Spend spend, String prefix, String suffix) {
+    return keys.findOwner(
+            spend.transaction().outputs().get(CHANGE),
+            key -> PaymentKeys.received(key.withSelf(), prefix, suffix))
+        .orElse(keys.current())
+        .publicKey();
   }
 
   private static void undone(Handle tx, Spend spend) {

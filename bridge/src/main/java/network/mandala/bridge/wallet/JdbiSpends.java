@@ -14,9 +14,9 @@ import network.mandala.bridge.chain.SignedSpend;
 import network.mandala.bridge.chain.Transaction;
 import network.mandala.bridge.chain.TxOutput;
 import network.mandala.bridge.chain.Utxo;
+import network.mandala.bridge.chain.WalletKeys;
 import network.mandala.bridge.wallet.WalletSettings.SweepRules;
 import network.mandala.crds.project.Network;
-import network.mandala.identity.bsv.WalletKey;
 import network.mandala.ledger.database.LedgerDatabase;
 import network.mandala.ledger.database.RowClaims;
 import org.jdbi.v3.core.Handle;
@@ -38,11 +38,11 @@ final class JdbiSpends {
   private static final Duration KEYLESS = Duration.ofDays(1);
 
   private final LedgerDatabase database;
-  private final WalletKey node;
+  private final WalletKeys keys;
 
-  JdbiSpends(LedgerDatabase database, WalletKey node) {
+  JdbiSpends(LedgerDatabase database, WalletKeys keys) {
     this.database = database;
-    this.node = node;
+    this.keys = keys;
   }
 
   /** Records what is to be swept; empty if nothing is. */
@@ -56,7 +56,7 @@ final class JdbiSpends {
   }
 
   private Optional<Spend> sweep(Handle tx, Network network, Destination to, SweepPlan plan) {
-    var utxos = unlocked(tx, plan.utxos(), node);
+    var utxos = unlocked(tx, plan.utxos(), keys);
     if (utxos.size() < plan.utxos().size()) {
       return Optional.empty();
     }
@@ -67,15 +67,15 @@ final class JdbiSpends {
   }
 
   /** Skips outputs whose key is missing, and backs them off. */
-  static List<Utxo> unlocked(Handle tx, List<StoredUtxo> stored, WalletKey node) {
+  static List<Utxo> unlocked(Handle tx, List<StoredUtxo> stored, WalletKeys keys) {
     var utxos = new ArrayList<Utxo>();
     for (var utxo : stored) {
       try {
-        utxos.add(utxo.unlocked(node));
+        utxos.add(utxo.unlocked(keys));
       } catch (InvalidChainData e) {
         log.warn(
-            "Output {}:{} of {} sat cannot be spent: the installation's key has changed "
-                + "since it was received",
+            "Output {}:{} of {} sat cannot be spent: it was paid to an installation key "
+                + "that is missing from the history in the key's Secret",
             utxo.transaction(),
             utxo.index(),
             utxo.satoshis());
@@ -153,7 +153,7 @@ final class JdbiSpends {
               .bind("id", spend.id())
               .execute();
           var after = get(tx, spend.id());
-          JdbiFundings.settled(tx, node, after);
+          JdbiFundings.settled(tx, keys, after);
           return after;
         });
   }

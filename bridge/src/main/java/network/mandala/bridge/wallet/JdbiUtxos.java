@@ -8,10 +8,10 @@ import java.util.Locale;
 import network.mandala.bridge.chain.AtomicBeef;
 import network.mandala.bridge.chain.TxId;
 import network.mandala.bridge.chain.TxOutput;
+import network.mandala.bridge.chain.WalletKeys;
 import network.mandala.crds.project.Network;
 import network.mandala.identity.PublicKey;
 import network.mandala.identity.bsv.PaymentKeys;
-import network.mandala.identity.bsv.WalletKey;
 import network.mandala.ledger.database.LedgerDatabase;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.StatementContext;
@@ -22,11 +22,11 @@ final class JdbiUtxos {
   private static final int MAX_LOOKED_AT = 1000;
 
   private final LedgerDatabase database;
-  private final WalletKey node;
+  private final WalletKeys keys;
 
-  JdbiUtxos(LedgerDatabase database, WalletKey node) {
+  JdbiUtxos(LedgerDatabase database, WalletKeys keys) {
     this.database = database;
-    this.node = node;
+    this.keys = keys;
   }
 
   /** A deposit that is in a block, as its payment has it. */
@@ -78,13 +78,15 @@ final class JdbiUtxos {
         .execute();
   }
 
-  /** Of its transaction, or, where that was not kept, of the key that spends it. */
+  /** Of its transaction, or of its key, if it is older than stored transactions and rotations. */
   private byte[] script(Deposit deposit) {
     if (deposit.beef() != null) {
       var outputs = AtomicBeef.parse(deposit.beef()).subject().outputs();
       return outputs.get(deposit.output()).script();
     }
-    var key = PaymentKeys.received(node.with(deposit.sender()), deposit.prefix(), deposit.suffix());
+    var key =
+        PaymentKeys.received(
+            keys.oldest().with(deposit.sender()), deposit.prefix(), deposit.suffix());
     return PaymentKeys.lockingScript(key.publicKey());
   }
 

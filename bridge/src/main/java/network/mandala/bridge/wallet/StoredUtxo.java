@@ -4,6 +4,7 @@ import network.mandala.bridge.chain.InvalidChainData;
 import network.mandala.bridge.chain.TxId;
 import network.mandala.bridge.chain.TxOutput;
 import network.mandala.bridge.chain.Utxo;
+import network.mandala.bridge.chain.WalletKeys;
 import network.mandala.identity.PublicKey;
 import network.mandala.identity.bsv.PaymentKeys;
 import network.mandala.identity.bsv.WalletKey;
@@ -31,10 +32,14 @@ record StoredUtxo(
   /**
    * With the key that spends it.
    *
-   * @throws InvalidChainData if the installation had another key when it came
+   * @throws InvalidChainData if the key that it was paid to is not among these
    */
-  Utxo unlocked(WalletKey node) {
-    return new Utxo(
-        transaction, index, output, PaymentKeys.received(node.with(sender), prefix, suffix));
+  Utxo unlocked(WalletKeys keys) {
+    var owner = keys.findOwner(output, this::derive).orElse(keys.current());
+    return new Utxo(transaction, index, output, derive(owner));
+  }
+
+  private WalletKey derive(WalletKey owner) {
+    return PaymentKeys.received(owner.with(sender), prefix, suffix);
   }
 }

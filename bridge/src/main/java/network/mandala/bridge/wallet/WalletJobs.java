@@ -2,11 +2,11 @@ package network.mandala.bridge.wallet;
 
 import java.security.SecureRandom;
 import network.mandala.bridge.chain.Destination;
+import network.mandala.bridge.chain.WalletKeys;
 import network.mandala.bridge.metric.MoneyMetrics;
 import network.mandala.bridge.payment.Verifier;
 import network.mandala.bridge.payment.Verifiers;
 import network.mandala.crds.project.Network;
-import network.mandala.identity.bsv.WalletKey;
 import network.mandala.ledger.database.LedgerDatabase;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,15 +28,15 @@ public final class WalletJobs {
 
   public WalletJobs(
       WalletSettings settings,
-      WalletKey node,
+      WalletKeys keys,
       Verifiers verifiers,
       LedgerDatabase database,
       MoneyMetrics metrics) {
     this.settings = settings;
     this.verifiers = verifiers;
-    this.utxos = new JdbiUtxos(database, node);
-    this.spends = new JdbiSpends(database, node);
-    this.fundings = new JdbiFundings(database, node, new SecureRandom());
+    this.utxos = new JdbiUtxos(database, keys);
+    this.spends = new JdbiSpends(database, keys);
+    this.fundings = new JdbiFundings(database, keys, new SecureRandom());
     this.work = new SpendWork(spends, verifiers, metrics);
   }
 

@@ -23,7 +23,7 @@ class PaymentNoncesTest {
 
   @Test
   void holdsForWhatItWasIssuedFor() {
-    var prefix = at(NOON, "aa").issue(CALLER, PROJECT, 1000);
+    var prefix = at(NOON, "aa").issue(PlayPayments.NODE.publicKey(), CALLER, PROJECT, 1000);
 
     assertThat(at(NOON, "aa").check(prefix, CALLER, PROJECT, 1000)).isEqualTo(Verdict.VALID);
     assertThat(at(NOON, "aa").check(prefix, OTHER, PROJECT, 1000)).isEqualTo(Verdict.FOREIGN);
@@ -35,15 +35,16 @@ class PaymentNoncesTest {
 
   @Test
   void clientsDecodeIt() {
-    var prefix = at(NOON, "aa").issue(CALLER, PROJECT, 1);
+    var prefix = at(NOON, "aa").issue(PlayPayments.NODE.publicKey(), CALLER, PROJECT, 1);
 
     assertThat(Base64.getDecoder().decode(prefix)).hasSize(48);
-    assertThat(at(NOON, "aa").issue(CALLER, PROJECT, 1)).isNotEqualTo(prefix);
+    assertThat(at(NOON, "aa").issue(PlayPayments.NODE.publicKey(), CALLER, PROJECT, 1))
+        .isNotEqualTo(prefix);
   }
 
   @Test
   void ends() {
-    var prefix = at(NOON, "aa").issue(CALLER, PROJECT, 1);
+    var prefix = at(NOON, "aa").issue(PlayPayments.NODE.publicKey(), CALLER, PROJECT, 1);
 
     assertThat(at(NOON.plusSeconds(899), "aa").check(prefix, CALLER, PROJECT, 1))
         .isEqualTo(Verdict.VALID);
@@ -53,14 +54,16 @@ class PaymentNoncesTest {
 
   @Test
   void survivesANewKeyOfTheNode() {
-    var prefix = at(NOON, "aa").issue(CALLER, PROJECT, 1);
+    var prefix = at(NOON, "aa").issue(PlayPayments.NODE.publicKey(), CALLER, PROJECT, 1);
 
     assertThat(at(NOON, "bb", "aa").check(prefix, CALLER, PROJECT, 1)).isEqualTo(Verdict.VALID);
   }
 
   @Test
   void everyChangedBitIsForeign() {
-    var bytes = Base64.getDecoder().decode(at(NOON, "aa").issue(CALLER, PROJECT, 1));
+    var bytes =
+        Base64.getDecoder()
+            .decode(at(NOON, "aa").issue(PlayPayments.NODE.publicKey(), CALLER, PROJECT, 1));
     for (int bit = 0; bit < bytes.length * 8; bit++) {
       var changed = bytes.clone();
       changed[bit / 8] ^= (byte) (1 << (bit % 8));

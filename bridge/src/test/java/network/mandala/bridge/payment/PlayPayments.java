@@ -20,6 +20,7 @@ import network.mandala.bridge.chain.BlockHeadersService;
 import network.mandala.bridge.chain.FakeArc;
 import network.mandala.bridge.chain.FakeHeaders;
 import network.mandala.bridge.chain.PlayCoins;
+import network.mandala.bridge.chain.WalletKeys;
 import network.mandala.bridge.limit.LimitSettings;
 import network.mandala.bridge.limit.Limits;
 import network.mandala.bridge.log.JdbiProjectLogs;
@@ -97,7 +98,16 @@ public final class PlayPayments implements AutoCloseable {
     var metrics = new MoneyMetrics(counted);
     this.logs = new JdbiProjectLogs(ledger.database(), Clock.systemUTC());
     var all =
-        new Payments(NODE, keys, PREFIX_LIFE, verifiers, database, logs, metrics, clock, RANDOM);
+        new Payments(
+            new WalletKeys(NODE, List.of()),
+            keys,
+            PREFIX_LIFE,
+            verifiers,
+            database,
+            logs,
+            metrics,
+            clock,
+            RANDOM);
     this.payments = new JdbiPayments(ledger.database());
     this.due =
         new DuePayments(
@@ -150,6 +160,21 @@ public final class PlayPayments implements AutoCloseable {
     public Instant instant() {
       return now;
     }
+  }
+
+  /** Those of a replica with other installation keys. */
+  TopUps topUpsWith(WalletKeys keys) {
+    return new Payments(
+            keys,
+            SessionKeys.parse("ab".repeat(32)),
+            PREFIX_LIFE,
+            verifiers,
+            ledger.database(),
+            logs,
+            new MoneyMetrics(counted),
+            new Ticking(),
+            RANDOM)
+        .topUps();
   }
 
   public String url() {

@@ -7,13 +7,17 @@ import static network.mandala.bridge.payment.PlayPayments.prefix;
 import static network.mandala.bridge.payment.PlayPayments.script;
 import static network.mandala.bridge.payment.PlayPayments.utxos;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashSet;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
+import network.mandala.bridge.chain.WalletKeys;
 import network.mandala.bridge.testing.RawClient;
 import network.mandala.bridge.testing.RawClient.Answer;
 import network.mandala.crds.project.Network;
@@ -52,6 +56,30 @@ class TopUpsIT {
   @AfterAll
   static void stop() {
     play.close();
+  }
+
+  @Test
+  void anEarlierKeyIsPaidOnlyForRequestsFromBeforeTheRotation() {
+    var project = play.project(OWNER, Network.TEST);
+    var next = WalletKey.parse("44".repeat(32));
+    var rotated = play.topUpsWith(new WalletKeys(next, List.of(PlayPayments.NODE, next)));
+    var before = PlayPayments.prefix(owner, project, 1000);
+    var after = rotated.ask(OWNER.publicKey(), project, 1000);
+
+    rotated.pay(OWNER.publicKey(), project, Network.TEST, 1000, paymentToTheOldKey(before));
+
+    assertThatThrownBy(
+            () ->
+                rotated.pay(
+                    OWNER.publicKey(), project, Network.TEST, 1000, paymentToTheOldKey(after)))
+        .hasMessageContaining("does not pay to the key of this request");
+    assertThat(play.balance(project)).isEqualTo(1000);
+  }
+
+  private static String paymentToTheOldKey(String prefix) {
+    var beef = utxos(OWNER).pay(1000, script(OWNER, prefix, SUFFIX)).beef();
+    return "{\"derivationPrefix\":\"%s\",\"derivationSuffix\":\"%s\",\"transaction\":\"%s\"}"
+        .formatted(prefix, SUFFIX, Base64.getEncoder().encodeToString(beef));
   }
 
   @Test

@@ -90,6 +90,25 @@ class FundingIT {
   }
 
   @Test
+  void changeThatIsMinedAfterARotationStaysSpendable() {
+    var project = project(2000);
+    var deposit = play.deposit(9000);
+    fundings.request(project, Network.MAIN, key(project));
+    keeper.runOnce();
+    keeper.follow();
+    var paid = only(deposit);
+    var rotated = play.keeperWithNewKey();
+
+    play.arc.says(paid.id(), "MINED");
+    play.makeDue();
+    rotated.follow();
+    rotated.runOnce();
+    rotated.follow();
+
+    assertThat(PlayWallet.evidence(only(paid), List.of(paid)).unchecked()).isZero();
+  }
+
+  @Test
   void aRefusedOneIsUndoneAndTriedAgain() {
     var project = project(2000);
     play.deposit(900);

@@ -15,6 +15,7 @@ import network.mandala.bridge.chain.FakeHeaders;
 import network.mandala.bridge.chain.PlayCoins;
 import network.mandala.bridge.chain.SpvProof;
 import network.mandala.bridge.chain.Transaction;
+import network.mandala.bridge.chain.WalletKeys;
 import network.mandala.bridge.metric.MoneyMetrics;
 import network.mandala.bridge.payment.Verifier;
 import network.mandala.bridge.payment.Verifiers;
@@ -56,9 +57,19 @@ public final class PlayWallet implements AutoCloseable {
   }
 
   WalletJobs keeper(LedgerDatabase own, WalletKey node) {
+    return keeper(own, new WalletKeys(node, List.of()));
+  }
+
+  /** After a rotation. */
+  WalletJobs keeperWithNewKey() {
+    var next = WalletKey.parse("44".repeat(32));
+    return keeper(database, new WalletKeys(next, List.of(NODE, next)));
+  }
+
+  private WalletJobs keeper(LedgerDatabase own, WalletKeys keys) {
     return new WalletJobs(
         new WalletSettings(PROVIDER, PROVIDER, RULES, 500, Duration.ofMinutes(1)),
-        node,
+        keys,
         new Verifiers(chain, chain),
         own,
         MoneyMetrics.unseen());
@@ -70,7 +81,7 @@ public final class PlayWallet implements AutoCloseable {
         new WalletJobs(
             new WalletSettings(
                 PROVIDER, PROVIDER, new SweepRules(1, 0, 1), 500, Duration.ofMinutes(1)),
-            node,
+            new WalletKeys(node, List.of()),
             verifiers,
             database,
             MoneyMetrics.unseen());

@@ -247,6 +247,22 @@ class WalletJobsIT {
     assertThat(play.funds().confirmed().value()).isEqualTo(1100);
   }
 
+  @Test
+  void whatWasPaidToAnEarlierKeyIsSweptAfterARotation() {
+    var collected = play.deposit(900);
+    keeper.runOnce();
+    var later = play.deposit(200);
+    var rotated = play.keeperWithNewKey();
+
+    rotated.runOnce();
+    rotated.follow();
+
+    var deposits = List.of(collected, later);
+    var sweep = onlySweep(deposits);
+    assertThat(sweep.inputs()).hasSize(2);
+    assertThat(PlayWallet.evidence(sweep, deposits).unchecked()).isZero();
+  }
+
   /** What is rejected may be mined by others for half a day. */
   private void followUntilGivenUp() {
     for (int i = 0; i <= SpendStep.MOST_REJECTIONS; i++) {
