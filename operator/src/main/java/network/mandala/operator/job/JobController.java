@@ -15,6 +15,7 @@ import network.mandala.operator.image.JobOutputs;
 import network.mandala.operator.jobpod.Kueue;
 import network.mandala.operator.jobpod.ProgramOutput;
 import network.mandala.operator.jobpod.ProgramSettings;
+import network.mandala.runtime.config.KeyHistory;
 import network.mandala.scheduler.JobScheduler;
 import network.mandala.scheduler.call.Transcript;
 import org.slf4j.Logger;
@@ -63,7 +64,10 @@ public final class JobController implements AutoCloseable {
     log.info("Signing job receipts with public key {}", settings.key().publicKey().hex());
     var eventSources = new JobEventSources(context.stale(), settings.sharedProjects());
     var holds = new JobHolds(context.ledger().holds(), platform.clock());
-    var secrets = new JobSecrets(platform.client(), settings.key());
+    var history = KeyHistory.loadBeside(keyFile).stream().map(Ed25519PrivateKey::parse);
+    var secrets =
+        new JobSecrets(
+            platform.client(), Stream.concat(Stream.of(settings.key()), history).toList());
     var scheduler =
         new JobScheduler(
             eventSources::candidates,

@@ -40,11 +40,14 @@ final class JobSecrets {
   private static final Duration SOON = Duration.ofSeconds(5);
 
   private final KubernetesClient client;
-  private final Ed25519PrivateKey key;
+  private final List<Ed25519PrivateKey> keys;
 
-  JobSecrets(KubernetesClient client, Ed25519PrivateKey key) {
+  /**
+   * @param keys whose stored receipts count: two during a rotation
+   */
+  JobSecrets(KubernetesClient client, List<Ed25519PrivateKey> keys) {
     this.client = client;
-    this.key = key;
+    this.keys = keys;
   }
 
   static String outputOf(InferenceJob job) {
@@ -141,8 +144,12 @@ final class JobSecrets {
               .flatMap(JobSecrets::parse)
               .filter(
                   receipt ->
-                      JobReceiptContent.sequence(receipt, job.getMetadata().getUid(), key)
-                          == sequence);
+                      keys.stream()
+                          .anyMatch(
+                              key ->
+                                  JobReceiptContent.sequence(
+                                          receipt, job.getMetadata().getUid(), key)
+                                      == sequence));
       if (window.isEmpty()) {
         break;
       }
@@ -157,7 +164,13 @@ final class JobSecrets {
   Optional<JobReceiptContent> find(InferenceJob job) {
     return Optional.ofNullable(data(job, receiptOf(job)).get(RECEIPT))
         .flatMap(JobSecrets::parse)
-        .flatMap(receipt -> JobReceiptContent.of(receipt, job.getMetadata().getUid(), key));
+        .flatMap(
+            receipt ->
+                keys.stream()
+                    .flatMap(
+                        key ->
+                            JobReceiptContent.of(receipt, job.getMetadata().getUid(), key).stream())
+                    .findFirst());
   }
 
   /** The Base64 entries of a Secret, if the job owns it. */

@@ -497,8 +497,13 @@ class JobsOnTheApiServerIT {
                 sequence -> JobReceiptContent.ofWindow(job, "tiny", 0, sequence, piece, 1, key))
             .toList();
     int first = ReceiptPages.of(windows).getFirst().size();
-    var secrets = new JobSecrets(api.client(), key);
+    var secrets = new JobSecrets(api.client(), List.of(key));
     secrets.store(job, new Progress("x".repeat(first), windows.subList(0, first)));
+    var next = Ed25519PrivateKey.parse("0a".repeat(32));
+    assertThat(new JobSecrets(api.client(), List.of(next, key)).progress(job).windows())
+        .as("during a rotation")
+        .hasSize(first);
+    assertThat(new JobSecrets(api.client(), List.of(next)).progress(job).windows()).isEmpty();
     secrets.store(job, new Progress("x".repeat(1400), windows));
 
     api.client()
