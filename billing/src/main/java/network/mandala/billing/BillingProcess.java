@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import network.mandala.billing.alert.Alerts;
 import network.mandala.billing.config.BillingConfig;
 import network.mandala.billing.config.LedgerSecrets;
@@ -25,6 +26,7 @@ import network.mandala.prometheus.PrometheusClient;
 import network.mandala.prometheus.PrometheusSettings;
 import network.mandala.runtime.HealthServer;
 import network.mandala.runtime.Running;
+import network.mandala.runtime.config.KeyHistory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -88,7 +90,13 @@ public final class BillingProcess implements Running {
     alerts =
         Alerts.create(
             config.alerts(), ledger.database(), ledger.projects(), nodeKey, registry, clock);
-    audit = new AuditJob(ledger.audit(), config.auditInterval(), registry, clock);
+    var signers =
+        Stream.concat(
+                Stream.of(secrets.nodeKey()),
+                KeyHistory.loadBeside(config.ledger().keyFile()).stream())
+            .map(key -> PrivateKey.parse(key).publicKey())
+            .toList();
+    audit = new AuditJob(ledger.audit(signers), config.auditInterval(), registry, clock);
     health =
         new HealthServer(
             config.http().port(),

@@ -22,7 +22,7 @@ final class AuditCommand implements Callable<Integer> {
     var right = new AtomicBoolean();
     ledger.use(
         access -> {
-          var view = AuditView.of(access.ledger().audit().run());
+          var view = AuditView.of(access.ledger().audit(access.nodeKeys()).run());
           output.console().answer(view::text, view);
           right.set(view.findings().isEmpty());
         });

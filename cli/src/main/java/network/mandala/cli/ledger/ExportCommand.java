@@ -47,7 +47,7 @@ final class ExportCommand implements Runnable {
           var console = output.console();
           console.progress(
               "%d receipts; they are checked with the provider's key %s"
-                  .formatted(receipts.size(), access.nodeKey()));
+                  .formatted(receipts.size(), VerificationView.joined(access.nodeKeys())));
           if (file == null) {
             var out = command.commandLine().getOut();
             out.print(bytes.toString(StandardCharsets.UTF_8));

@@ -4,7 +4,9 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import network.mandala.cli.connection.KubeconfigUser;
 import network.mandala.cli.console.Failure;
 import network.mandala.identity.PrivateKey;
@@ -43,6 +45,11 @@ public final class LedgerAccess implements AutoCloseable {
 
   /** The caller keeps the client open for as long. */
   public static LedgerAccess open(KubernetesClient client, String namespace) {
+    return open(client, namespace, "password");
+  }
+
+  /** With the password under another key of the Secret, as during its rotation. */
+  public static LedgerAccess open(KubernetesClient client, String namespace, String passwordKey) {
     var secret = secret(client, namespace, LEDGER);
     var annotations = secret.getMetadata().getAnnotations();
     var name = annotations == null ? LEDGER : annotations.getOrDefault(CREDENTIALS, LEDGER);
@@ -53,7 +60,7 @@ public final class LedgerAccess implements AutoCloseable {
         new DatabaseSettings(
             (forward == null ? address : address.atLocalPort(forward.localPort())).url(),
             value(credentials, "user"),
-            value(credentials, "password"),
+            value(credentials, passwordKey),
             CONNECTIONS);
     var ca = annotations == null ? null : annotations.get("mandala.network/ca");
     if (ca != null) {
@@ -80,10 +87,15 @@ public final class LedgerAccess implements AutoCloseable {
                         .formatted(nameOrId)));
   }
 
-  /** What this provider's receipts are checked with. */
-  PublicKey nodeKey() {
-    var name = nodeKeySecret(client, namespace).orElse(NODE_KEY);
-    return PrivateKey.parse(value(secret(client, namespace, name), "key")).publicKey();
+  /** What this provider's receipts are checked with: the current key, then those it has had. */
+  List<PublicKey> nodeKeys() {
+    var secret = secret(client, namespace, nodeKeySecret(client, namespace).orElse(NODE_KEY));
+    var current = value(secret, "key");
+    var history = secret.getData().containsKey("history") ? value(secret, "history") : "";
+    return Stream.concat(Stream.of(current), history.lines().filter(line -> !line.isBlank()))
+        .map(key -> PrivateKey.parse(key.strip()).publicKey())
+        .distinct()
+        .toList();
   }
 
   /** Whether the operator uses a ledger. The ledger's Secrets stay when it is turned off. */

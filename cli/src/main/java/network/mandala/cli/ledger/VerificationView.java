@@ -1,5 +1,9 @@
 package network.mandala.cli.ledger;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import network.mandala.identity.PublicKey;
 import network.mandala.ledger.receipt.Verification;
 
@@ -7,6 +11,7 @@ import network.mandala.ledger.receipt.Verification;
  * What was proved, as it is shown.
  *
  * @param firstReceipt more than 1: what was before is not in the file
+ * @param otherKeys that the installation has had
  */
 record VerificationView(
     long receipts,
@@ -14,15 +19,22 @@ record VerificationView(
     long lastReceipt,
     long chargedMillisatoshis,
     long postedSatoshis,
-    String nodeKey) {
-  static VerificationView of(Verification result, PublicKey nodeKey) {
+    String nodeKey,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> otherKeys) {
+  static VerificationView of(Verification result, List<PublicKey> nodeKeys) {
     return new VerificationView(
         result.receipts(),
         result.firstSequence(),
         result.lastSequence(),
         result.charged().value(),
         result.posted().value(),
-        nodeKey.hex());
+        nodeKeys.getFirst().hex(),
+        nodeKeys.stream().skip(1).map(PublicKey::hex).toList());
+  }
+
+  /** As {@code --key} takes them. */
+  static String joined(List<PublicKey> keys) {
+    return keys.stream().map(PublicKey::hex).collect(Collectors.joining(","));
   }
 
   String text() {
@@ -32,7 +44,13 @@ record VerificationView(
     var words =
         "%d receipt(s), %d to %d, are valid: usage of %d msat, %d sat posted, signed by %s"
             .formatted(
-                receipts, firstReceipt, lastReceipt, chargedMillisatoshis, postedSatoshis, nodeKey);
+                receipts,
+                firstReceipt,
+                lastReceipt,
+                chargedMillisatoshis,
+                postedSatoshis,
+                Stream.concat(Stream.of(nodeKey), otherKeys.stream())
+                    .collect(Collectors.joining(" or ")));
     return firstReceipt == 1
         ? words
         : words + "\nreceipts 1 to %d are not among them".formatted(firstReceipt - 1);

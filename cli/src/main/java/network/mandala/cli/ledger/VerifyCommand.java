@@ -42,9 +42,11 @@ final class VerifyCommand implements Runnable {
   @Option(
       names = "--key",
       paramLabel = "HEX",
+      split = ",",
       description =
-          "The provider's public key, 66 hexadecimal digits (default: read from the installation).")
-  private String key;
+          "The provider's public key, 66 hexadecimal digits; several if it was rotated (default:"
+              + " read from the installation).")
+  private List<String> keys = List.of();
 
   /** One of the two. */
   private static final class What {
@@ -66,27 +68,31 @@ final class VerifyCommand implements Runnable {
               check(
                   ReceiptPages.all(
                       access.ledger().receipts(), access.project(what.project).projectId()),
-                  key == null ? access.nodeKey() : PublicKey.parse(key)));
+                  keys.isEmpty() ? access.nodeKeys() : givenKeys()));
       return;
     }
-    if (key == null) {
+    if (keys.isEmpty()) {
       throw new ParameterException(
           command.commandLine(),
           "--file needs --key: the provider's public key, from a source other than the file");
     }
     try {
-      check(read(what.file), PublicKey.parse(key));
+      check(read(what.file), givenKeys());
     } catch (RuntimeException e) {
       throw LedgerFailure.inWords(e);
     }
   }
 
-  private void check(List<Receipt> receipts, PublicKey nodeKey) {
-    var result = ReceiptChain.verify(receipts, nodeKey);
+  private List<PublicKey> givenKeys() {
+    return keys.stream().map(PublicKey::parse).toList();
+  }
+
+  private void check(List<Receipt> receipts, List<PublicKey> nodeKeys) {
+    var result = ReceiptChain.verify(receipts, nodeKeys);
     if (!result.ok()) {
       throw new Failure(problems(result));
     }
-    var view = VerificationView.of(result, nodeKey);
+    var view = VerificationView.of(result, nodeKeys);
     output.console().answer(view::text, view);
   }
 

@@ -281,7 +281,8 @@ class LedgerCommandsIT {
 
     try (var access = LedgerAccess.open(API.client(), NAMESPACE)) {
       assertThat(access.project("olivia")).isNotNull();
-      assertThat(access.nodeKey().hex()).isEqualTo(PrivateKey.parse(key).publicKey().hex());
+      assertThat(access.nodeKeys().getFirst().hex())
+          .isEqualTo(PrivateKey.parse(key).publicKey().hex());
     } finally {
       secret("mandala-ledger", Map.of("mandala.network/credentials", "db"), "url", url);
     }

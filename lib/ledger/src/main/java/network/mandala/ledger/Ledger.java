@@ -2,7 +2,9 @@ package network.mandala.ledger;
 
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.util.List;
 import network.mandala.identity.PrivateKey;
+import network.mandala.identity.PublicKey;
 import network.mandala.ledger.account.Accounts;
 import network.mandala.ledger.account.JdbiAccounts;
 import network.mandala.ledger.apikey.ApiKeys;
@@ -93,8 +95,14 @@ public final class Ledger implements AutoCloseable {
     return new JdbiReceipts(database);
   }
 
+  /** All receipts of a project must have the key of its first. */
   public Audit audit() {
-    return new JdbiAudit(database);
+    return audit(List.of());
+  }
+
+  /** Receipts may also have any of these keys, which the installation has had. */
+  public Audit audit(List<PublicKey> nodeKeys) {
+    return new JdbiAudit(database, nodeKeys);
   }
 
   public Report report() {

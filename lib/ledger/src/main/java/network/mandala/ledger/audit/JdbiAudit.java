@@ -3,6 +3,7 @@ package network.mandala.ledger.audit;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import network.mandala.identity.PublicKey;
 import network.mandala.ledger.audit.AuditReport.Finding;
 import network.mandala.ledger.database.LedgerDatabase;
 import org.jdbi.v3.core.Handle;
@@ -12,8 +13,10 @@ public final class JdbiAudit implements Audit {
   private static final int PROJECTS_AT_ONCE = 500;
 
   private final LedgerDatabase database;
+  private final List<PublicKey> nodeKeys;
 
-  public JdbiAudit(LedgerDatabase database) {
+  public JdbiAudit(LedgerDatabase database, List<PublicKey> nodeKeys) {
+    this.nodeKeys = List.copyOf(nodeKeys);
     this.database = database;
   }
 
@@ -54,13 +57,13 @@ public final class JdbiAudit implements Audit {
                 .list());
   }
 
-  private static JdbiProjectAudit check(Handle tx, String projectId) {
+  private JdbiProjectAudit check(Handle tx, String projectId) {
     var audit = new JdbiProjectAudit(tx, projectId);
     audit.balances();
     audit.entries();
     audit.runningBalance();
     audit.holds();
-    audit.receipts();
+    audit.receipts(nodeKeys);
     return audit;
   }
 

@@ -99,19 +99,21 @@ final class JdbiProjectAudit {
     }
   }
 
-  void receipts() {
+  void receipts(List<PublicKey> nodeKeys) {
     try {
-      verifyChain();
+      verifyChain(nodeKeys);
     } catch (IllegalArgumentException e) {
       find(Check.RECEIPTS, "a receipt cannot be read: " + e.getMessage());
     }
     compareCharges();
   }
 
-  private void verifyChain() {
+  private void verifyChain(List<PublicKey> nodeKeys) {
     var page = JdbiReceipts.of(tx, projectId, 1, RECEIPTS_AT_ONCE);
     if (!page.isEmpty()) {
-      var chain = new ReceiptChain(key(page.getFirst()));
+      var signers = new ArrayList<>(nodeKeys);
+      signers.add(key(page.getFirst()));
+      var chain = new ReceiptChain(signers);
       Receipt last = page.getFirst();
       while (!page.isEmpty()) {
         page.forEach(chain::add);

@@ -17,14 +17,14 @@ import network.mandala.ledger.usage.MeterItem;
 import network.mandala.ledger.usage.Window;
 
 /**
- * Checks the receipts of a project with nothing but the installation's public key: each is
+ * Checks the receipts of a project with nothing but the installation's public keys: each is
  * unchanged and signed, follows the one before, its arithmetic is right, and nothing is charged
  * twice. Receipts are given one after the other, so a chain of any length needs little memory.
  *
  * <p>Not thread-safe.
  */
 public final class ReceiptChain {
-  private final PublicKey nodeKey;
+  private final List<PublicKey> nodeKeys;
   private final List<Problem> problems = new ArrayList<>();
   private final Map<MeterItem, Long> carries = new HashMap<>();
   private final Map<MeterItem, ChargedTime> charged = new HashMap<>();
@@ -35,15 +35,20 @@ public final class ReceiptChain {
   private Satoshis postedSum = Satoshis.ZERO;
 
   /**
-   * @param nodeKey who signs
+   * @param nodeKeys who may sign, at least one: an installation has several after a rotation
    */
-  public ReceiptChain(PublicKey nodeKey) {
-    this.nodeKey = nodeKey;
+  public ReceiptChain(List<PublicKey> nodeKeys) {
+    this.nodeKeys = List.copyOf(nodeKeys);
   }
 
   /** Checks receipts of one project, in their order. */
   public static Verification verify(List<Receipt> receipts, PublicKey nodeKey) {
-    var chain = new ReceiptChain(nodeKey);
+    return verify(receipts, List.of(nodeKey));
+  }
+
+  /** The same for an installation whose key was rotated. */
+  public static Verification verify(List<Receipt> receipts, List<PublicKey> nodeKeys) {
+    var chain = new ReceiptChain(nodeKeys);
     receipts.forEach(chain::add);
     return chain.verification();
   }
@@ -85,6 +90,11 @@ public final class ReceiptChain {
           receipt,
           "it was changed: the SHA-256 of its body is " + hash + ", it says " + receipt.hash());
     }
+    var nodeKey =
+        nodeKeys.stream()
+            .filter(key -> key.hex().equals(receipt.publicKey()))
+            .findFirst()
+            .orElse(nodeKeys.getFirst());
     if (!nodeKey.hex().equals(receipt.publicKey())) {
       problem(
           receipt,
