@@ -17,6 +17,9 @@ import network.mandala.cli.ledger.LedgerAccess;
 record IdentityKeys(KubernetesClient client, String namespace) {
   private static final String KEY = "key";
 
+  /** The keys from before rotations, in a Secret. They are saved as {@code PURPOSE-history}. */
+  private static final String HISTORY = "history";
+
   /** The chart puts this annotation on the Secrets that it generates. */
   private static final String GENERATED = "mandala.network/override-value";
 
@@ -31,7 +34,13 @@ record IdentityKeys(KubernetesClient client, String namespace) {
 
   Map<String, String> read() {
     var keys = new TreeMap<String, String>();
-    secrets().forEach((purpose, secret) -> keys.put(purpose, secret.getData().get(KEY)));
+    secrets()
+        .forEach(
+            (purpose, secret) -> {
+              keys.put(purpose, secret.getData().get(KEY));
+              Optional.ofNullable(secret.getData().get(HISTORY))
+                  .ifPresent(history -> keys.put(purpose + "-" + HISTORY, history));
+            });
     return keys;
   }
 
@@ -40,31 +49,44 @@ record IdentityKeys(KubernetesClient client, String namespace) {
     var secrets = secrets();
     var obstacles = new ArrayList<String>();
     saved.forEach(
-        (purpose, key) -> {
+        (name, key) -> {
+          var purpose = purposeOf(name);
           var secret = secrets.get(purpose);
           if (secret == null) {
             obstacles.add(
                 "the backup has a %s key, and this installation has none: install with %s=true"
                     .formatted(purpose, ENABLED_BY.getOrDefault(purpose, purpose)));
-          } else if (!key.equals(secret.getData().get(KEY))
+          } else if (!key.equals(secret.getData().get(fieldOf(name)))
               && !secret.getMetadata().getAnnotations().containsKey(GENERATED)) {
             obstacles.add(
-                "your own Secret %s has another key than the backup: copy \"%s\" from %s into it"
-                    .formatted(secret.getMetadata().getName(), purpose, BackupFolder.KEYS));
+                "your own Secret %s has another key than the backup: copy \"%s\" from %s into it, as %s"
+                    .formatted(
+                        secret.getMetadata().getName(), name, BackupFolder.KEYS, fieldOf(name)));
           }
         });
-    return obstacles;
+    return obstacles.stream().distinct().toList();
   }
 
   void write(Map<String, String> saved) {
     secrets()
         .forEach(
             (purpose, secret) -> {
-              var key = saved.get(purpose);
-              if (key != null && !key.equals(secret.getData().put(KEY, key))) {
+              var before = Map.copyOf(secret.getData());
+              saved.keySet().stream()
+                  .filter(name -> purposeOf(name).equals(purpose))
+                  .forEach(name -> secret.getData().put(fieldOf(name), saved.get(name)));
+              if (!before.equals(secret.getData())) {
                 client.resource(secret).update();
               }
             });
+  }
+
+  private static String purposeOf(String name) {
+    return name.replace("-" + HISTORY, "");
+  }
+
+  private static String fieldOf(String name) {
+    return name.endsWith("-" + HISTORY) ? HISTORY : KEY;
   }
 
   private Map<String, Secret> secrets() {
