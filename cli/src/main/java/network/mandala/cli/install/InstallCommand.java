@@ -8,7 +8,6 @@ import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import network.mandala.cli.connection.KubeconfigOption;
 import network.mandala.cli.console.Console;
@@ -43,7 +42,8 @@ public final class InstallCommand implements Runnable {
   @Option(
       names = "--domain",
       paramLabel = "DOMAIN",
-      description = "Agents answer at AGENT.PROJECT.DOMAIN.")
+      description =
+          "Agents answer at AGENT.PROJECT.DOMAIN (default: from the values, else asked on a terminal).")
   private String domain;
 
   @Option(
@@ -73,9 +73,9 @@ public final class InstallCommand implements Runnable {
   public void run() {
     var console = output.console();
     var home = Checkout.find();
+    var context = kubeconfig.requireNamed();
     var given = givenValues();
     var images = new ImageDelivery(OwnImages.packaged(home), imageOptions.prefix(given), console);
-    var context = kubeconfig.requireNamed();
     console.progress("cluster: " + context);
     try (var client = kubeconfig.client();
         var values = new ReleaseValues()) {
@@ -112,16 +112,8 @@ public final class InstallCommand implements Runnable {
     }
     files.addAll(valueFiles);
     var values = ChartValues.load(files);
-    if (domain != null) {
-      values = values.with(Map.of("domain", domain.strip().toLowerCase(Locale.ROOT)));
-    }
-    var name = values.text("domain");
-    if (!name.matches("[a-z0-9]([a-z0-9.-]*[a-z0-9])?")) {
-      throw new Failure(
-          (name.isEmpty() ? "a domain is needed" : "\"" + name + "\" is not a domain")
-              + ": pass one like --domain agents.example.com");
-    }
-    return values;
+    return values.with(
+        Map.of("domain", DomainChoice.onTerminal().choose(domain, values.text("domain"))));
   }
 
   /** A file that has these values already is left as it is, with its comments. */
