@@ -119,7 +119,7 @@ operator:
   replicas: 2
   # The heap is 60% of the limit; the default fits 10,000 agents.
   resources:
-    requests: {cpu: 100m, memory: 192Mi}
+    requests: {cpu: 100m, memory: 256Mi}
     limits: {memory: 640Mi}
   # Extra JVM flags, echoed on stderr. The image's flags take precedence.
   javaOptions: ""
@@ -553,7 +553,7 @@ billing:
   # Database connections per replica.
   connections: 4
   resources:
-    requests: {cpu: 50m, memory: 128Mi}
+    requests: {cpu: 50m, memory: 160Mi}
     limits: {memory: 384Mi}
   nodeSelector: {}
   tolerations: []
@@ -815,7 +815,7 @@ gateway:
     className: ""
     annotations: {}
   resources:
-    requests: {cpu: 100m, memory: 128Mi}
+    requests: {cpu: 100m, memory: 224Mi}
     limits: {memory: 384Mi}
   nodeSelector: {}
   tolerations: []
