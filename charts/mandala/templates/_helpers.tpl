@@ -128,6 +128,7 @@ livenessProbe:
 {{/* Annotations of a generated key, given the value that replaces it. The policy in key-protection.yaml reads them. */}}
 {{- define "mandala.generatedKey" -}}
 mandala.network/override-value: {{ . }}
+mandala.network/rotatable: "true"
 {{- if include "mandala.offline" . }}
 mandala.network/offline-rendering: {{ randAlphaNum 16 | quote }}
 argocd.argoproj.io/sync-options: Prune=false

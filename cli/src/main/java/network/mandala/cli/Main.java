@@ -37,6 +37,7 @@ import network.mandala.cli.provider.ProvidersCommand;
 import network.mandala.cli.quote.QuoteCommand;
 import network.mandala.cli.remote.LoginCommand;
 import network.mandala.cli.remote.LogoutCommand;
+import network.mandala.cli.rotation.RotateCommand;
 import network.mandala.cli.runner.RunnerCommand;
 import network.mandala.cli.spore.SporeCommand;
 import picocli.CommandLine;
@@ -73,6 +74,7 @@ public final class Main {
           DatabaseCommand.class,
           LedgerCommand.class,
           BackupCommand.class,
+          RotateCommand.class,
           NodeCommand.class,
           InstallCommand.class,
           QuoteCommand.class,
