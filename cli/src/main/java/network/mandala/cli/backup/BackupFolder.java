@@ -5,12 +5,12 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import network.mandala.cli.console.Failure;
+import network.mandala.cli.file.FileModes;
 import network.mandala.http.Json;
 import network.mandala.registry.layout.ImageLayout;
 
@@ -32,7 +32,7 @@ record BackupFolder(Path root) {
         throw new Failure(root + " is not empty: each backup needs a new folder");
       }
     }
-    Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwx------"));
+    FileModes.set(root, "rwx------");
     return new BackupFolder(root);
   }
 

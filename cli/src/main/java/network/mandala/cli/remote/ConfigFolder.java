@@ -1,10 +1,9 @@
 package network.mandala.cli.remote;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
+import network.mandala.cli.file.FileModes;
 
 /** Where the command line keeps what belongs to a person. */
 public final class ConfigFolder {
@@ -22,7 +21,6 @@ public final class ConfigFolder {
   }
 
   public static void make(Path folder) throws IOException {
-    Files.createDirectories(
-        folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    FileModes.createPrivateFolders(folder);
   }
 }

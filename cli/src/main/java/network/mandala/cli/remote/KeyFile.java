@@ -4,14 +4,10 @@ import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
-import java.util.EnumSet;
 import java.util.HexFormat;
-import java.util.Set;
 import network.mandala.cli.console.Failure;
+import network.mandala.cli.file.FileModes;
 import network.mandala.identity.InvalidKey;
 import network.mandala.identity.bsv.WalletKey;
 
@@ -20,8 +16,6 @@ import network.mandala.identity.bsv.WalletKey;
  * written again: what the key owns would be lost with it.
  */
 final class KeyFile {
-  private static final Set<PosixFilePermission> OWNER_ONLY =
-      EnumSet.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
   private static final int LONGEST = 200;
   private static final int KEY_BYTES = 32;
 
@@ -38,14 +32,7 @@ final class KeyFile {
   /** Fails, with what to do, for a file that others may read, or that has no key in it. */
   WalletKey read() {
     try {
-      var others = EnumSet.copyOf(Files.getPosixFilePermissions(path));
-      others.removeAll(OWNER_ONLY);
-      others.remove(PosixFilePermission.OWNER_EXECUTE);
-      if (!others.isEmpty()) {
-        throw new Failure(
-            "the key file %s can be read or written by others: chmod 600 %s (and if others saw it, use a new key)"
-                .formatted(path, path));
-      }
+      FileModes.requirePrivate(path);
       return WalletKey.parse(text());
     } catch (InvalidKey e) {
       throw new Failure(
@@ -66,14 +53,8 @@ final class KeyFile {
     var key = random(random);
     try {
       ConfigFolder.make(path.toAbsolutePath().getParent());
-      var permissions = PosixFilePermissions.asFileAttribute(OWNER_ONLY);
-      try (var file =
-          Files.newByteChannel(
-              path,
-              EnumSet.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-              permissions)) {
-        file.write(java.nio.charset.StandardCharsets.US_ASCII.encode(key.exportHex() + "\n"));
-      }
+      FileModes.createPrivate(
+          path, (key.exportHex() + "\n").getBytes(java.nio.charset.StandardCharsets.US_ASCII));
       return key;
     } catch (FileAlreadyExistsException e) {
       throw new Failure("there is a file " + path + " already: it is not overwritten", e);

@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import network.mandala.cli.console.Failure;
+import network.mandala.cli.file.FileModes;
 
 /**
  * A folder of bundles as the older mesh has it: {@code <digest>.spore}. A name is not believed:
@@ -35,7 +35,7 @@ final class FolderRepository {
       try {
         Files.copy(bundle, work, StandardCopyOption.REPLACE_EXISTING);
         var copy = BundleFile.check(work);
-        Files.setPosixFilePermissions(work, PosixFilePermissions.fromString("rw-r--r--"));
+        FileModes.set(work, "rw-r--r--");
         var target = path(copy.digest());
         Files.move(
             work, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);

@@ -5,9 +5,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import network.mandala.cli.console.Failure;
+import network.mandala.cli.file.FileModes;
 import network.mandala.identity.spore.BinaryFormat;
 import network.mandala.identity.spore.BundleWriter;
 import network.mandala.identity.spore.InvalidSpore;
@@ -38,7 +38,7 @@ final class SporeBuild {
           BundleWriter.write(draft, key, () -> Files.newInputStream(binary), out);
         }
         var checked = BundleFile.check(work);
-        Files.setPosixFilePermissions(work, PosixFilePermissions.fromString("rw-r--r--"));
+        FileModes.set(work, "rw-r--r--");
         Files.move(
             work, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         var bundle = new BundleFile(target, checked.spore(), checked.digest());

@@ -29,7 +29,9 @@ record FolderDestination(Path root) implements Destination {
         Files.newOutputStream(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
       written = content.transferTo(out);
     }
-    Files.setPosixFilePermissions(file, executable ? EXECUTABLE : PLAIN);
+    if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+      Files.setPosixFilePermissions(file, executable ? EXECUTABLE : PLAIN);
+    }
     return written;
   }
 

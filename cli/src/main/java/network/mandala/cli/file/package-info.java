@@ -1,0 +1,2 @@
+/** Permissions of the files that the command line writes, on every system that it runs on. */
+package network.mandala.cli.file;
