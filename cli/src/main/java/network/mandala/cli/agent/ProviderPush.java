@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import network.mandala.cli.connection.Target;
 import network.mandala.cli.console.Console;
 import network.mandala.cli.console.Failure;
-import network.mandala.cli.console.PlainText;
+import network.mandala.p2p.PlainText;
 import network.mandala.cli.network.Providers;
 import network.mandala.cli.remote.ConfigFolder;
 import network.mandala.cli.remote.KnownProviders;

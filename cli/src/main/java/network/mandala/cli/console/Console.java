@@ -1,5 +1,6 @@
 package network.mandala.cli.console;
 
+import network.mandala.p2p.PlainText;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;

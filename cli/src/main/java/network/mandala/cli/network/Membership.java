@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import network.mandala.cli.console.Console;
 import network.mandala.cli.console.Failure;
-import network.mandala.cli.console.PlainText;
+import network.mandala.p2p.PlainText;
 import network.mandala.network.LocalPeer;
 import network.mandala.network.message.MessageType;
 import network.mandala.p2p.Host;

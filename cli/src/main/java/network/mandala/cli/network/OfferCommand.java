@@ -10,7 +10,7 @@ import java.util.concurrent.Callable;
 import network.mandala.cli.console.Console;
 import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.OutputOption;
-import network.mandala.cli.console.PlainText;
+import network.mandala.p2p.PlainText;
 import network.mandala.cli.console.TimeoutOption;
 import network.mandala.cli.remote.ConfigFolder;
 import network.mandala.network.LocalPeer;

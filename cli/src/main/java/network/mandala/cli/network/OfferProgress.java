@@ -6,7 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 import network.mandala.cli.console.Console;
-import network.mandala.cli.console.PlainText;
+import network.mandala.p2p.PlainText;
 import network.mandala.network.Timeouts;
 import network.mandala.network.buyer.Bid;
 import network.mandala.network.buyer.PurchaseListener;

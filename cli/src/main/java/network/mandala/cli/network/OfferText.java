@@ -5,7 +5,7 @@ import static network.mandala.cli.network.NetworkText.satoshis;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import network.mandala.cli.console.PlainText;
+import network.mandala.p2p.PlainText;
 import network.mandala.cli.console.Table;
 import network.mandala.network.buyer.Bid;
 import network.mandala.network.buyer.Order;

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import network.mandala.cli.console.PlainText;
+import network.mandala.p2p.PlainText;
 import network.mandala.cli.console.Table;
 import network.mandala.cli.network.NetworkText;
 import network.mandala.cli.network.Providers;

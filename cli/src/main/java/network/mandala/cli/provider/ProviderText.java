@@ -3,7 +3,7 @@ package network.mandala.cli.provider;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import network.mandala.cli.console.PlainText;
+import network.mandala.p2p.PlainText;
 import network.mandala.cli.console.Table;
 import network.mandala.cli.network.NetworkText;
 import network.mandala.ledger.quote.Runway;

@@ -18,7 +18,7 @@ final class ChildProcess {
   private static final Logger LOG = LoggerFactory.getLogger(ChildProcess.class);
   private static final int START_SECONDS = 30;
   private static final Duration STOP = Duration.ofSeconds(5);
-  private static final int MAX_LOG_CHARACTERS = 500;
+  
 
   /** The whole path of a socket has about 100 bytes at most. */
   private static final int MAX_FOLDER_BYTES = 64;
@@ -107,7 +107,7 @@ final class ChildProcess {
   private void log() {
     try (var lines = process.errorReader(StandardCharsets.UTF_8)) {
       for (var line = lines.readLine(); line != null; line = lines.readLine()) {
-        lastError = printable(line);
+        lastError = PlainText.excerpt(line);
         LOG.warn("p2p: {}", lastError);
       }
     } catch (IOException _) {
@@ -115,9 +115,5 @@ final class ChildProcess {
     }
   }
 
-  /** The program's texts may quote other peers. */
-  static String printable(String text) {
-    return text.substring(0, Math.min(text.length(), MAX_LOG_CHARACTERS))
-        .replaceAll("[\\p{Cc}\\p{Cf}]+", " ");
-  }
+  
 }

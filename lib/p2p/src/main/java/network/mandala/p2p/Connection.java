@@ -95,7 +95,7 @@ final class Connection {
       var reply = pending.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
       if (reply.has("code")) {
         throw new Refused(
-            reply.get("code").asText(), ChildProcess.printable(reply.path("error").asText()));
+            reply.get("code").asText(), PlainText.excerpt(reply.path("error").asText()));
       }
       return reply.path("result");
     } catch (ExecutionException _) {

@@ -44,7 +44,7 @@ final class Listeners implements AutoCloseable {
           publish(
               new HostEvent.DialFailed(
                   line.path("address").asText(),
-                  ChildProcess.printable(line.path("error").asText())));
+                  PlainText.excerpt(line.path("error").asText())));
       case String _ when !PeerId.isValid(peer) -> {}
       case "connected" -> publish(new HostEvent.Connected(new PeerId(peer)));
       case "disconnected" -> publish(new HostEvent.Disconnected(new PeerId(peer)));

@@ -1,12 +1,13 @@
 package network.mandala.cli.peer.config;
 
+import network.mandala.p2p.PlainText;
 import java.util.List;
 
 /** The settings cannot be used. The message has one line for each problem. */
 public final class InvalidConfig extends RuntimeException {
   InvalidConfig(List<String> problems) {
     super(
-        String.join("\n", problems.stream().map(line -> line.replaceAll("\\p{Cc}", " ")).toList()));
+        String.join("\n", problems.stream().map(PlainText::line).toList()));
   }
 
   InvalidConfig(String problem) {

@@ -1,5 +1,6 @@
 package network.mandala.cli.peer.log;
 
+import network.mandala.p2p.PlainText;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
@@ -15,12 +16,11 @@ public enum LogFormat {
   private static final DateTimeFormatter TIME =
       new DateTimeFormatterBuilder().appendInstant(3).toFormatter();
 
-  /** Control characters, line separators and the marks that reorder text. */
-  private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
+  
 
   /** Always one line, whatever another peer has put into the message. */
   String line(Instant time, Level level, String target, String message) {
-    var printable = UNPRINTABLE.matcher(message).replaceAll(" ");
+    var printable = PlainText.line(message);
     return switch (this) {
       case TEXT ->
           TIME.format(time)

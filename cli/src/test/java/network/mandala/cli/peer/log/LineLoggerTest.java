@@ -14,8 +14,8 @@ class LineLoggerTest {
       delimiter = '|',
       textBlock =
           """
-          TEXT | 1970-01-01T00:00:00.000Z  INFO mvp_node::jobs: Job a  [2Jb
-          JSON | {"timestamp":"1970-01-01T00:00:00.000Z","level":"INFO","target":"mvp_node::jobs","message":"Job a  [2Jb"}
+          TEXT | 1970-01-01T00:00:00.000Z  INFO mvp_node::jobs: Job a [2Jb
+          JSON | {"timestamp":"1970-01-01T00:00:00.000Z","level":"INFO","target":"mvp_node::jobs","message":"Job a [2Jb"}
           """)
   void anEntryFromTheLevelOnIsOneLineWithoutControlCharacters(LogFormat format, String line) {
     var lines = new ArrayList<String>();

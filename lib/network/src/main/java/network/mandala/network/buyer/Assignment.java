@@ -1,5 +1,6 @@
 package network.mandala.network.buyer;
 
+import network.mandala.p2p.PlainText;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -139,7 +140,7 @@ final class Assignment {
     if (!status.equals(JobState.COMPLETED.word())) {
       var error = result.hasNonNull("error") ? ": " + result.get("error").asText() : "";
       throw new Failed(
-          QueryClient.printable("the job ended as " + status + error),
+          PlainText.excerpt("the job ended as " + status + error),
           isPostpaid() || result.path("receipt").path("cost_satoshis").asLong() == 0);
     }
     var receipt = receipt(result, gossiped);

@@ -1,5 +1,6 @@
 package network.mandala.network.buyer;
 
+import network.mandala.p2p.PlainText;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -193,7 +194,7 @@ public final class Buyer {
         (claim, roundTrip) ->
             new Bid(
                 claim.author(),
-                QueryClient.printable(claim.name()),
+                PlainText.excerpt(claim.name()),
                 claim.addresses(),
                 replies.quote(claim),
                 roundTrip,

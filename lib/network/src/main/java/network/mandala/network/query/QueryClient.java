@@ -1,5 +1,6 @@
 package network.mandala.network.query;
 
+import network.mandala.p2p.PlainText;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,7 +13,7 @@ import network.mandala.p2p.RequestFailed;
 
 /** Asks one peer. Thread-safe. */
 public final class QueryClient {
-  private static final int MAX_ERROR_LENGTH = 500;
+  
 
   private final Host host;
   private final PeerId peer;
@@ -31,18 +32,14 @@ public final class QueryClient {
     return Json.object().put("type", type).put("version", Version.CURRENT.toString());
   }
 
-  /** A stranger's text, shortened and without control characters. */
-  public static String printable(String text) {
-    return text.substring(0, Math.min(text.length(), MAX_ERROR_LENGTH))
-        .replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]", " ");
-  }
+  
 
   /** Returns a response that is no error. */
   public ObjectNode ask(ObjectNode query, Duration timeout) throws QueryFailed {
     var response = exchange(QueryServer.PROTOCOL, query, timeout);
     if (response.path("type").asText().equals("error")) {
       throw new QueryFailed(
-          printable(response.path("code").asText()), printable(response.path("message").asText()));
+          PlainText.excerpt(response.path("code").asText()), PlainText.excerpt(response.path("message").asText()));
     }
     return response;
   }
@@ -60,7 +57,7 @@ public final class QueryClient {
     }
     if (!response.path("success").asBoolean()) {
       throw new QueryFailed(
-          QueryFailed.VERSION_MISMATCH, printable(response.path("error").asText()));
+          QueryFailed.VERSION_MISMATCH, PlainText.excerpt(response.path("error").asText()));
     }
   }
 
@@ -81,7 +78,7 @@ public final class QueryClient {
             case UNSUPPORTED -> QueryFailed.UNSUPPORTED_QUERY;
             case NO_RESPONSE -> QueryFailed.NO_RESPONSE;
           };
-      throw new QueryFailed(code, printable(e.getMessage()));
+      throw new QueryFailed(code, PlainText.excerpt(e.getMessage()));
     }
   }
 }

@@ -1,5 +1,6 @@
 package network.mandala.network.worker;
 
+import network.mandala.p2p.PlainText;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.nio.charset.StandardCharsets;
@@ -75,7 +76,7 @@ final class ActiveJobs {
     counters.submitted();
     log.info(
         "Took job {} of {} for the model {}",
-        QueryClient.printable(request.key().jobId()),
+        PlainText.excerpt(request.key().jobId()),
         request.key().payer(),
         request.model());
     // A prepaid job goes on, because its payer waits for it instead of going elsewhere.
@@ -165,7 +166,7 @@ final class ActiveJobs {
         && peer.clock().instant().isAfter(state.heardAt.plus(state.maxSilence))) {
       log.info(
           "Canceling job {}: its payer has been silent for {} s",
-          QueryClient.printable(job.key().jobId()),
+          PlainText.excerpt(job.key().jobId()),
           state.maxSilence.toSeconds());
       executor.cancel(job.key());
       state.canceled = true;
@@ -185,7 +186,7 @@ final class ActiveJobs {
       }
       log.info(
           "Job {} of {} is {}",
-          QueryClient.printable(job.key().jobId()),
+          PlainText.excerpt(job.key().jobId()),
           job.key().payer(),
           job.state().word());
       executor.markPublished(job.key());

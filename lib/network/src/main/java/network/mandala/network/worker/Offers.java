@@ -1,5 +1,6 @@
 package network.mandala.network.worker;
 
+import network.mandala.p2p.PlainText;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.ArrayList;
@@ -117,9 +118,9 @@ final class Offers {
       counters.refused(e.reason());
       log.debug(
           "Not claiming job {} of {}: {}",
-          QueryClient.printable(request.key().jobId()),
+          PlainText.excerpt(request.key().jobId()),
           offer.author(),
-          QueryClient.printable(e.getMessage()));
+          PlainText.excerpt(e.getMessage()));
     } catch (RejectedExecutionException _) {
       // Closed meanwhile.
     }
@@ -177,7 +178,7 @@ final class Offers {
       counters.claimed();
       log.info(
           "Claimed job {} of {} for {} satoshis",
-          QueryClient.printable(key.jobId()),
+          PlainText.excerpt(key.jobId()),
           key.payer(),
           price.satoshis());
       if (offer.input() != null
@@ -187,13 +188,13 @@ final class Offers {
     } catch (JobRefused e) {
       log.info(
           "Cannot take job {} after all: {}",
-          QueryClient.printable(key.jobId()),
-          QueryClient.printable(e.getMessage()));
+          PlainText.excerpt(key.jobId()),
+          PlainText.excerpt(e.getMessage()));
     } catch (InterruptedException _) {
       // Closed.
     } catch (RuntimeException e) {
       if (!threads.isShutdown()) {
-        log.error("Claiming job {} failed", QueryClient.printable(key.jobId()), e);
+        log.error("Claiming job {} failed", PlainText.excerpt(key.jobId()), e);
       }
     } finally {
       release(key);
