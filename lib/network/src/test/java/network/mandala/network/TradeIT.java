@@ -163,7 +163,7 @@ class TradeIT {
   }
 
   private static ObjectNode ask(LocalPeer caller, Provider provider, ObjectNode query)
-      throws QueryFailed {
+      throws QueryFailed, InterruptedException {
     return new QueryClient(caller.host(), provider.peer.id(), provider.peer.host().addresses())
         .ask(query, Duration.ofSeconds(30));
   }

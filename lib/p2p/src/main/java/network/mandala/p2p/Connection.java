@@ -1,5 +1,6 @@
 package network.mandala.p2p;
 
+import java.util.concurrent.CompletionException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.BufferedOutputStream;
@@ -31,7 +32,11 @@ final class Connection {
   private static final int MAX_QUEUED_LINES = 4096;
 
   private final SocketChannel socket;
-  private final BlockingQueue<byte[]> outgoing = new LinkedBlockingQueue<>(MAX_QUEUED_LINES);
+  
+
+  /** Only answers need a limit: each caller waits for its reply. */
+  private final BlockingQueue<byte[]> outgoing = new LinkedBlockingQueue<>();
+
   private final Map<Long, CompletableFuture<JsonNode>> calls = new ConcurrentHashMap<>();
   private final AtomicLong lastId = new AtomicLong();
   private volatile boolean open = true;
@@ -78,49 +83,64 @@ final class Connection {
   }
 
   /**
-   * @throws UncheckedIOException if the program has ended or is silent, or on an interrupt
+   * For a call that waits for another peer.
+   *
+   * @throws UncheckedIOException if the program has ended or is silent
    */
-  JsonNode call(ObjectNode call, Duration timeout) throws Refused {
-    long id = lastId.incrementAndGet();
-    var pending = new CompletableFuture<JsonNode>();
-    calls.put(id, pending);
-    try {
-      if (!open) {
-        throw ended();
-      }
-      if (!outgoing.offer(
-          Json.bytes(call.put("id", id)), timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-        throw new TimeoutException();
-      }
-      var reply = pending.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-      if (reply.has("code")) {
-        throw new Refused(
-            reply.get("code").asText(), PlainText.excerpt(reply.path("error").asText()));
-      }
-      return reply.path("result");
-    } catch (ExecutionException _) {
-      throw ended();
-    } catch (TimeoutException _) {
-      throw unchecked(new IOException("p2p did not answer within " + timeout.toSeconds() + " s."));
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-      throw unchecked(new InterruptedIOException("A call to p2p was interrupted."));
-    } finally {
-      calls.remove(id);
+  JsonNode call(ObjectNode call, Duration timeout) throws Refused, InterruptedException {
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
     }
+    try {
+      return result(send(call, timeout).get());
+    } catch (ExecutionException e) {
+      throw failure(e.getCause(), timeout);
+    }
+  }
+
+  /** For a call that the program answers at once. An interrupt stays set for the caller. */
+  JsonNode callUninterruptibly(ObjectNode call, Duration timeout) throws Refused {
+    try {
+      return result(send(call, timeout).join());
+    } catch (CompletionException e) {
+      throw failure(e.getCause(), timeout);
+    }
+  }
+
+  private CompletableFuture<JsonNode> send(ObjectNode call, Duration timeout) {
+    long id = lastId.incrementAndGet();
+    var reply = new CompletableFuture<JsonNode>();
+    calls.put(id, reply);
+    if (open) {
+      outgoing.add(Json.bytes(call.put("id", id)));
+    } else {
+      reply.completeExceptionally(new IOException());
+    }
+    return reply
+        .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+        .whenComplete((_, _) -> calls.remove(id));
+  }
+
+  private static JsonNode result(JsonNode reply) throws Refused {
+    if (reply.has("code")) {
+      throw new Refused(reply.get("code").asText(), PlainText.excerpt(reply.path("error").asText()));
+    }
+    return reply.path("result");
   }
 
   /** Never blocks. An answer that finds no room is dropped, and the program's question expires. */
   void answer(ObjectNode answer) {
-    var _ = outgoing.offer(Json.bytes(answer));
+    if (outgoing.size() < MAX_QUEUED_LINES) {
+      outgoing.add(Json.bytes(answer));
+    }
   }
 
-  private static UncheckedIOException ended() {
-    return unchecked(new IOException("p2p has ended."));
-  }
-
-  private static UncheckedIOException unchecked(IOException cause) {
-    return new UncheckedIOException(cause.getMessage(), cause);
+  private static UncheckedIOException failure(Throwable cause, Duration timeout) {
+    var message =
+        cause instanceof TimeoutException
+            ? "p2p did not answer within " + timeout.toSeconds() + " s."
+            : "p2p has ended.";
+    return new UncheckedIOException(message, new IOException(message));
   }
 
   private void read(Consumer<JsonNode> notices) {

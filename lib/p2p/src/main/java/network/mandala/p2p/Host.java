@@ -7,7 +7,10 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** A running libp2p host. Thread-safe. Once it has ended, calls throw UncheckedIOException. */
+/**
+ * A running libp2p host. Thread-safe. Once it has ended, calls throw UncheckedIOException. Only the
+ * calls that wait for another peer can be interrupted.
+ */
 public interface Host extends AutoCloseable {
   /** The largest gossip payload. The rest of a 64 KiB frame is for author, topic and signature. */
   int MAX_MESSAGE_BYTES = 63 * 1024;
@@ -45,10 +48,10 @@ public interface Host extends AutoCloseable {
   /** Sends one request. Dials the addresses unless the peer is connected. */
   byte[] request(
       PeerId peer, List<String> addresses, String protocol, byte[] data, Duration timeout)
-      throws RequestFailed;
+      throws RequestFailed, InterruptedException;
 
   /** The round-trip time. Dials the addresses unless the peer is connected. */
-  Duration ping(PeerId peer, List<String> addresses, Duration timeout) throws RequestFailed;
+  Duration ping(PeerId peer, List<String> addresses, Duration timeout) throws RequestFailed, InterruptedException;
 
   /** Adds a listener, which must not block. */
   void onEvent(Consumer<HostEvent> listener);

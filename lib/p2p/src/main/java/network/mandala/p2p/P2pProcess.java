@@ -45,7 +45,7 @@ public final class P2pProcess implements Host {
     var host = new P2pProcess(ChildProcess.start(settings.program()));
     host.connection.start(host::dispatch, host::end);
     try {
-      var info = host.connection.call(op("start").set("settings", json(settings)), LOCAL_CALL);
+      var info = host.connection.callUninterruptibly(op("start").set("settings", json(settings)), LOCAL_CALL);
       host.id = new PeerId(info.path("peer").asText());
       return host;
     } catch (Refused e) {
@@ -138,14 +138,14 @@ public final class P2pProcess implements Host {
   @Override
   public byte[] request(
       PeerId peer, List<String> addresses, String protocol, byte[] data, Duration timeout)
-      throws RequestFailed {
+      throws RequestFailed, InterruptedException {
     var request =
         op("request").put("protocol", protocol).put("data", atMost(MAX_FRAME_BYTES, data));
     return Handlers.data(callPeer(request, peer, addresses, timeout));
   }
 
   @Override
-  public Duration ping(PeerId peer, List<String> addresses, Duration timeout) throws RequestFailed {
+  public Duration ping(PeerId peer, List<String> addresses, Duration timeout) throws RequestFailed, InterruptedException {
     return Duration.ofNanos(
         callPeer(op("ping"), peer, addresses, timeout).path("roundTripNanos").asLong());
   }
@@ -186,14 +186,14 @@ public final class P2pProcess implements Host {
 
   private JsonNode call(ObjectNode call) {
     try {
-      return connection.call(call, LOCAL_CALL);
+      return connection.callUninterruptibly(call, LOCAL_CALL);
     } catch (Refused e) {
       throw unexpected(e);
     }
   }
 
   private JsonNode callPeer(ObjectNode call, PeerId peer, List<String> addresses, Duration timeout)
-      throws RequestFailed {
+      throws RequestFailed, InterruptedException {
     // Strangers name the addresses, and an overlong line would end the program.
     var usable = addresses.stream().filter(address -> address.length() <= 512).limit(64).toList();
     call.put("peer", peer.text()).putPOJO("addresses", usable).put("timeoutMs", timeout.toMillis());

@@ -34,7 +34,7 @@ class RequestsIT extends HostFixture {
   }
 
   @Test
-  void dialsThePeerAndTellsTheHandlerWhoAsks() throws RequestFailed {
+  void dialsThePeerAndTellsTheHandlerWhoAsks() throws Exception {
     server.serve(ECHO, (peer, data) -> bytes(peer + " said " + text(data)));
     var addresses = List.of("nonsense", "x".repeat(3 << 20), server.addresses().getFirst());
 
@@ -45,7 +45,7 @@ class RequestsIT extends HostFixture {
   }
 
   @Test
-  void carriesFramesFromEmptyToOneMebibyte() throws RequestFailed {
+  void carriesFramesFromEmptyToOneMebibyte() throws Exception {
     server.serve(ECHO, (_, data) -> data);
     var largest = new byte[Host.MAX_FRAME_BYTES];
     new Random(1).nextBytes(largest);
@@ -113,17 +113,18 @@ class RequestsIT extends HostFixture {
   }
 
   @Test
-  void survivesAnInterruptedCaller() throws RequestFailed {
+  void anInterruptEndsARequestButNoLocalCall() throws Exception {
     server.serve(ECHO, (_, data) -> data);
 
     Thread.currentThread().interrupt();
-    assertThatExceptionOfType(UncheckedIOException.class).isThrownBy(client::peers);
+    assertThat(client.addresses()).isNotNull();
+    assertThatExceptionOfType(InterruptedException.class).isThrownBy(() -> ask(client, bytes("hello")));
 
-    assertThat(Thread.interrupted()).isTrue();
+    assertThat(Thread.interrupted()).isFalse();
     assertThat(text(ask(client, bytes("hello")))).isEqualTo("hello");
   }
 
-  private byte[] ask(Host asking, byte[] data) throws RequestFailed {
+  private byte[] ask(Host asking, byte[] data) throws Exception {
     return asking.request(server.id(), server.addresses(), ECHO, data, PATIENCE);
   }
 

@@ -230,12 +230,6 @@ final class Assignment {
       try {
         isSent = true;
         return provider.ask(query, timeouts.heartbeatInterval().multipliedBy(2));
-      } catch (UncheckedIOException e) {
-        // The host reports an interrupt so. While the flag is set, no cancellation can be sent.
-        if (Thread.interrupted()) {
-          throw new InterruptedException();
-        }
-        throw e;
       } catch (QueryFailed e) {
         wasSent |= e.isTransient() && !e.code().equals(QueryFailed.UNREACHABLE);
         isSent = wasSent;
@@ -251,17 +245,11 @@ final class Assignment {
   }
 
   /** Tries once. A postpaid provider also stops by itself when the queries end. */
-  private void cancel() {
-    // An interrupted thread cannot send.
-    boolean interrupted = Thread.interrupted();
+  private void cancel() throws InterruptedException {
     try {
       provider.ask(query("cancel_job"), timeouts.claimWindow());
     } catch (QueryFailed | UncheckedIOException _) {
       // The job ends at its deadline.
-    } finally {
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
     }
   }
 

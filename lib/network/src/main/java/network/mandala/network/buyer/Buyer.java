@@ -58,19 +58,7 @@ public final class Buyer {
   public Purchase buy(Order order, PurchaseListener listener)
       throws PurchaseFailed, InterruptedException {
     check(order);
-    try {
-      return purchase(order, listener);
-    } catch (UncheckedIOException e) {
-      // That is how the host reports an interrupt.
-      if (Thread.interrupted()) {
-        throw new InterruptedException();
-      }
-      throw e;
-    }
-  }
-
-  private Purchase purchase(Order order, PurchaseListener listener)
-      throws PurchaseFailed, InterruptedException {
+    
     var deadline = peer.clock().instant().plus(order.timeout());
     if (!peer.awaitPeer(
         MessageType.WORK_OFFER, Collections.min(List.of(order.timeout(), timeouts.takeover())))) {
@@ -210,7 +198,7 @@ public final class Buyer {
         .toList();
   }
 
-  private Duration measure(JobClaim claim) throws QueryFailed {
+  private Duration measure(JobClaim claim) throws QueryFailed, InterruptedException {
     var client = new QueryClient(peer.host(), claim.author(), claim.addresses());
     var timeout = timeouts.claimWindow().multipliedBy(2);
     client.negotiate(peer.clock().instant(), timeout);

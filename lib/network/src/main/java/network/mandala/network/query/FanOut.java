@@ -12,7 +12,7 @@ public final class FanOut {
   /** A question that ends by a timeout of its own. */
   @FunctionalInterface
   public interface Question<P, A> {
-    A ask(P peer) throws QueryFailed, RequestFailed;
+    A ask(P peer) throws QueryFailed, RequestFailed, InterruptedException;
   }
 
   private FanOut() {}

@@ -35,7 +35,7 @@ public final class QueryClient {
   
 
   /** Returns a response that is no error. */
-  public ObjectNode ask(ObjectNode query, Duration timeout) throws QueryFailed {
+  public ObjectNode ask(ObjectNode query, Duration timeout) throws QueryFailed, InterruptedException {
     var response = exchange(QueryServer.PROTOCOL, query, timeout);
     if (response.path("type").asText().equals("error")) {
       throw new QueryFailed(
@@ -45,7 +45,7 @@ public final class QueryClient {
   }
 
   /** Returns if both speak a common version. */
-  public void negotiate(Instant now, Duration timeout) throws QueryFailed {
+  public void negotiate(Instant now, Duration timeout) throws QueryFailed, InterruptedException {
     ObjectNode response;
     try {
       response = exchange(Negotiation.PROTOCOL, Negotiation.request(host.id(), now), timeout);
@@ -62,7 +62,7 @@ public final class QueryClient {
   }
 
   private ObjectNode exchange(String protocol, ObjectNode request, Duration timeout)
-      throws QueryFailed {
+      throws QueryFailed, InterruptedException {
     var data = Json.bytes(request);
     if (data.length > Host.MAX_FRAME_BYTES) {
       throw new QueryFailed(QueryFailed.TOO_LARGE, "the request exceeds 1 MiB as JSON");
