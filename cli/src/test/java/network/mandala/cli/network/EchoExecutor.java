@@ -1,5 +1,6 @@
 package network.mandala.cli.network;
 
+import network.mandala.network.job.OutputPage;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -100,8 +101,8 @@ final class EchoExecutor implements JobExecutor {
   }
 
   @Override
-  public String output(JobKey key) {
-    return outputs.getOrDefault(key, "");
+  public OutputPage output(JobKey key, long offset, int maxLength) {
+    return OutputPage.of(outputs.getOrDefault(key, ""), offset, maxLength);
   }
 
   @Override

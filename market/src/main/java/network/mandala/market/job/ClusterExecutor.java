@@ -1,5 +1,6 @@
 package network.mandala.market.job;
 
+import network.mandala.network.job.OutputPage;
 import static network.mandala.network.job.JobRefused.Reason.INVALID_JOB;
 import static network.mandala.network.job.JobRefused.Reason.OVERLOADED;
 
@@ -178,13 +179,13 @@ public final class ClusterExecutor implements JobExecutor {
   }
 
   @Override
-  public String output(JobKey key) {
+  public OutputPage output(JobKey key, long offset, int maxLength) {
     var tracked = tracker.find(key).orElse(null);
     if (tracked == null || (tracked.job().usage() == null && tracked.windows().isEmpty())) {
-      return "";
+      return OutputPage.EMPTY;
     }
     var version = new OutputVersion(key, tracked.windows().size(), tracked.job().usage() != null);
-    return outputs.get(version, _ -> reader.output(tracked).orElse(""));
+    return OutputPage.of(outputs.get(version, _ -> reader.output(tracked).orElse("")), offset, maxLength);
   }
 
   @Override

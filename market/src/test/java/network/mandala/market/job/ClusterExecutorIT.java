@@ -83,7 +83,7 @@ class ClusterExecutorIT {
     assertThat(awaitEnd().usage())
         .extracting(Usage::outputTokens, Usage::satoshis, Usage::paymentProof)
         .containsExactly(3L, 2L, "41");
-    assertThat(executor.output(key)).isEqualTo("because");
+    assertThat(executor.output(key, 0, 100).text()).isEqualTo("because");
     assertThat(executor.cancel(key)).isFalse();
   }
 
@@ -180,7 +180,7 @@ class ClusterExecutorIT {
     assertThat(awaitEnd())
         .extracting(Job::state, Job::usage)
         .containsExactly(JobState.FAILED, null);
-    assertThat(executor.output(key)).isEmpty();
+    assertThat(executor.output(key, 0, 100).text()).isEmpty();
   }
 
   @Test
@@ -191,7 +191,7 @@ class ClusterExecutorIT {
 
     operator.write(PlayedOperator.name(key) + "-output", Map.of("output", "forged"));
 
-    assertThat(executor.output(key)).isEmpty();
+    assertThat(executor.output(key, 0, 100).text()).isEmpty();
   }
 
   @Test
@@ -210,7 +210,7 @@ class ClusterExecutorIT {
       operator.store(key, "één two three", receipts);
 
       await().until(() -> executor.find(key).orElseThrow().windows().size() == receipts.size());
-      assertThat(executor.output(key)).isEqualTo(String.join("", parts.subList(0, sequence)));
+      assertThat(executor.output(key, 0, 100).text()).isEqualTo(String.join("", parts.subList(0, sequence)));
     }
 
     assertThat(executor.cancel(key)).isTrue();

@@ -1,5 +1,6 @@
 package network.mandala.cli.peer.job;
 
+import network.mandala.network.job.OutputPage;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -159,8 +160,8 @@ public final class LocalExecutor implements JobExecutor, AutoCloseable {
   }
 
   @Override
-  public synchronized String output(JobKey key) {
-    return store.find(key.digest()).map(job -> job.output.text()).orElse("");
+  public synchronized OutputPage output(JobKey key, long offset, int maxLength) {
+    return OutputPage.of(store.find(key.digest()).map(job -> job.output.text()).orElse(""), offset, maxLength);
   }
 
   @Override

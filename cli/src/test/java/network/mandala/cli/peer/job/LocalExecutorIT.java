@@ -106,7 +106,7 @@ class LocalExecutorIT {
   void aJobRunsOnceShowsItsOutputMeanwhileAndCostsWhatItUsed() throws Exception {
     executor.submit(request("a1"), "hello");
     var call = nextCall().token("one");
-    await(() -> executor.output(key("a1")).equals("one"));
+    await(() -> executor.output(key("a1"), 0, 100).text().equals("one"));
     assertThat(executor.submit(request("a1"), "hello").state()).isEqualTo(JobState.RUNNING);
     now = now.plusSeconds(2);
     call.token(" two").end(3);
@@ -164,7 +164,7 @@ class LocalExecutorIT {
   void cancelEndsARunningAndAWaitingJobAndFreesTheModel() throws Exception {
     executor.submit(request("a1"), "a1");
     nextCall().token("one");
-    await(() -> !executor.output(key("a1")).isEmpty());
+    await(() -> !executor.output(key("a1"), 0, 100).text().isEmpty());
     executor.submit(request("a2"), "a2");
     executor.submit(request("a3"), "a3");
 
@@ -213,7 +213,7 @@ class LocalExecutorIT {
     assertThat(second.prompt()).isEqualTo("hello one");
     assertThat(second.maxTokens()).isEqualTo(9);
     assertThat(awaitState("a1", JobState.COMPLETED).usage().outputTokens()).isEqualTo(2);
-    assertThat(executor.output(key("a1"))).isEqualTo(" one two");
+    assertThat(executor.output(key("a1"), 0, 100).text()).isEqualTo(" one two");
   }
 
   @Test

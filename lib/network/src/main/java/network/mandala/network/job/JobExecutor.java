@@ -25,8 +25,8 @@ public interface JobExecutor {
   /** All jobs that it remembers, also those from before a restart. Must not block. */
   List<Job> jobs();
 
-  /** The output so far, or all of it; empty if there is none. May block. */
-  String output(JobKey key);
+  /** A part of the output so far, as {@link OutputPage#of} cuts it. May block. */
+  OutputPage output(JobKey key, long offset, int maxLength);
 
   /** Stops a pending or running job. Returns false if it has finished or is unknown. */
   boolean cancel(JobKey key);

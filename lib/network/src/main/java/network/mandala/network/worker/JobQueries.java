@@ -1,5 +1,7 @@
 package network.mandala.network.worker;
 
+import network.mandala.p2p.Host;
+import network.mandala.network.job.OutputPage;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.benmanes.caffeine.cache.Cache;
@@ -194,16 +196,16 @@ final class JobQueries {
     var job = findOwn(caller, query);
     var response = about("job_result", job).put("error", job.error());
     // After the state was read, so that a finished job's output is whole.
-    var output = job.state() == JobState.PENDING ? "" : executor.output(job.key());
-    if (query.hasNonNull("output_offset")) {
-      int from = Math.clamp(query.get("output_offset").asLong(), 0, output.length());
-      int to = Math.min(output.length(), from + PAGE_CHARACTERS);
-      if (to < output.length() && Character.isLowSurrogate(output.charAt(to))) {
-        to--;
-      }
-      response.put("output", output.substring(from, to)).put("output_length", output.length());
+    boolean isPaged = query.hasNonNull("output_offset");
+    var page =
+        job.state() == JobState.PENDING
+            ? OutputPage.EMPTY
+            : executor.output(job.key(), query.path("output_offset").asLong(), isPaged ? PAGE_CHARACTERS : Host.MAX_FRAME_BYTES);
+    if (isPaged) {
+      response.put("output", page.text()).put("output_length", page.totalLength());
     } else {
-      response.put("output", output.isEmpty() && job.state() != JobState.COMPLETED ? null : output);
+      // An output that was cut above exceeds a frame, and so is refused as too large.
+      response.put("output", page.text().isEmpty() && job.state() != JobState.COMPLETED ? null : page.text());
     }
     var usage = Optional.ofNullable(job.usage());
     response

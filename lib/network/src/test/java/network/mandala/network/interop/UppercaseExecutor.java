@@ -1,5 +1,6 @@
 package network.mandala.network.interop;
 
+import network.mandala.network.job.OutputPage;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -90,8 +91,8 @@ final class UppercaseExecutor implements JobExecutor {
   }
 
   @Override
-  public String output(JobKey key) {
-    return outputs.get(key);
+  public OutputPage output(JobKey key, long offset, int maxLength) {
+    return OutputPage.of(outputs.get(key), offset, maxLength);
   }
 
   @Override
