@@ -17,7 +17,7 @@ import network.mandala.bridge.config.BridgeConfig;
 import network.mandala.bridge.config.BridgeSecrets;
 import network.mandala.bridge.session.SessionKeys;
 import network.mandala.cli.network.Offerings;
-import network.mandala.cli.network.Person;
+import network.mandala.cli.network.CliProcesses;
 import network.mandala.cli.network.TestNetwork;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectStatus;
@@ -43,7 +43,7 @@ class ProviderPushIT {
   void eachProviderGetsItsTurnAndLaterCommandsFindTheBridge() throws IOException {
     try (var bridge = bridge();
         var network = new TestNetwork(home);
-        var person = new Person(home)) {
+        var cli = new CliProcesses(home)) {
       bridge.start();
       var url = "http://127.0.0.1:" + bridge.port();
       var otherKey = WalletKey.parse("22".repeat(32)).publicKey().hex();
@@ -52,7 +52,7 @@ class ProviderPushIT {
       network.add(Offerings.ofBridge("north", url, BRIDGE_KEY.publicKey().hex()));
 
       var push =
-          person.start(
+          cli.start(
               "",
               "agent push ../examples/hello-node -o json --provider laptop --provider mistaken --provider north",
               "--project=" + PROJECT,
@@ -71,15 +71,15 @@ class ProviderPushIT {
               url + "/api/v1/project/" + id + "/pay");
       assertThat(Json.PLAIN.readTree(run.out()).findValuesAsText("provider"))
           .containsExactly("laptop", "mistaken", "north");
-      assertThat(person.run("project delete --provider mistaken", PROJECT).failed())
+      assertThat(cli.run("project delete --provider mistaken", PROJECT).failed())
           .contains("you have not pushed to a provider mistaken");
       assertThat(
               Json.PLAIN
-                  .readTree(person.config().resolve("logins.json").toFile())
+                  .readTree(cli.config().resolve("logins.json").toFile())
                   .hasNonNull("current"))
           .as("other commands go where they went before")
           .isFalse();
-      person.run("project delete --provider north", PROJECT).ok();
+      cli.run("project delete --provider north", PROJECT).ok();
       assertThat(project()).isEmpty();
     }
   }

@@ -42,7 +42,7 @@ class OfferIT {
   private static PeerId cheat;
 
   @TempDir Path home;
-  private Person person;
+  private CliProcesses cli;
 
   @BeforeAll
   static void startNetwork() throws IOException {
@@ -62,12 +62,12 @@ class OfferIT {
 
   @BeforeEach
   void arrive() throws IOException {
-    person = new Person(home).with("MANDALA_BOOTSTRAP", network.address());
+    cli = new CliProcesses(home).with("MANDALA_BOOTSTRAP", network.address());
   }
 
   @AfterEach
   void leave() {
-    person.close();
+    cli.close();
   }
 
   @Test
@@ -75,7 +75,7 @@ class OfferIT {
     var receipt = home.resolve("receipt.json");
 
     var run =
-        person
+        cli
             .start(
                 "grüß \u001b[2Jdich",
                 "offer --model tiny --max-price 600 - --receipt",
@@ -99,29 +99,29 @@ class OfferIT {
                     receipt.toString())
                 .ok())
         .contains("8.0 tokens");
-    var payer = json(person.run("payer-key -o json")).get("peerId").asText();
+    var payer = json(cli.run("payer-key -o json")).get("peerId").asText();
     assertThat(network.acknowledgments())
         .filteredOn(it -> it.author().text().equals(payer))
         .singleElement()
         .matches(it -> it.provider().equals(honest));
-    var history = new PurchaseHistory(person.config()).load();
+    var history = new PurchaseHistory(cli.config()).load();
     assertThat(history.apply(honest)).isEqualTo(new Experience(1, 0));
     assertThat(history.apply(cheat)).isEqualTo(new Experience(0, 1));
-    assertThat(Files.getPosixFilePermissions(person.config().resolve("payer-key.json")))
+    assertThat(Files.getPosixFilePermissions(cli.config().resolve("payer-key.json")))
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
   }
 
   @Test
   void twoOffersWithOneKeyTakeTurnsAndTheSecondKnowsOfTheFirst() throws IOException {
-    var lockFile = Files.createDirectories(person.config()).resolve("payer-key.lock");
-    List<Person.Running> offers;
+    var lockFile = Files.createDirectories(cli.config()).resolve("payer-key.lock");
+    List<CliProcesses.Running> offers;
     try (var channel =
             FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         var _ = channel.lock()) {
       offers =
           List.of(
-              person.start("", "offer --model large --max-price 40 -o json one"),
-              person.start("", "offer --model large --max-price 40 -o json two"));
+              cli.start("", "offer --model large --max-price 40 -o json one"),
+              cli.start("", "offer --model large --max-price 40 -o json two"));
       eventually()
           .until(
               () -> offers.stream().allMatch(it -> it.progress().contains("waiting for another")));
@@ -143,7 +143,7 @@ class OfferIT {
   /** SIGTERM takes the way of Ctrl-C, and a test that runs in the background cannot send SIGINT. */
   @Test
   void aSignalCancelsTheJob() {
-    var offer = person.start("", "offer --model large --max-price 40", EchoExecutor.ENDLESS);
+    var offer = cli.start("", "offer --model large --max-price 40", EchoExecutor.ENDLESS);
     eventually().until(() -> offer.progress().contains("sent the prompt to bank"));
 
     offer.process().destroy();
@@ -161,7 +161,7 @@ class OfferIT {
 
   @Test
   void withoutAClaimItSaysWhatThereIs() {
-    assertThat(person.run("offer --model huge --max-price 600 --timeout 5s hello").failed())
+    assertThat(cli.run("offer --model huge --max-price 600 --timeout 5s hello").failed())
         .contains("no provider announces the model huge")
         .containsPattern("large +bank +10 +2 sat/1000 output tokens");
   }
@@ -174,7 +174,7 @@ class OfferIT {
       gone = other.address();
     }
 
-    assertThat(person.run("offer --model tiny --max-price 600 hello --bootstrap", gone).failed())
+    assertThat(cli.run("offer --model tiny --max-price 600 hello --bootstrap", gone).failed())
         .contains("mandala: no peer answers at " + gone, "connection refused");
   }
 
@@ -183,13 +183,13 @@ class OfferIT {
     try (var lan = new Lan();
         var local = new TestNetwork(folder)) {
       local.addWithMdns(lan.addMachine(), Offerings.ofModel("neighbor", "tiny"));
-      var remembered = new RememberedPeers(person.config());
+      var remembered = new RememberedPeers(cli.config());
       remembered.save(List.of("/ip4/127.0.0.1/tcp/4001"), List.of());
-      person
+      cli
           .with("MANDALA_BOOTSTRAP", "")
           .with("MANDALA_P2P", lan.addMachine().launcher(P2pProgram.find(), folder).toString());
 
-      var run = person.run("providers list");
+      var run = cli.run("providers list");
 
       assertThat(run.ok()).contains("neighbor");
       assertThat(run.err()).contains("found the network by mDNS");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import network.mandala.cli.network.Offerings;
-import network.mandala.cli.network.Person;
+import network.mandala.cli.network.CliProcesses;
 import network.mandala.cli.network.TestNetwork;
 import network.mandala.cli.remote.KnownProviders;
 import network.mandala.http.Json;
@@ -39,12 +39,12 @@ class ProvidersIT {
 
   @Test
   void compareListsTheCheapestFirstAndListFindsThePeersAgain() throws IOException {
-    try (var person = new Person(home)) {
+    try (var cli = new CliProcesses(home)) {
       var compared =
-          person.run(
+          cli.run(
               "providers compare -f ../examples/manifests/agent-image.yaml --bootstrap",
               network.address());
-      var listed = person.run("providers list --no-mdns");
+      var listed = cli.run("providers list --no-mdns");
 
       assertThat(compared.ok().lines().skip(1).map(line -> line.replaceAll(" +", " ")))
           .satisfiesExactly(
@@ -61,19 +61,19 @@ class ProvidersIT {
 
   @Test
   void aNameWithANewKeyIsRefusedUntilItIsForgottenAndThenPinnedAgain() throws IOException {
-    try (var person = new Person(home).with("MANDALA_BOOTSTRAP", network.address())) {
-      var known = new KnownProviders(person.config());
+    try (var cli = new CliProcesses(home).with("MANDALA_BOOTSTRAP", network.address())) {
+      var known = new KnownProviders(cli.config());
       var before = Offerings.peer(1).text();
       known.pin("dear", before);
 
-      assertThat(person.run("providers show dear").failed()).contains(before, dear.text());
+      assertThat(cli.run("providers show dear").failed()).contains(before, dear.text());
       assertThat(
               Json.PLAIN
-                  .readTree(person.run("providers forget dear -o json").ok())
+                  .readTree(cli.run("providers forget dear -o json").ok())
                   .get("peerId")
                   .asText())
           .isEqualTo(before);
-      assertThat(person.run("providers show dear").ok())
+      assertThat(cli.run("providers show dear").ok())
           .contains("https://bridge.test")
           .containsPattern("cpu +9000 +core-hour");
       assertThat(known.pins()).containsEntry("dear", dear.text());

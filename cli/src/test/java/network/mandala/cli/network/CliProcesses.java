@@ -18,12 +18,12 @@ import network.mandala.cli.Main;
 import network.mandala.p2p.P2pProgram;
 
 /** Runs commands as processes of their own, with a configuration folder and no cluster. */
-public final class Person implements AutoCloseable {
+public final class CliProcesses implements AutoCloseable {
   private final Path home;
   private final Map<String, String> environment = new HashMap<>();
   private final List<Process> started = new ArrayList<>();
 
-  public Person(Path home) throws IOException {
+  public CliProcesses(Path home) throws IOException {
     this.home = home;
     environment.put("XDG_CONFIG_HOME", home.toString());
     environment.put("KUBECONFIG", "/nowhere");
@@ -32,7 +32,7 @@ public final class Person implements AutoCloseable {
     environment.put("MANDALA_PROJECT", "");
   }
 
-  public Person with(String variable, String value) {
+  public CliProcesses with(String variable, String value) {
     environment.put(variable, value);
     return this;
   }
