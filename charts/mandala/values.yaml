@@ -357,6 +357,8 @@ network:
   bootstrapPeers: []
   # Multiaddresses at which others reach the Service.
   announceAddresses: []
+  # Announces the CPU, memory and GPUs that are left for agents. For that, the market may list all nodes and pods.
+  announceCapacity: true
   maxPeers: 50
   service:
     # With ClusterIP, only connections that the market opens leave the cluster.

@@ -31,6 +31,7 @@ bridge:
   serviceUrl: http://mandala-bridge.{{ $.Release.Namespace }}.svc:{{ int $.Values.bridge.service.port }}
 pricesFile: /etc/mandala-prices/prices.json
 gpus: {{ ternary "[nvidia.com/gpu]" "[]" (gt (int $.Values.bridge.public.gpuTotal) 0) }}
+announceCapacity: {{ .announceCapacity }}
 {{- end }}
 keyFile: /etc/mandala-network-key/key
 bootstrapPeers: {{ toJson .bootstrapPeers }}

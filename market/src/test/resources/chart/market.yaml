@@ -6,6 +6,7 @@ bridge:
   serviceUrl: http://mandala-bridge.mandala-system.svc:7777
 pricesFile: /etc/mandala-prices/prices.json
 gpus: [nvidia.com/gpu]
+announceCapacity: true
 keyFile: /etc/mandala-network-key/key
 bootstrapPeers: ["/dns4/peer.example/tcp/4001"]
 announceAddresses: ["/dns4/a.example/tcp/4001"]

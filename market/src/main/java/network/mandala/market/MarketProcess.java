@@ -1,5 +1,6 @@
 package network.mandala.market;
 
+import network.mandala.market.capacity.ClusterCapacity;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -35,7 +36,8 @@ import org.slf4j.LoggerFactory;
 final class MarketProcess implements Running {
   private static final Logger log = LoggerFactory.getLogger(MarketProcess.class);
   private static final Duration OFFERING_INTERVAL = Duration.ofSeconds(10);
-  private static final Duration PROMPT_INTERVAL = Duration.ofMinutes(1);
+  private static final Duration CAPACITY_INTERVAL = Duration.ofMinutes(1);
+private static final Duration PROMPT_INTERVAL = Duration.ofMinutes(1);
 
   private final MarketConfig config;
   private final KubernetesClient client;
@@ -49,7 +51,8 @@ final class MarketProcess implements Running {
       new PeriodicTasks(KubernetesClientException.class::isInstance);
   private final ClusterExecutor executor;
   private final ClusterSync sync;
-  private final Offering offering;
+  private final ClusterCapacity capacity;
+private final Offering offering;
   private final HealthServer health;
   private volatile Joined joined;
   private volatile boolean isClosed;
@@ -75,7 +78,8 @@ final class MarketProcess implements Running {
     key = Ed25519PrivateKey.parse(seed);
     new JvmMemoryMetrics().bindTo(registry);
     health = new HealthServer(config.healthPort(), registry, Optional::empty, this::notReady);
-    offering = new Offering(config.provider());
+    capacity = new ClusterCapacity(client);
+offering = new Offering(config.provider(), capacity::free);
     var shared = config.sharedProjects();
     executor = new ClusterExecutor(client, config.policy(), shared, key, registry, clock);
     sync = new ClusterSync(client, config.policy().projects(), shared, executor, clock);
@@ -86,6 +90,9 @@ final class MarketProcess implements Running {
   public void start() {
     tasks.every(Duration.ZERO, OFFERING_INTERVAL, "offering", offering::refresh);
     if (sync.awaitFirstUpdate()) {
+if (config.provider().announcesCapacity()) {
+tasks.every(Duration.ZERO, CAPACITY_INTERVAL, "capacity", capacity::refresh);
+}
       tasks.every(Duration.ZERO, PROMPT_INTERVAL, "prompts", executor::collectPrompts);
       try {
         join();

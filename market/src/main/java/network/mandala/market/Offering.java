@@ -1,5 +1,8 @@
 package network.mandala.market;
 
+import network.mandala.market.capacity.Resources;
+import java.util.function.Supplier;
+import java.util.Optional;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -25,12 +28,17 @@ final class Offering implements AutoCloseable {
   private static final int MAX_MODELS = 100;
 
   private final MarketConfig.Provider provider;
+private final Supplier<Optional<Resources>> freeCapacity;
   private final HttpClient http = HttpClients.create(TIMEOUT);
   private volatile String priceList;
   private volatile String bridgeKey;
   private String problem = "";
 
-  Offering(MarketConfig.Provider provider) {
+  /**
+ * @param freeCapacity must not block
+ */
+Offering(MarketConfig.Provider provider, Supplier<Optional<Resources>> freeCapacity) {
+this.freeCapacity = freeCapacity;
     this.provider = provider;
   }
 
@@ -45,8 +53,10 @@ final class Offering implements AutoCloseable {
         supply.models().stream().limit(MAX_MODELS).toList(),
         hostsAgents ? provider.gpus() : List.of(),
         prices,
-        new ProviderOffering.FreeCapacity(supply.freeJobs(), null, null));
-  }
+        freeCapacity.get().filter(_ -> hostsAgents)
+  .map(free -> new ProviderOffering.FreeCapacity(supply.freeJobs(), free.cpuMillicores(), free.memoryBytes(), provider.gpus().contains(Resources.GPU) ? Long.valueOf(free.gpus()) : null))
+  .orElseGet(() -> ProviderOffering.FreeCapacity.ofJobs(supply.freeJobs())));
+}
 
   /** Reads the price list and the bridge's key. What cannot be read keeps its last value. */
   void refresh() {

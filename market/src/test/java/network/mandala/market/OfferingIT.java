@@ -1,5 +1,6 @@
 package network.mandala.market;
 
+import java.util.Optional;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -47,7 +48,7 @@ class OfferingIT {
                 URI.create("https://bridge.a.example"),
                 URI.create("http://127.0.0.1:" + bridge.getAddress().getPort()),
                 prices,
-                List.of("nvidia.com/gpu")));
+                List.of("nvidia.com/gpu"), false), Optional::empty);
   }
 
   @AfterEach

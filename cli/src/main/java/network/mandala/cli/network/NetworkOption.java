@@ -1,5 +1,6 @@
 package network.mandala.cli.network;
 
+import network.mandala.network.directory.Sightings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -46,7 +47,9 @@ public final class NetworkOption {
           throw new Failure(
               "the connected peers did not say which providers there are: try again, or name another peer with --bootstrap");
         }
-        return new Providers(directory.providers(), directory.reputations());
+        var providers = directory.providers();
+remember(directory.sightings(), console);
+return new Providers(providers, directory.reputations(), Witnesses.among(named()).ages(providers, member.peer()));
       }
     } catch (IOException | UncheckedIOException e) {
       throw new Failure("cannot ask the network: " + e.getMessage(), e);
@@ -56,7 +59,15 @@ public final class NetworkOption {
     }
   }
 
-  /** The caller closes it. */
+  private static void remember(Sightings sightings, Console console) {
+ try {
+  new SightingFile(ConfigFolder.ofThisPerson()).merge(sightings);
+ } catch (Failure e) {
+  console.progress("the providers' ages are not kept: " + e.getMessage());
+ }
+}
+
+/** The caller closes it. */
   Membership join(Path keyFile, Console console) throws InterruptedException {
     var remembered = new RememberedPeers(ConfigFolder.ofThisPerson());
     var named = named();

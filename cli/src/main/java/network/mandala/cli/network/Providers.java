@@ -15,14 +15,18 @@ import network.mandala.p2p.PeerId;
  * announce any name, so a name means the key that it is pinned to, or else the only key that uses
  * it.
  */
-public record Providers(List<ProviderAnnouncement> all, Map<PeerId, Reputation> reputations) {
+public record Providers(List<ProviderAnnouncement> all, Map<PeerId, Reputation> reputations, Map<PeerId, Age> ages) {
   private static final int MAX_NAMED_IN_ERRORS = 10;
 
   public Reputation reputation(ProviderAnnouncement provider) {
     return reputations.getOrDefault(provider.author(), Reputation.NONE);
   }
 
-  /** As {@link #resolve}, and pins a name that is used for the first time. */
+  public Age age(ProviderAnnouncement provider) {
+ return ages.get(provider.author());
+}
+
+/** As {@link #resolve}, and pins a name that is used for the first time. */
   public ProviderAnnouncement resolveAndPin(String wanted, KnownProviders known, Console console) {
     var pins = known.pins();
     var provider = resolve(wanted, pins);

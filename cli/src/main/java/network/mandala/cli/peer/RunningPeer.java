@@ -1,5 +1,7 @@
 package network.mandala.cli.peer;
 
+import network.mandala.network.directory.Sightings;
+import network.mandala.cli.network.SightingFile;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Clock;
@@ -33,7 +35,8 @@ final class RunningPeer {
   private static final Logger log = LoggerFactory.getLogger(RunningPeer.class);
   private static final Duration JOB_INTERVAL = Duration.ofMillis(100);
   private static final Duration LOAD_INTERVAL = Duration.ofSeconds(1);
-  private static final Duration HEALTH_INTERVAL = Duration.ofSeconds(30);
+  private static final Duration SIGHTINGS_INTERVAL = Duration.ofMinutes(5);
+private static final Duration HEALTH_INTERVAL = Duration.ofSeconds(30);
 
   private final PeerConfig config;
   private final Consumer<Failure> giveUp;
@@ -90,7 +93,10 @@ final class RunningPeer {
     var tasks = new PeriodicTasks();
     keep(tasks);
     tasks.every(JOB_INTERVAL, "jobs", executor::tick).every(LOAD_INTERVAL, "load", load::refresh);
-    var name = name(peer.key().publicKey().hex());
+    Runnable storeSightings = () -> store(peer.directory().sightings(), state);
+tasks.every(Duration.ZERO, SIGHTINGS_INTERVAL, "sightings", storeSightings);
+parts.push(storeSightings::run);
+var name = name(peer.key().publicKey().hex());
     var seller =
         new Seller(
             name,
@@ -125,7 +131,16 @@ final class RunningPeer {
         () -> log.info("Health check: {}", status(executor, network).summary()));
   }
 
-  /** Checks the file now, and loads it while the network starts. */
+  /** Synchronized, because a process cannot take the file's lock twice. */
+private synchronized void store(Sightings sightings, StateFolder state) {
+ try {
+  new SightingFile(state.path()).merge(sightings);
+ } catch (Failure e) {
+  log.warn("The providers' ages are not kept: {}", e.getMessage());
+ }
+}
+
+/** Checks the file now, and loads it while the network starts. */
   private FutureTask<Void> loadModel() {
     var choice = ModelChoice.load(config);
     var locator = LlamaLocator.ofThisProcess();

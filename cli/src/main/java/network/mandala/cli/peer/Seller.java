@@ -105,7 +105,7 @@ final class Seller {
                 models,
                 List.of(),
                 null,
-                new ProviderOffering.FreeCapacity(free, null, null)));
+                ProviderOffering.FreeCapacity.ofJobs(free)));
   }
 
   /** A failure reaches the payer, which then does not take the acknowledgment for stored. */

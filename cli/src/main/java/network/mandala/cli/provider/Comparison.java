@@ -1,5 +1,6 @@
 package network.mandala.cli.provider;
 
+import network.mandala.network.message.ProviderOffering;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Comparator;
 import java.util.List;
@@ -29,8 +30,7 @@ record Comparison(List<Row> rows) {
       String name,
       String peerId,
       String region,
-      int payers,
-      Hosting.Priced cost,
+      ProviderOffering.FreeCapacity free, long ageSeconds, int payers, Hosting.Priced cost,
       String reason,
       String nameWarning) {}
 
@@ -54,7 +54,7 @@ record Comparison(List<Row> rows) {
         provider.offering().name(),
         provider.author().text(),
         provider.offering().region(),
-        providers.reputation(provider).payers(),
+        provider.offering().free(), providers.age(provider).duration().toSeconds(), providers.reputation(provider).payers(),
         hosting instanceof Hosting.Priced priced ? priced : null,
         hosting instanceof Hosting.Unable(var reason) ? reason : null,
         providers.nameWarning(provider, pins));
@@ -75,8 +75,7 @@ record Comparison(List<Row> rows) {
             "SAT/H MIN",
             "USUAL",
             "MAX",
-            "SAT/GIB",
-            "PAYERS",
+            "SAT/GIB", "FREE", "AGE", "PAYERS",
             "PEER ID",
             "NOTE");
     for (var row : rows) {
@@ -88,7 +87,7 @@ record Comparison(List<Row> rows) {
           cost == null ? null : String.valueOf(cost.satoshisPerHourUsual()),
           cost == null ? null : String.valueOf(cost.satoshisPerHourMax()),
           cost == null ? null : NetworkText.decimal(cost.networkMsatPerGib()),
-          String.valueOf(row.payers()),
+          free(row.free()), ProviderText.words(row.ageSeconds()), String.valueOf(row.payers()),
           row.peerId(),
           Stream.of(row.reason(), row.nameWarning())
               .filter(Objects::nonNull)
@@ -97,4 +96,11 @@ record Comparison(List<Row> rows) {
     }
     return table.toString();
   }
+
+/** What is left for agents; empty if it does not say. */
+private static String free(ProviderOffering.FreeCapacity free) {
+ return Stream.of(free.cpuMillicores() == null ? null : free.cpuMillicores() + "m",
+   free.memoryBytes() == null ? null : (free.memoryBytes() >> 20) + "Mi",
+   free.gpus() == null ? null : free.gpus() + "GPU").filter(Objects::nonNull).collect(Collectors.joining(","));
+}
 }

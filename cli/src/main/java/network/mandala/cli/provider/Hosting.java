@@ -1,5 +1,6 @@
 package network.mandala.cli.provider;
 
+import java.math.BigInteger;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Optional;
@@ -41,10 +42,7 @@ sealed interface Hosting {
     var awake = agents.quote(prices, new PricingContext(false, false));
     var usual = agents.quote(prices, PricingContext.usual());
     var traffic = prices.priceOf(MeterItem.of(Meter.NETWORK)).orElse(Millisatoshis.ZERO);
-    var free = offering.free();
-    return missingGpu(awake, offering)
-        .or(() -> shortage(awake, Meter.CPU, 1000, free.cpuMillicores(), "%dm of CPU"))
-        .or(() -> shortage(awake, Meter.MEMORY, 1024, mebibytes(free.memoryBytes()), "%d MiB"))
+    return missingGpu(awake, offering).or(() -> shortage(awake, offering.free()))
         .<Hosting>map(Unable::new)
         .orElseGet(
             () ->
@@ -63,25 +61,29 @@ sealed interface Hosting {
         .map(item -> "it has no GPU of type " + item.item());
   }
 
-  /**
-   * @param partsPerUnit how many of what {@code free} counts are in the meter's unit
-   * @param free null: not announced
-   */
-  private static Optional<String> shortage(
-      Quote quote, Meter meter, int partsPerUnit, Long free, String amount) {
-    var needed =
-        quote.lines().stream()
-            .filter(line -> line.item().meter() == meter)
-            .map(QuoteLine::least)
-            .reduce(BigDecimal.ZERO, BigDecimal::add)
-            .multiply(BigDecimal.valueOf(partsPerUnit))
-            .setScale(0, RoundingMode.CEILING);
-    return free == null || needed.compareTo(BigDecimal.valueOf(free)) <= 0
-        ? Optional.empty()
-        : Optional.of(
-            "it has %s free, and %s is needed"
-                .formatted(amount.formatted(free), amount.formatted(needed.toBigInteger())));
-  }
+  /** Nodes that are reserved for GPU pods announce neither their CPU nor their memory. */
+private static Optional<String> shortage(Quote quote, ProviderOffering.FreeCapacity free) {
+ if (needed(quote, Meter.GPU, 1).signum() > 0) {
+  return shortage(needed(quote, Meter.GPU, 1), free.gpus(), "it has %d of the %d GPUs that are needed");
+ }
+ return shortage(needed(quote, Meter.CPU, 1000), free.cpuMillicores(), "it has %dm of CPU free, and %dm of CPU is needed")
+   .or(() -> shortage(needed(quote, Meter.MEMORY, 1024), mebibytes(free.memoryBytes()), "it has %d MiB free, and %d MiB is needed"));
+}
+
+/**
+ * @param free null: not announced
+ */
+private static Optional<String> shortage(BigInteger needed, Long free, String message) {
+ return free == null || needed.compareTo(BigInteger.valueOf(free)) <= 0 ? Optional.empty() : Optional.of(message.formatted(free, needed));
+}
+
+/**
+ * @param partsPerUnit how many of what is counted are in the meter's unit
+ */
+private static BigInteger needed(Quote quote, Meter meter, int partsPerUnit) {
+ return quote.lines().stream().filter(line -> line.item().meter() == meter).map(QuoteLine::least).reduce(BigDecimal.ZERO, BigDecimal::add)
+   .multiply(BigDecimal.valueOf(partsPerUnit)).setScale(0, RoundingMode.CEILING).toBigInteger();
+}
 
   private static Long mebibytes(Long bytes) {
     return bytes == null ? null : bytes >> 20;

@@ -28,8 +28,7 @@ final class ProviderText {
             "REGION",
             "AGENTS",
             "MODELS",
-            "UPTIME",
-            "YOUR JOBS",
+            "UPTIME", "AGE", "YOUR JOBS",
             "PAYERS",
             "PEER ID",
             "NOTE");
@@ -42,8 +41,7 @@ final class ProviderText {
           plain(it.region()),
           it.hostsAgents() ? (it.gpus().isEmpty() ? "yes" : "yes, GPU") : "no",
           plain(String.join(",", models)) + (more > 0 ? " +" + more : ""),
-          uptime(it),
-          NetworkText.experience(it.ownJobs()),
+          words(it.uptimeSeconds()), words(it.ageSeconds()), NetworkText.experience(it.ownJobs()),
           String.valueOf(it.payers()),
           it.peerId(),
           it.nameWarning());
@@ -62,7 +60,8 @@ final class ProviderText {
             .row("Bridge key:", it.bridgeIdentityKey())
             .row("GPUs:", plain(String.join(", ", it.gpus())))
             .row("Free:", free(it.free()))
-            .row("Uptime:", uptime(it))
+            .row("Uptime:", words(it.uptimeSeconds()))
+.row("Age:", "at least %s; first seen at %s by %s".formatted(words(it.ageSeconds()), it.firstSeenAt(), it.firstSeenBy() == null ? "you" : it.firstSeenBy()))
             .row("Announced:", it.announcedAt())
             .row(
                 "Payers:",
@@ -96,11 +95,11 @@ final class ProviderText {
     return free.jobs()
         + " job slots"
         + (free.cpuMillicores() == null ? "" : ", " + free.cpuMillicores() + "m of CPU")
-        + (free.memoryBytes() == null ? "" : ", " + (free.memoryBytes() >> 20) + " MiB of memory");
+        + (free.memoryBytes() == null ? "" : ", " + (free.memoryBytes() >> 20) + " MiB of memory") + (free.gpus() == null ? "" : ", " + free.gpus() + (free.gpus() == 1 ? " GPU" : " GPUs"));
   }
 
-  private static String uptime(ProviderView provider) {
-    return Runway.words(Duration.ofSeconds(provider.uptimeSeconds()));
+  static String words(long seconds) {
+return Runway.words(Duration.ofSeconds(seconds));
   }
 
   private static String plain(String text) {

@@ -17,6 +17,7 @@ import network.mandala.p2p.PeerId;
  *
  * @param priceMillisatoshis by the ledger's meter item; null without a readable price list
  * @param firstAcknowledgedAt by a payer's clock; null without payers
+ * @param firstSeenBy a witness's peer ID; null if it was the user
  * @param nameWarning null if its name leads to it
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -32,7 +33,7 @@ record ProviderView(
     Map<String, Long> priceMillisatoshis,
     ProviderOffering.FreeCapacity free,
     long uptimeSeconds,
-    String announcedAt,
+    String announcedAt, long ageSeconds, String firstSeenAt, String firstSeenBy,
     int payers,
     String firstAcknowledgedAt,
     Experience ownJobs,
@@ -45,7 +46,8 @@ record ProviderView(
       Function<PeerId, Experience> history) {
     var offering = provider.offering();
     var reputation = providers.reputation(provider);
-    var warning = providers.nameWarning(provider, pins);
+    var age = providers.age(provider);
+var warning = providers.nameWarning(provider, pins);
     return new ProviderView(
         offering.name(),
         provider.author().text(),
@@ -58,7 +60,7 @@ record ProviderView(
         offering.priceList() == null ? null : prices(offering.priceList()),
         offering.free(),
         provider.uptime().toSeconds(),
-        provider.issuedAt().toString(),
+        provider.issuedAt().toString(), age.duration().toSeconds(), age.firstSeen().toString(), age.witness() == null ? null : age.witness().text(),
         reputation.payers(),
         reputation.since() == null ? null : reputation.since().toString(),
         history.apply(provider.author()),

@@ -12,7 +12,7 @@ import network.mandala.p2p.PeerId;
 
 /** What providers announce in tests. */
 public final class Offerings {
-  private static final FreeCapacity FREE = new FreeCapacity(10, null, null);
+  private static final FreeCapacity FREE = FreeCapacity.ofJobs(10);
 
   private Offerings() {}
 
@@ -30,8 +30,7 @@ public final class Offerings {
         null,
         List.of(),
         List.of(),
-        priceList(satoshisPerCoreHour),
-        FREE);
+        priceList(satoshisPerCoreHour), new FreeCapacity(10, 4000L, 8L << 30, 1L));
   }
 
   /**

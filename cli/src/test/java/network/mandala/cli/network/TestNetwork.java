@@ -1,5 +1,9 @@
 package network.mandala.cli.network;
 
+import network.mandala.network.directory.Sightings;
+import java.util.Map;
+import java.time.Instant;
+import java.time.Duration;
 import static network.mandala.p2p.testing.Hosts.eventually;
 
 import java.io.IOException;
@@ -82,7 +86,18 @@ public final class TestNetwork implements AutoCloseable {
     return peers.getFirst().host().addresses().getFirst();
   }
 
-  /** Those that the providers have received. */
+  /** The first peer's address with its ID. */
+public String addressWithId() {
+ return address() + "/p2p/" + peers.getFirst().id();
+}
+
+/** Lets the first peer remember that it has seen a provider long before. */
+public void backdate(PeerId provider, Duration age) {
+ long seconds = Instant.now().minus(age).getEpochSecond();
+ peers.getFirst().directory().sightings().addAll(Map.of(provider, new Sightings.Span(seconds, seconds)));
+}
+
+/** Those that the providers have received. */
   List<Acknowledgment> acknowledgments() {
     return List.copyOf(acknowledgments);
   }

@@ -46,22 +46,29 @@ class HostingTest {
           resources: {memory: 2Gi}, scaling: {sleep: {}}  | it has 1024 MiB free, and 2048 MiB is needed
           """)
   void saysWhatASmallProviderLacks(String spec, String reason) {
-    var small = host(HOST.priceList(), List.of(), new FreeCapacity(1, 500L, 1L << 30));
+    var small = host(HOST.priceList(), List.of(), new FreeCapacity(1, 500L, 1L << 30, 1L));
 
     assertThat(Hosting.of(agent(spec), small)).isEqualTo(new Hosting.Unable(reason));
   }
 
   @Test
-  void aProviderWithTheGpuAndJustEnoughRoomCanHostIt() {
+  void aProviderWithJustEnoughRoomCanHostIt() {
     var exact =
-        host(HOST.priceList(), List.of("nvidia.com/gpu"), new FreeCapacity(0, 500L, 1L << 30));
+        host(HOST.priceList(), List.of("nvidia.com/gpu"), new FreeCapacity(0, 500L, 1L << 30, 1L));
 
-    assertThat(Hosting.of(agent("resources: {gpu: 1, cpu: 500m, memory: 1Gi}"), exact))
+    assertThat(Hosting.of(agent("resources: {cpu: 500m, memory: 1Gi}"), exact))
         .isInstanceOf(Hosting.Priced.class);
   }
 
   @Test
-  void aProviderOfModelsHostsNothing() {
+void aProviderWhoseGpusAreTakenCannotHostIt() {
+ var busy = host(HOST.priceList(), List.of("nvidia.com/gpu"), new FreeCapacity(0, 0L, 0L, 1L));
+
+ assertThat(Hosting.of(agent("resources: {gpu: 2}"), busy)).isEqualTo(new Hosting.Unable("it has 1 of the 2 GPUs that are needed"));
+ assertThat(Hosting.of(agent("resources: {gpu: 1}"), busy)).as("a GPU node's CPU and memory are not announced").isInstanceOf(Hosting.Priced.class);
+}
+
+@Test void aProviderOfModelsHostsNothing() {
     assertThat(Hosting.of(agent("ports: [80]"), Offerings.ofModel("south", "tiny")))
         .isEqualTo(new Hosting.Unable("it serves models only"));
   }

@@ -1,5 +1,6 @@
 package network.mandala.network;
 
+import network.mandala.network.directory.Sightings;
 import java.time.Clock;
 import java.time.Duration;
 import network.mandala.identity.fedai.Ed25519PrivateKey;
@@ -37,7 +38,8 @@ public record LocalPeer(
             new Directory(host, clock));
     peer.gossip.addListener(peer.directory::add);
     peer.queries.handle("list_providers", (_, _) -> peer.directory.share());
-    peer.queries.serve(host);
+    peer.queries.handle(Sightings.QUERY, (_, _) -> peer.directory.sightings().share());
+peer.queries.serve(host);
     peer.gossip.subscribe();
     return peer;
   }

@@ -112,7 +112,7 @@ class TradeIT {
             List.of(),
             List.of(),
             null,
-            new ProviderOffering.FreeCapacity(1, null, null));
+            ProviderOffering.FreeCapacity.ofJobs(1));
     var worker =
         Worker.start(
             peer,

@@ -76,6 +76,7 @@ class MarketChartIT {
                   resources: [projects]
                   resourceNames: [acme, network]
                   verbs: [list, watch]
+                - {apiGroups: [""], resources: [nodes, pods], verbs: [list]}
                 """));
     assertThat(objects)
         .map(object -> object.at("/roleRef/name").asText())
@@ -83,8 +84,14 @@ class MarketChartIT {
     assertThat(marketProjects(objects)).map(JsonNode::asText).containsExactly("acme", "network");
   }
 
-  @ParameterizedTest
-  @CsvSource(
+  @Test
+void itSeesNoPodsUnlessItAnnouncesCapacity() throws Exception {
+ var without = Helm.objects("--set", "domain=a.example,network.enabled=true,network.announceCapacity=false");
+
+ assertThat(Helm.named(without, "ClusterRole", MARKET).toString()).doesNotContain("pods", "nodes");
+}
+
+@ParameterizedTest @CsvSource(
       delimiter = '|',
       textBlock =
           """

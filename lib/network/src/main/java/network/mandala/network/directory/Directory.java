@@ -68,10 +68,12 @@ public final class Directory {
 
   private final Host host;
   private final Clock clock;
+  private final Sightings sightings;
 
   public Directory(Host host, Clock clock) {
     this.host = host;
     this.clock = clock;
+    this.sightings = new Sightings(clock);
   }
 
   private static <K, V> Cache<K, V> bounded(Duration lifetime, Function<V, Integer> characters) {
@@ -88,6 +90,7 @@ public final class Directory {
       case Announce announce -> peers.put(announce.author(), announce);
       case ProviderAnnouncement provider -> {
         if (isCurrent(provider)) {
+ sightings.record(provider.author());
           providers
               .asMap()
               .merge(
@@ -139,7 +142,11 @@ public final class Directory {
         .toList();
   }
 
-  /** A snapshot; a provider without any is absent. */
+  public Sightings sightings() {
+ return sightings;
+}
+
+/** A snapshot; a provider without any is absent. */
   public Map<PeerId, Reputation> reputations() {
     var reputations = new HashMap<PeerId, Reputation>();
     acknowledgments

@@ -32,8 +32,13 @@ public record ProviderOffering(
   /**
    * @param cpuMillicores left for agents; null if it does not say
    * @param memoryBytes left for agents; null if it does not say
+   * @param gpus left for agents; null if it does not say
    */
-  public record FreeCapacity(int jobs, Long cpuMillicores, Long memoryBytes) {}
+  public record FreeCapacity(int jobs, Long cpuMillicores, Long memoryBytes, Long gpus) {
+ public static FreeCapacity ofJobs(int jobs) {
+  return new FreeCapacity(jobs, null, null, null);
+ }
+}
 
   public ProviderOffering {
     models = List.copyOf(models);

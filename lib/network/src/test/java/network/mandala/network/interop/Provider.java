@@ -48,7 +48,7 @@ record Provider(
             models,
             List.of("T4"),
             null,
-            new ProviderOffering.FreeCapacity(10, null, null));
+            ProviderOffering.FreeCapacity.ofJobs(10));
     var acknowledged = new CopyOnWriteArrayList<Acknowledgment>();
     var settings =
         new WorkerSettings(name, "9.9.9", TIMEOUTS, () -> Optional.of(offering), acknowledged::add);

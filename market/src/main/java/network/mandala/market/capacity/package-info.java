@@ -1,0 +1,2 @@
+/** The CPU, memory and GPUs that the cluster's nodes have left for agents. */
+package network.mandala.market.capacity;
