@@ -1,5 +1,6 @@
 package network.mandala.cli.peer;
 
+import network.mandala.cli.peer.model.LlamaLocator;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -16,7 +17,7 @@ import picocli.CommandLine.Command;
 
 @Command(
     name = "info",
-    description = "Shows the peer's ID, its model, and each setting with its source.",
+    description = "Shows the peer's ID, its model, its GPUs, and each setting with its source.",
     modelTransformer = SettingOptions.class)
 final class InfoCommand extends PeerCommand {
   @Override
@@ -35,6 +36,7 @@ final class InfoCommand extends PeerCommand {
             + peerId(
                 config.findPath(Setting.KEYPAIR_PATH).orElse(folder.resolve(StateFolder.KEY))));
     out.println("Model:        " + model(config));
+out.println("GPUs:         " + gpus(config));
     out.println();
     for (var setting : Setting.values()) {
       var source = config.source(setting);
@@ -72,4 +74,21 @@ final class InfoCommand extends PeerCommand {
       return e.getMessage().lines().findFirst().orElseThrow();
     }
   }
+
+private static String gpus(PeerConfig config) {
+ try {
+  var locator = LlamaLocator.ofThisProcess();
+  var program = locator.locate(config.findPath(Setting.LLAMA_SERVER).orElse(null));
+  if (locator.needsImage(program)) {
+   return "unknown until the first start with a model";
+  }
+  var gpus = locator.findGpus(program).stream().map(gpu -> "%s (%s, %s GiB)".formatted(gpu.name(), gpu.vendor(), gpu.memoryGb())).toList();
+  return gpus.isEmpty() ? "none" : String.join(", ", gpus);
+ } catch (Failure | IOException _) {
+  return "unknown without llama-server";
+ } catch (InterruptedException e) {
+  Thread.currentThread().interrupt();
+  throw new Failure("Interrupted while looking for GPUs", e);
+ }
+}
 }

@@ -30,7 +30,7 @@ class MemoryBudgetTest {
 
   @Test
   void ofGpusIsWhatIsFreeOnAllOfThem() {
-    var gpu = new Gpu("Vulkan0", "small", GIB * 3 / 2);
+    var gpu = new Gpu("Vulkan0", "small", 2 * GIB, GIB * 3 / 2);
 
     assertThat(MemoryBudget.of(List.of(gpu, gpu)).contextWindow(MODEL, 1)).isEqualTo(2_560);
     assertThatThrownBy(() -> MemoryBudget.of(List.of(gpu)).require(MODEL))

@@ -1,5 +1,7 @@
 package network.mandala.cli.peer.job;
 
+import network.mandala.network.job.Requirements;
+import network.mandala.network.job.Capacity;
 import java.time.Duration;
 import network.mandala.cli.peer.load.LoadDecision;
 import network.mandala.cli.peer.load.LoadReading;
@@ -99,8 +101,8 @@ public record JobPolicy(
               .formatted(model.contextLength()));
     }
     var needs = request.requirements();
-    if (needs.minVramGb() > 0 || needs.gpuVendor() != null) {
-      throw new JobRefused(Reason.REQUIREMENTS_NOT_MET, "This peer offers no GPU.");
+    if ((needs.minVramGb() > 0 || needs.gpuVendor() != null) && model.gpus().stream().noneMatch(gpu -> meets(gpu, needs))) {
+      throw new JobRefused(Reason.REQUIREMENTS_NOT_MET, "This peer has no GPU of that vendor and size.");
     }
     if (needs.minRamGb() * GIB > peer.load().totalBytes()) {
       throw new JobRefused(
@@ -108,7 +110,11 @@ public record JobPolicy(
     }
   }
 
-  private void requireRoom(JobRequest request, Observed peer) throws JobRefused {
+  private static boolean meets(Capacity.Gpu gpu, Requirements needs) {
+ return gpu.memoryGb() >= needs.minVramGb() && (needs.gpuVendor() == null || needs.gpuVendor().equalsIgnoreCase(gpu.vendor()));
+}
+
+private void requireRoom(JobRequest request, Observed peer) throws JobRefused {
     if (peer.draining()) {
       throw new JobRefused(Reason.SHUTTING_DOWN, "This peer is shutting down.");
     }

@@ -95,8 +95,7 @@ public final class LocalExecutor implements JobExecutor, AutoCloseable {
         policy.maxQueueSize(),
         store.unfinishedCount(),
         accepting,
-        served.map(ServedModel::contextLength).orElse(0),
-        List.of(),
+        served.map(ServedModel::contextLength).orElse(0), served.map(ServedModel::gpus).orElse(List.of()),
         new Capacity.Load(reading.usedBytes(), reading.totalBytes(), reading.cpuPercent()));
   }
 

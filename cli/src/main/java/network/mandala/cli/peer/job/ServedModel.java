@@ -1,5 +1,7 @@
 package network.mandala.cli.peer.job;
 
+import network.mandala.network.job.Capacity;
+import java.util.List;
 import java.net.URI;
 import network.mandala.inference.client.RunnerApiKey;
 
@@ -8,5 +10,6 @@ import network.mandala.inference.client.RunnerApiKey;
  *
  * @param contextLength in tokens, for prompt and output together
  * @param address of llama-server; null while that restarts
+ * @param gpus those that llama-server finds
  */
-public record ServedModel(String name, int contextLength, URI address, RunnerApiKey apiKey) {}
+public record ServedModel(String name, int contextLength, URI address, RunnerApiKey apiKey, List<Capacity.Gpu> gpus) {}

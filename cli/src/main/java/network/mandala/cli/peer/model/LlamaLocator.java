@@ -1,5 +1,7 @@
 package network.mandala.cli.peer.model;
 
+import network.mandala.network.job.Capacity;
+import network.mandala.llama.Gpu;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +22,8 @@ import network.mandala.llama.LlamaProgram;
  * @param home the checkout or package; null without one
  */
 public record LlamaLocator(Map<String, String> environment, Path home) {
-  private static final String SCRIPT = "dev/local-cluster/llama-server.sh";
+  private static final double GIB = 1L << 30;
+private static final String SCRIPT = "dev/local-cluster/llama-server.sh";
 
   /** What it needs to find its libraries and devices. LLAMA_ variables could undo our options. */
   private static final Pattern PASSED_ON =
@@ -61,8 +64,7 @@ public record LlamaLocator(Map<String, String> environment, Path home) {
    * Runs the checkout's script once in the open if it has an image to make, which takes minutes.
    */
   LlamaProgram prepare(Path program, String apiKey) throws IOException, InterruptedException {
-    if (program.endsWith(SCRIPT)
-        && !Files.isDirectory(Checkout.cacheOf(environment).resolve("llama-root"))) {
+    if (needsImage(program)) {
       var first =
           new ProcessBuilder(program.toString(), "--version")
               .inheritIO()
@@ -72,11 +74,27 @@ public record LlamaLocator(Map<String, String> environment, Path home) {
         throw missing(SCRIPT + " could not make it");
       }
     }
-    var variables = new HashMap<>(environment);
-    variables.keySet().removeIf(PASSED_ON.asMatchPredicate().negate());
-    variables.put(LlamaProgram.API_KEY, apiKey);
-    return new LlamaProgram(List.of(program.toString()), variables).endingWithThisProcess();
-  }
+    var variables = passedOn();
+variables.put(LlamaProgram.API_KEY, apiKey);
+return new LlamaProgram(List.of(program.toString()), variables).endingWithThisProcess();
+}
+
+/** Whether it is the checkout's script, and has never run. */
+public boolean needsImage(Path program) {
+ return program.endsWith(SCRIPT) && !Files.isDirectory(Checkout.cacheOf(environment).resolve("llama-root"));
+}
+
+/** The GPUs that the program finds. It uses them by itself. */
+public List<Capacity.Gpu> findGpus(Path program) throws IOException, InterruptedException {
+ return Gpu.list(new LlamaProgram(List.of(program.toString()), passedOn())).stream()
+   .map(gpu -> new Capacity.Gpu(gpu.name(), gpu.vendor(), Math.round(gpu.totalBytes() / GIB * 10) / 10.0)).toList();
+}
+
+private Map<String, String> passedOn() {
+ var variables = new HashMap<>(environment);
+ variables.keySet().removeIf(PASSED_ON.asMatchPredicate().negate());
+ return variables;
+}
 
   private static Failure missing(String why) {
     return ModelProblem.of(

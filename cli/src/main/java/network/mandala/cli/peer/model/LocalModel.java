@@ -1,5 +1,6 @@
 package network.mandala.cli.peer.model;
 
+import network.mandala.network.job.Capacity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -26,6 +27,7 @@ public final class LocalModel implements AutoCloseable {
   private final ModelChoice choice;
   private final LlamaServer server;
   private final RunnerApiKey apiKey;
+private volatile List<Capacity.Gpu> gpus = List.of();
 
   /**
    * How a model is run.
@@ -80,7 +82,10 @@ public final class LocalModel implements AutoCloseable {
           choice.name(),
           header.parameters(),
           choice.contextLength());
-      return new LocalModel(choice, server, new RunnerApiKey(apiKey));
+      var model = new LocalModel(choice, server, new RunnerApiKey(apiKey));
+// Drivers can take seconds to answer, and jobs need not wait for that.
+Thread.ofPlatform().name("gpus").daemon().start(() -> model.findGpus(locator, program));
+return model;
     } catch (ModelLoadException e) {
       throw ModelProblem.of(e);
     } catch (IOException e) {
@@ -88,9 +93,20 @@ public final class LocalModel implements AutoCloseable {
     }
   }
 
-  public ServedModel served() {
+  private void findGpus(LlamaLocator locator, Path program) {
+ try {
+  gpus = locator.findGpus(program);
+  gpus.forEach(gpu -> log.info("Found the GPU {} with {} GiB", gpu.name(), gpu.memoryGb()));
+ } catch (IOException e) {
+  log.warn("Cannot ask {} for its GPUs, so none is announced: {}", program, Failure.words(e));
+ } catch (InterruptedException _) {
+  Thread.currentThread().interrupt();
+ }
+}
+
+public ServedModel served() {
     return new ServedModel(
-        choice.name(), choice.contextLength(), server.address().orElse(null), apiKey);
+        choice.name(), choice.contextLength(), server.address().orElse(null), apiKey, gpus);
   }
 
   @Override

@@ -86,7 +86,7 @@ class LocalExecutorIT {
             "tiny",
             256,
             URI.create("http://127.0.0.1:" + llama.getAddress().getPort()),
-            RunnerApiKey.NONE);
+            RunnerApiKey.NONE, List.of());
     InstantSource time = () -> now;
     return new LocalExecutor(
         SomeJobs.policy(order),

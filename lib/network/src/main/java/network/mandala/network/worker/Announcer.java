@@ -23,7 +23,7 @@ final class Announcer {
 
   /** What is announced as soon as it changes. */
   private record State(
-      List<String> models, int queueSize, boolean accepting, Optional<ProviderOffering> offering) {}
+      List<String> models, List<Capacity.Gpu> gpus, int queueSize, boolean accepting, Optional<ProviderOffering> offering) {}
 
   private final LocalPeer peer;
   private final JobExecutor executor;
@@ -53,8 +53,7 @@ final class Announcer {
     var now = peer.clock().instant();
     var capacity = executor.capacity();
     var state =
-        new State(
-            capacity.models(),
+        new State(capacity.models(), capacity.gpus(),
             capacity.queueSize(),
             capacity.accepting(),
             settings.offering().get());
