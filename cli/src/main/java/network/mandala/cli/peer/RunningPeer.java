@@ -207,8 +207,7 @@ private synchronized void store(Sightings sightings, StateFolder state) {
   private PeerStatus status(LocalExecutor executor, PeerNetwork network) {
     return new PeerStatus(
         Duration.between(startedAt, clock.instant()),
-        executor.capacity(),
-        executor.statistics(),
+        executor.capacity(), executor.queueStatus(), executor.statistics(),
         network.counts(),
         errors);
   }

@@ -1,5 +1,9 @@
 package network.mandala.cli.peer.job;
 
+import network.mandala.cli.peer.load.MemoryCleanup;
+import network.mandala.cli.peer.load.LoadReading;
+import java.time.Instant;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,10 +15,15 @@ import network.mandala.p2p.PeerId;
 final class JobStore {
   static final int MAX_JOBS = 1000;
 
+/** Time for the payer to fetch the result. An offer is not passed on for longer either. */
+private static final Duration MIN_RETENTION = Duration.ofMinutes(15);
+
   private final Map<String, LocalJob> all = new LinkedHashMap<>();
   private final Map<String, LocalJob> unfinished = new LinkedHashMap<>();
 
-  void add(LocalJob job) {
+  private MemoryCleanup cleanup = MemoryCleanup.IDLE;
+
+void add(LocalJob job) {
     if (all.size() >= MAX_JOBS) {
       all.keySet().stream()
           .filter(uid -> !unfinished.containsKey(uid))
@@ -29,7 +38,25 @@ final class JobStore {
     unfinished.remove(job.uid);
   }
 
-  Optional<LocalJob> find(String uid) {
+  /** While memory is short, forgets old jobs with their outputs, the oldest first. */
+void cleanUp(LoadReading load, Instant now, JobStatistics statistics) {
+ var before = cleanup;
+ cleanup = before.next(load);
+ if (before == MemoryCleanup.IDLE && cleanup == MemoryCleanup.RUNNING) {
+  statistics.add(JobStatistics.Counter.MEMORY_CLEANUPS, 1);
+ }
+ long bytes = cleanup.bytesToFree(load);
+ var jobs = all.values().iterator();
+ for (long freed = 0; freed < bytes && jobs.hasNext(); ) {
+  var job = jobs.next();
+  if (job.isSettledBefore(now.minus(MIN_RETENTION))) {
+   freed += job.output.text().length();
+   jobs.remove();
+  }
+ }
+}
+
+Optional<LocalJob> find(String uid) {
     return Optional.ofNullable(all.get(uid));
   }
 

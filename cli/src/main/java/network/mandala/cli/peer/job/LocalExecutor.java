@@ -179,9 +179,14 @@ public final class LocalExecutor implements JobExecutor, AutoCloseable {
     return statistics;
   }
 
-  /** Ends throttling delays and enforces time limits. Call it several times a second. */
-  public synchronized void tick() {
-    var now = clock.instant();
+  public synchronized QueueStatus queueStatus() {
+ return QueueStatus.of(store.unfinished(), clock.instant());
+}
+
+/** Ends throttling delays, enforces time limits and frees memory. Call it several times a second. */
+public synchronized void tick() {
+var now = clock.instant();
+store.cleanUp(load.get(), now, statistics);
     for (var job : store.unfinished()) {
       var timeout = job.findTimeout(policy, now);
       if (timeout.isPresent()) {
@@ -231,7 +236,8 @@ public final class LocalExecutor implements JobExecutor, AutoCloseable {
     } else if (job.stop != null) {
       finish(job, job.stop);
     } else if (state instanceof DispatchState.Admitted) {
-      job.beginCall(clock.instant());
+      statistics.add(JobStatistics.Counter.STARVATION_PREVENTIONS, job.isStarving(clock.instant()) ? 1 : 0);
+job.beginCall(clock.instant());
       scheduler.start(job.uid, job.output);
       log.info("Job {} has started", job.request.key().jobId());
     } else if (job.heldUntil != null && !clock.instant().isBefore(job.heldUntil)) {

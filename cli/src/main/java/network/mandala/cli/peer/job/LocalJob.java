@@ -17,7 +17,10 @@ final class LocalJob {
    */
   record Ending(JobState state, String error) {}
 
-  final JobRequest request;
+  /** After this long, the queue has raised a job's priority by one. */
+private static final Duration STARVATION = Duration.ofSeconds(30);
+
+final JobRequest request;
   final String uid;
   final JobOutput output;
   final Instant submittedAt;
@@ -63,7 +66,16 @@ final class LocalJob {
     return startedAt == null ? JobState.PENDING : JobState.RUNNING;
   }
 
-  CompletionRequest nextCall() {
+  boolean isStarving(Instant now) {
+ return state() == JobState.PENDING && !now.isBefore(submittedAt.plus(STARVATION));
+}
+
+/** Whether it ended before that time, and its receipts are published. */
+boolean isSettledBefore(Instant time) {
+ return published && completedAt != null && completedAt.isBefore(time);
+}
+
+CompletionRequest nextCall() {
     return new CompletionRequest(
         uid, request.model(), input + output.text(), output.tokensLeft(), null, null);
   }

@@ -1,5 +1,6 @@
 package network.mandala.cli.peer.monitor;
 
+import network.mandala.cli.peer.job.QueueStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -20,8 +21,7 @@ class PeerStatusTest {
     var status =
         new PeerStatus(
             Duration.ZERO,
-            capacity,
-            new JobStatistics(),
+            capacity, QueueStatus.EMPTY, new JobStatistics(),
             new NetworkCounts(0, 0, 0, 0, 0, 0, 0),
             errors);
     for (int count = 0; count < 100; count++) {
