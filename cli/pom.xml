@@ -231,6 +231,11 @@
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>network.mandala</groupId>
+          <artifactId>mandala-network</artifactId>
+          <type>test-jar</type>
+        </dependency>
       </dependencies>
     </profile>
   </profiles>

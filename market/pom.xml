@@ -101,6 +101,16 @@
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>network.mandala</groupId>
+          <artifactId>mandala-network</artifactId>
+          <type>test-jar</type>
+        </dependency>
+        <dependency>
+          <groupId>network.mandala</groupId>
+          <artifactId>mandala-p2p</artifactId>
+          <type>test-jar</type>
+        </dependency>
       </dependencies>
     </profile>
   </profiles>

@@ -33,7 +33,8 @@ record MarketConfig(
       URI bridgeUrl,
       URI bridgeServiceUrl,
       Path pricesFile,
-      List<String> gpus, boolean announcesCapacity) {}
+      List<String> gpus,
+      boolean announcesCapacity) {}
 
   /** Addresses are multiaddrs. */
   record Peering(
@@ -79,7 +80,11 @@ record MarketConfig(
         in.uriOrNull("bridge.url", "public URL of the bridge; if unset, no agents are offered"),
         in.uriOrNull("bridge.serviceUrl", "the bridge inside the cluster, to ask for its key"),
         in.pathOrNull("pricesFile", "the price list that the operator publishes"),
-        in.texts("gpus", "GPU resources that agents can ask for"), in.flag("announceCapacity", false, "announce what nodes have left, by listing them and all pods"));
+        in.texts("gpus", "GPU resources that agents can ask for"),
+        in.flag(
+            "announceCapacity",
+            false,
+            "announce what nodes have left, by listing them and all pods"));
   }
 
   private static Policy policy(ConfigReader in) {

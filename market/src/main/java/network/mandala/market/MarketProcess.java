@@ -1,6 +1,5 @@
 package network.mandala.market;
 
-import network.mandala.market.capacity.ClusterCapacity;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -16,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import network.mandala.http.Json;
 import network.mandala.identity.fedai.Ed25519PrivateKey;
+import network.mandala.market.capacity.ClusterCapacity;
 import network.mandala.market.job.ClusterExecutor;
 import network.mandala.market.job.ClusterSync;
 import network.mandala.network.LocalPeer;
@@ -37,7 +37,7 @@ final class MarketProcess implements Running {
   private static final Logger log = LoggerFactory.getLogger(MarketProcess.class);
   private static final Duration OFFERING_INTERVAL = Duration.ofSeconds(10);
   private static final Duration CAPACITY_INTERVAL = Duration.ofMinutes(1);
-private static final Duration PROMPT_INTERVAL = Duration.ofMinutes(1);
+  private static final Duration PROMPT_INTERVAL = Duration.ofMinutes(1);
 
   private final MarketConfig config;
   private final KubernetesClient client;
@@ -52,7 +52,7 @@ private static final Duration PROMPT_INTERVAL = Duration.ofMinutes(1);
   private final ClusterExecutor executor;
   private final ClusterSync sync;
   private final ClusterCapacity capacity;
-private final Offering offering;
+  private final Offering offering;
   private final HealthServer health;
   private volatile Joined joined;
   private volatile boolean isClosed;
@@ -79,7 +79,7 @@ private final Offering offering;
     new JvmMemoryMetrics().bindTo(registry);
     health = new HealthServer(config.healthPort(), registry, Optional::empty, this::notReady);
     capacity = new ClusterCapacity(client);
-offering = new Offering(config.provider(), capacity::free);
+    offering = new Offering(config.provider(), capacity::free);
     var shared = config.sharedProjects();
     executor = new ClusterExecutor(client, config.policy(), shared, key, registry, clock);
     sync = new ClusterSync(client, config.policy().projects(), shared, executor, clock);
@@ -90,9 +90,9 @@ offering = new Offering(config.provider(), capacity::free);
   public void start() {
     tasks.every(Duration.ZERO, OFFERING_INTERVAL, "offering", offering::refresh);
     if (sync.awaitFirstUpdate()) {
-if (config.provider().announcesCapacity()) {
-tasks.every(Duration.ZERO, CAPACITY_INTERVAL, "capacity", capacity::refresh);
-}
+      if (config.provider().announcesCapacity()) {
+        tasks.every(Duration.ZERO, CAPACITY_INTERVAL, "capacity", capacity::refresh);
+      }
       tasks.every(Duration.ZERO, PROMPT_INTERVAL, "prompts", executor::collectPrompts);
       try {
         join();

@@ -1,8 +1,5 @@
 package network.mandala.market;
 
-import network.mandala.market.capacity.Resources;
-import java.util.function.Supplier;
-import java.util.Optional;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -10,8 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import network.mandala.http.HttpClients;
 import network.mandala.http.Json;
+import network.mandala.market.capacity.Resources;
 import network.mandala.market.job.Supply;
 import network.mandala.network.message.ProviderOffering;
 import org.slf4j.Logger;
@@ -28,17 +28,17 @@ final class Offering implements AutoCloseable {
   private static final int MAX_MODELS = 100;
 
   private final MarketConfig.Provider provider;
-private final Supplier<Optional<Resources>> freeCapacity;
+  private final Supplier<Optional<Resources>> freeCapacity;
   private final HttpClient http = HttpClients.create(TIMEOUT);
   private volatile String priceList;
   private volatile String bridgeKey;
   private String problem = "";
 
   /**
- * @param freeCapacity must not block
- */
-Offering(MarketConfig.Provider provider, Supplier<Optional<Resources>> freeCapacity) {
-this.freeCapacity = freeCapacity;
+   * @param freeCapacity must not block
+   */
+  Offering(MarketConfig.Provider provider, Supplier<Optional<Resources>> freeCapacity) {
+    this.freeCapacity = freeCapacity;
     this.provider = provider;
   }
 
@@ -53,10 +53,18 @@ this.freeCapacity = freeCapacity;
         supply.models().stream().limit(MAX_MODELS).toList(),
         hostsAgents ? provider.gpus() : List.of(),
         prices,
-        freeCapacity.get().filter(_ -> hostsAgents)
-  .map(free -> new ProviderOffering.FreeCapacity(supply.freeJobs(), free.cpuMillicores(), free.memoryBytes(), provider.gpus().contains(Resources.GPU) ? Long.valueOf(free.gpus()) : null))
-  .orElseGet(() -> ProviderOffering.FreeCapacity.ofJobs(supply.freeJobs())));
-}
+        freeCapacity
+            .get()
+            .filter(_ -> hostsAgents)
+            .map(
+                free ->
+                    new ProviderOffering.FreeCapacity(
+                        supply.freeJobs(),
+                        free.cpuMillicores(),
+                        free.memoryBytes(),
+                        provider.gpus().contains(Resources.GPU) ? Long.valueOf(free.gpus()) : null))
+            .orElseGet(() -> ProviderOffering.FreeCapacity.ofJobs(supply.freeJobs())));
+  }
 
   /** Reads the price list and the bridge's key. What cannot be read keeps its last value. */
   void refresh() {

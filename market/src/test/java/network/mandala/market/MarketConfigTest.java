@@ -22,7 +22,7 @@ class MarketConfigTest {
 
     assertThat(config.provider().name()).isEqualTo("a.example");
     assertThat(config.provider().gpus()).containsExactly("nvidia.com/gpu");
-assertThat(config.provider().announcesCapacity()).isTrue();
+    assertThat(config.provider().announcesCapacity()).isTrue();
     assertThat(config.peering().bootstrapPeers()).containsExactly("/dns4/peer.example/tcp/4001");
     assertThat(config.policy().minPriceSatoshis()).isEqualTo(1_000_000);
     assertThat(config.policy().projects()).containsExactly("acme", "network");

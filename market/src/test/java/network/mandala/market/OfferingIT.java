@@ -1,6 +1,5 @@
 package network.mandala.market;
 
-import java.util.Optional;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +10,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import network.mandala.market.job.Supply;
 import network.mandala.network.message.ProviderOffering;
 import org.junit.jupiter.api.AfterEach;
@@ -48,7 +48,9 @@ class OfferingIT {
                 URI.create("https://bridge.a.example"),
                 URI.create("http://127.0.0.1:" + bridge.getAddress().getPort()),
                 prices,
-                List.of("nvidia.com/gpu"), false), Optional::empty);
+                List.of("nvidia.com/gpu"),
+                false),
+            Optional::empty);
   }
 
   @AfterEach

@@ -1,6 +1,5 @@
 package network.mandala.cli.console;
 
-import network.mandala.p2p.PlainText;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
@@ -12,6 +11,7 @@ import java.time.InstantSource;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import network.mandala.p2p.PlainText;
 
 /**
  * Progress goes to the error stream with the seconds since the start, the answer to the output

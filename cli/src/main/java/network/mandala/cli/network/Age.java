@@ -29,6 +29,9 @@ public record Age(Instant firstSeen, Duration duration, PeerId witness) {
   }
 
   private static Age since(Instant firstSeen, PeerId witness, Instant now) {
-    return new Age(firstSeen, firstSeen.isAfter(now) ? Duration.ZERO : Duration.between(firstSeen, now), witness);
+    return new Age(
+        firstSeen,
+        firstSeen.isAfter(now) ? Duration.ZERO : Duration.between(firstSeen, now),
+        witness);
   }
 }

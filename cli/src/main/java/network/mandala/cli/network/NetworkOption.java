@@ -1,6 +1,5 @@
 package network.mandala.cli.network;
 
-import network.mandala.network.directory.Sightings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -11,6 +10,7 @@ import java.util.stream.Stream;
 import network.mandala.cli.console.Console;
 import network.mandala.cli.console.Failure;
 import network.mandala.cli.remote.ConfigFolder;
+import network.mandala.network.directory.Sightings;
 import picocli.CommandLine.Option;
 
 /** The options that say how a command finds the network. */
@@ -48,8 +48,11 @@ public final class NetworkOption {
               "the connected peers did not say which providers there are: try again, or name another peer with --bootstrap");
         }
         var providers = directory.providers();
-remember(directory.sightings(), console);
-return new Providers(providers, directory.reputations(), Witnesses.among(named()).ages(providers, member.peer()));
+        remember(directory.sightings(), console);
+        return new Providers(
+            providers,
+            directory.reputations(),
+            Witnesses.among(named()).ages(providers, member.peer()));
       }
     } catch (IOException | UncheckedIOException e) {
       throw new Failure("cannot ask the network: " + e.getMessage(), e);
@@ -60,14 +63,14 @@ return new Providers(providers, directory.reputations(), Witnesses.among(named()
   }
 
   private static void remember(Sightings sightings, Console console) {
- try {
-  new SightingFile(ConfigFolder.ofThisPerson()).merge(sightings);
- } catch (Failure e) {
-  console.progress("the providers' ages are not kept: " + e.getMessage());
- }
-}
+    try {
+      new SightingFile(ConfigFolder.ofThisPerson()).merge(sightings);
+    } catch (Failure e) {
+      console.progress("the providers' ages are not kept: " + e.getMessage());
+    }
+  }
 
-/** The caller closes it. */
+  /** The caller closes it. */
   Membership join(Path keyFile, Console console) throws InterruptedException {
     var remembered = new RememberedPeers(ConfigFolder.ofThisPerson());
     var named = named();

@@ -6,10 +6,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 import network.mandala.cli.console.Console;
-import network.mandala.p2p.PlainText;
 import network.mandala.network.Timeouts;
 import network.mandala.network.buyer.Bid;
 import network.mandala.network.buyer.PurchaseListener;
+import network.mandala.p2p.PlainText;
 
 /** Shows a purchase as it goes on, and notes what became of each claim. For one thread. */
 final class OfferProgress implements PurchaseListener {

@@ -5,13 +5,13 @@ import static network.mandala.cli.network.NetworkText.satoshis;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import network.mandala.p2p.PlainText;
 import network.mandala.cli.console.Table;
 import network.mandala.network.buyer.Bid;
 import network.mandala.network.buyer.Order;
 import network.mandala.network.job.Terms;
 import network.mandala.network.message.ProviderAnnouncement;
 import network.mandala.network.message.ProviderOffering;
+import network.mandala.p2p.PlainText;
 
 /** What {@code mandala offer} tells a person. */
 final class OfferText {

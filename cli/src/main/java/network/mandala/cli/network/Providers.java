@@ -15,7 +15,8 @@ import network.mandala.p2p.PeerId;
  * announce any name, so a name means the key that it is pinned to, or else the only key that uses
  * it.
  */
-public record Providers(List<ProviderAnnouncement> all, Map<PeerId, Reputation> reputations, Map<PeerId, Age> ages) {
+public record Providers(
+    List<ProviderAnnouncement> all, Map<PeerId, Reputation> reputations, Map<PeerId, Age> ages) {
   private static final int MAX_NAMED_IN_ERRORS = 10;
 
   public Reputation reputation(ProviderAnnouncement provider) {
@@ -23,10 +24,10 @@ public record Providers(List<ProviderAnnouncement> all, Map<PeerId, Reputation> 
   }
 
   public Age age(ProviderAnnouncement provider) {
- return ages.get(provider.author());
-}
+    return ages.get(provider.author());
+  }
 
-/** As {@link #resolve}, and pins a name that is used for the first time. */
+  /** As {@link #resolve}, and pins a name that is used for the first time. */
   public ProviderAnnouncement resolveAndPin(String wanted, KnownProviders known, Console console) {
     var pins = known.pins();
     var provider = resolve(wanted, pins);

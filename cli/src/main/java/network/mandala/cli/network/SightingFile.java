@@ -1,7 +1,7 @@
 package network.mandala.cli.network;
 
-import java.time.Instant;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,7 +23,12 @@ public final class SightingFile {
   private final ConfigFile<Content> file;
 
   public SightingFile(Path folder) {
-    file = new ConfigFile<>(folder.resolve("sightings.json"), Content.class, new Content(null), "remove it to forget when each provider was first seen");
+    file =
+        new ConfigFile<>(
+            folder.resolve("sightings.json"),
+            Content.class,
+            new Content(null),
+            "remove it to forget when each provider was first seen");
   }
 
   /** Adds the stored sightings to these, and stores them all. */
@@ -43,7 +48,10 @@ public final class SightingFile {
     var spans = new HashMap<PeerId, Sightings.Span>();
     content.providers.forEach(
         (provider, span) -> {
-          if (PeerId.isValid(provider) && span != null && span.firstSeconds() > 0 && span.firstSeconds() <= Instant.MAX.getEpochSecond()) {
+          if (PeerId.isValid(provider)
+              && span != null
+              && span.firstSeconds() > 0
+              && span.firstSeconds() <= Instant.MAX.getEpochSecond()) {
             spans.put(new PeerId(provider), span);
           }
         });

@@ -38,7 +38,8 @@ record Witnesses(Map<PeerId, String> addresses) {
   }
 
   /** The age of each provider, by the peer's own sightings and the witnesses that answer. */
-  Map<PeerId, Age> ages(List<ProviderAnnouncement> providers, LocalPeer peer) throws InterruptedException {
+  Map<PeerId, Age> ages(List<ProviderAnnouncement> providers, LocalPeer peer)
+      throws InterruptedException {
     var now = peer.clock().instant();
     var testimonies =
         FanOut.ask(

@@ -1,6 +1,5 @@
 package network.mandala.cli.peer;
 
-import network.mandala.cli.peer.model.LlamaLocator;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -10,6 +9,7 @@ import network.mandala.cli.console.Failure;
 import network.mandala.cli.peer.config.Assignment;
 import network.mandala.cli.peer.config.PeerConfig;
 import network.mandala.cli.peer.config.Setting;
+import network.mandala.cli.peer.model.LlamaLocator;
 import network.mandala.cli.peer.model.ModelChoice;
 import network.mandala.p2p.KeyFile;
 import network.mandala.p2p.PeerId;
@@ -36,7 +36,7 @@ final class InfoCommand extends PeerCommand {
             + peerId(
                 config.findPath(Setting.KEYPAIR_PATH).orElse(folder.resolve(StateFolder.KEY))));
     out.println("Model:        " + model(config));
-out.println("GPUs:         " + gpus(config));
+    out.println("GPUs:         " + gpus(config));
     out.println();
     for (var setting : Setting.values()) {
       var source = config.source(setting);
@@ -75,20 +75,23 @@ out.println("GPUs:         " + gpus(config));
     }
   }
 
-private static String gpus(PeerConfig config) {
- try {
-  var locator = LlamaLocator.ofThisProcess();
-  var program = locator.locate(config.findPath(Setting.LLAMA_SERVER).orElse(null));
-  if (locator.needsImage(program)) {
-   return "unknown until the first start with a model";
+  private static String gpus(PeerConfig config) {
+    try {
+      var locator = LlamaLocator.ofThisProcess();
+      var program = locator.locate(config.findPath(Setting.LLAMA_SERVER).orElse(null));
+      if (locator.needsImage(program)) {
+        return "unknown until the first start with a model";
+      }
+      var gpus =
+          locator.findGpus(program).stream()
+              .map(gpu -> "%s (%s, %s GiB)".formatted(gpu.name(), gpu.vendor(), gpu.memoryGb()))
+              .toList();
+      return gpus.isEmpty() ? "none" : String.join(", ", gpus);
+    } catch (Failure | IOException _) {
+      return "unknown without llama-server";
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new Failure("Interrupted while looking for GPUs", e);
+    }
   }
-  var gpus = locator.findGpus(program).stream().map(gpu -> "%s (%s, %s GiB)".formatted(gpu.name(), gpu.vendor(), gpu.memoryGb())).toList();
-  return gpus.isEmpty() ? "none" : String.join(", ", gpus);
- } catch (Failure | IOException _) {
-  return "unknown without llama-server";
- } catch (InterruptedException e) {
-  Thread.currentThread().interrupt();
-  throw new Failure("Interrupted while looking for GPUs", e);
- }
-}
 }

@@ -1,7 +1,5 @@
 package network.mandala.cli.peer;
 
-import network.mandala.network.directory.Sightings;
-import network.mandala.cli.network.SightingFile;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Clock;
@@ -15,6 +13,7 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import network.mandala.cli.console.Failure;
+import network.mandala.cli.network.SightingFile;
 import network.mandala.cli.peer.config.PeerConfig;
 import network.mandala.cli.peer.config.Setting;
 import network.mandala.cli.peer.job.AcknowledgmentFile;
@@ -26,6 +25,7 @@ import network.mandala.cli.peer.model.ModelChoice;
 import network.mandala.cli.peer.monitor.MonitorServer;
 import network.mandala.cli.peer.monitor.PeerStatus;
 import network.mandala.cli.peer.monitor.RecentErrors;
+import network.mandala.network.directory.Sightings;
 import network.mandala.runtime.PeriodicTasks;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +36,7 @@ final class RunningPeer {
   private static final Duration JOB_INTERVAL = Duration.ofMillis(100);
   private static final Duration LOAD_INTERVAL = Duration.ofSeconds(1);
   private static final Duration SIGHTINGS_INTERVAL = Duration.ofMinutes(5);
-private static final Duration HEALTH_INTERVAL = Duration.ofSeconds(30);
+  private static final Duration HEALTH_INTERVAL = Duration.ofSeconds(30);
 
   private final PeerConfig config;
   private final Consumer<Failure> giveUp;
@@ -94,9 +94,9 @@ private static final Duration HEALTH_INTERVAL = Duration.ofSeconds(30);
     keep(tasks);
     tasks.every(JOB_INTERVAL, "jobs", executor::tick).every(LOAD_INTERVAL, "load", load::refresh);
     Runnable storeSightings = () -> store(peer.directory().sightings(), state);
-tasks.every(Duration.ZERO, SIGHTINGS_INTERVAL, "sightings", storeSightings);
-parts.push(storeSightings::run);
-var name = name(peer.key().publicKey().hex());
+    tasks.every(Duration.ZERO, SIGHTINGS_INTERVAL, "sightings", storeSightings);
+    parts.push(storeSightings::run);
+    var name = name(peer.key().publicKey().hex());
     var seller =
         new Seller(
             name,
@@ -132,15 +132,15 @@ var name = name(peer.key().publicKey().hex());
   }
 
   /** Synchronized, because a process cannot take the file's lock twice. */
-private synchronized void store(Sightings sightings, StateFolder state) {
- try {
-  new SightingFile(state.path()).merge(sightings);
- } catch (Failure e) {
-  log.warn("The providers' ages are not kept: {}", e.getMessage());
- }
-}
+  private synchronized void store(Sightings sightings, StateFolder state) {
+    try {
+      new SightingFile(state.path()).merge(sightings);
+    } catch (Failure e) {
+      log.warn("The providers' ages are not kept: {}", e.getMessage());
+    }
+  }
 
-/** Checks the file now, and loads it while the network starts. */
+  /** Checks the file now, and loads it while the network starts. */
   private FutureTask<Void> loadModel() {
     var choice = ModelChoice.load(config);
     var locator = LlamaLocator.ofThisProcess();
@@ -207,7 +207,9 @@ private synchronized void store(Sightings sightings, StateFolder state) {
   private PeerStatus status(LocalExecutor executor, PeerNetwork network) {
     return new PeerStatus(
         Duration.between(startedAt, clock.instant()),
-        executor.capacity(), executor.queueStatus(), executor.statistics(),
+        executor.capacity(),
+        executor.queueStatus(),
+        executor.statistics(),
         network.counts(),
         errors);
   }

@@ -1,6 +1,5 @@
 package network.mandala.cli.provider;
 
-import network.mandala.network.message.ProviderOffering;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Comparator;
 import java.util.List;
@@ -8,12 +7,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import network.mandala.p2p.PlainText;
 import network.mandala.cli.console.Table;
 import network.mandala.cli.network.NetworkText;
 import network.mandala.cli.network.Providers;
 import network.mandala.cli.quote.AgentsToPrice;
 import network.mandala.network.message.ProviderAnnouncement;
+import network.mandala.network.message.ProviderOffering;
+import network.mandala.p2p.PlainText;
 
 /** What some agents would cost at each provider, the cheapest first. */
 record Comparison(List<Row> rows) {
@@ -30,7 +30,10 @@ record Comparison(List<Row> rows) {
       String name,
       String peerId,
       String region,
-      ProviderOffering.FreeCapacity free, long ageSeconds, int payers, Hosting.Priced cost,
+      ProviderOffering.FreeCapacity free,
+      long ageSeconds,
+      int payers,
+      Hosting.Priced cost,
       String reason,
       String nameWarning) {}
 
@@ -54,7 +57,9 @@ record Comparison(List<Row> rows) {
         provider.offering().name(),
         provider.author().text(),
         provider.offering().region(),
-        provider.offering().free(), providers.age(provider).duration().toSeconds(), providers.reputation(provider).payers(),
+        provider.offering().free(),
+        providers.age(provider).duration().toSeconds(),
+        providers.reputation(provider).payers(),
         hosting instanceof Hosting.Priced priced ? priced : null,
         hosting instanceof Hosting.Unable(var reason) ? reason : null,
         providers.nameWarning(provider, pins));
@@ -75,7 +80,10 @@ record Comparison(List<Row> rows) {
             "SAT/H MIN",
             "USUAL",
             "MAX",
-            "SAT/GIB", "FREE", "AGE", "PAYERS",
+            "SAT/GIB",
+            "FREE",
+            "AGE",
+            "PAYERS",
             "PEER ID",
             "NOTE");
     for (var row : rows) {
@@ -87,7 +95,9 @@ record Comparison(List<Row> rows) {
           cost == null ? null : String.valueOf(cost.satoshisPerHourUsual()),
           cost == null ? null : String.valueOf(cost.satoshisPerHourMax()),
           cost == null ? null : NetworkText.decimal(cost.networkMsatPerGib()),
-          free(row.free()), ProviderText.words(row.ageSeconds()), String.valueOf(row.payers()),
+          free(row.free()),
+          ProviderText.words(row.ageSeconds()),
+          String.valueOf(row.payers()),
           row.peerId(),
           Stream.of(row.reason(), row.nameWarning())
               .filter(Objects::nonNull)
@@ -97,10 +107,13 @@ record Comparison(List<Row> rows) {
     return table.toString();
   }
 
-/** What is left for agents; empty if it does not say. */
-private static String free(ProviderOffering.FreeCapacity free) {
- return Stream.of(free.cpuMillicores() == null ? null : free.cpuMillicores() + "m",
-   free.memoryBytes() == null ? null : (free.memoryBytes() >> 20) + "Mi",
-   free.gpus() == null ? null : free.gpus() + "GPU").filter(Objects::nonNull).collect(Collectors.joining(","));
-}
+  /** What is left for agents; empty if it does not say. */
+  private static String free(ProviderOffering.FreeCapacity free) {
+    return Stream.of(
+            free.cpuMillicores() == null ? null : free.cpuMillicores() + "m",
+            free.memoryBytes() == null ? null : (free.memoryBytes() >> 20) + "Mi",
+            free.gpus() == null ? null : free.gpus() + "GPU")
+        .filter(Objects::nonNull)
+        .collect(Collectors.joining(","));
+  }
 }

@@ -1,7 +1,7 @@
 package network.mandala.cli.provider;
 
-import java.math.BigInteger;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.util.Optional;
 import network.mandala.cli.quote.AgentsToPrice;
@@ -42,7 +42,8 @@ sealed interface Hosting {
     var awake = agents.quote(prices, new PricingContext(false, false));
     var usual = agents.quote(prices, PricingContext.usual());
     var traffic = prices.priceOf(MeterItem.of(Meter.NETWORK)).orElse(Millisatoshis.ZERO);
-    return missingGpu(awake, offering).or(() -> shortage(awake, offering.free()))
+    return missingGpu(awake, offering)
+        .or(() -> shortage(awake, offering.free()))
         .<Hosting>map(Unable::new)
         .orElseGet(
             () ->
@@ -62,28 +63,44 @@ sealed interface Hosting {
   }
 
   /** Nodes that are reserved for GPU pods announce neither their CPU nor their memory. */
-private static Optional<String> shortage(Quote quote, ProviderOffering.FreeCapacity free) {
- if (needed(quote, Meter.GPU, 1).signum() > 0) {
-  return shortage(needed(quote, Meter.GPU, 1), free.gpus(), "it has %d of the %d GPUs that are needed");
- }
- return shortage(needed(quote, Meter.CPU, 1000), free.cpuMillicores(), "it has %dm of CPU free, and %dm of CPU is needed")
-   .or(() -> shortage(needed(quote, Meter.MEMORY, 1024), mebibytes(free.memoryBytes()), "it has %d MiB free, and %d MiB is needed"));
-}
+  private static Optional<String> shortage(Quote quote, ProviderOffering.FreeCapacity free) {
+    if (needed(quote, Meter.GPU, 1).signum() > 0) {
+      return shortage(
+          needed(quote, Meter.GPU, 1), free.gpus(), "it has %d of the %d GPUs that are needed");
+    }
+    return shortage(
+            needed(quote, Meter.CPU, 1000),
+            free.cpuMillicores(),
+            "it has %dm of CPU free, and %dm of CPU is needed")
+        .or(
+            () ->
+                shortage(
+                    needed(quote, Meter.MEMORY, 1024),
+                    mebibytes(free.memoryBytes()),
+                    "it has %d MiB free, and %d MiB is needed"));
+  }
 
-/**
- * @param free null: not announced
- */
-private static Optional<String> shortage(BigInteger needed, Long free, String message) {
- return free == null || needed.compareTo(BigInteger.valueOf(free)) <= 0 ? Optional.empty() : Optional.of(message.formatted(free, needed));
-}
+  /**
+   * @param free null: not announced
+   */
+  private static Optional<String> shortage(BigInteger needed, Long free, String message) {
+    return free == null || needed.compareTo(BigInteger.valueOf(free)) <= 0
+        ? Optional.empty()
+        : Optional.of(message.formatted(free, needed));
+  }
 
-/**
- * @param partsPerUnit how many of what is counted are in the meter's unit
- */
-private static BigInteger needed(Quote quote, Meter meter, int partsPerUnit) {
- return quote.lines().stream().filter(line -> line.item().meter() == meter).map(QuoteLine::least).reduce(BigDecimal.ZERO, BigDecimal::add)
-   .multiply(BigDecimal.valueOf(partsPerUnit)).setScale(0, RoundingMode.CEILING).toBigInteger();
-}
+  /**
+   * @param partsPerUnit how many of what is counted are in the meter's unit
+   */
+  private static BigInteger needed(Quote quote, Meter meter, int partsPerUnit) {
+    return quote.lines().stream()
+        .filter(line -> line.item().meter() == meter)
+        .map(QuoteLine::least)
+        .reduce(BigDecimal.ZERO, BigDecimal::add)
+        .multiply(BigDecimal.valueOf(partsPerUnit))
+        .setScale(0, RoundingMode.CEILING)
+        .toBigInteger();
+  }
 
   private static Long mebibytes(Long bytes) {
     return bytes == null ? null : bytes >> 20;

@@ -3,12 +3,12 @@ package network.mandala.cli.provider;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import network.mandala.p2p.PlainText;
 import network.mandala.cli.console.Table;
 import network.mandala.cli.network.NetworkText;
 import network.mandala.ledger.quote.Runway;
 import network.mandala.ledger.usage.MeterItem;
 import network.mandala.network.message.ProviderOffering;
+import network.mandala.p2p.PlainText;
 
 /** Providers, for people. */
 final class ProviderText {
@@ -28,7 +28,9 @@ final class ProviderText {
             "REGION",
             "AGENTS",
             "MODELS",
-            "UPTIME", "AGE", "YOUR JOBS",
+            "UPTIME",
+            "AGE",
+            "YOUR JOBS",
             "PAYERS",
             "PEER ID",
             "NOTE");
@@ -41,7 +43,9 @@ final class ProviderText {
           plain(it.region()),
           it.hostsAgents() ? (it.gpus().isEmpty() ? "yes" : "yes, GPU") : "no",
           plain(String.join(",", models)) + (more > 0 ? " +" + more : ""),
-          words(it.uptimeSeconds()), words(it.ageSeconds()), NetworkText.experience(it.ownJobs()),
+          words(it.uptimeSeconds()),
+          words(it.ageSeconds()),
+          NetworkText.experience(it.ownJobs()),
           String.valueOf(it.payers()),
           it.peerId(),
           it.nameWarning());
@@ -61,7 +65,13 @@ final class ProviderText {
             .row("GPUs:", plain(String.join(", ", it.gpus())))
             .row("Free:", free(it.free()))
             .row("Uptime:", words(it.uptimeSeconds()))
-.row("Age:", "at least %s; first seen at %s by %s".formatted(words(it.ageSeconds()), it.firstSeenAt(), it.firstSeenBy() == null ? "you" : it.firstSeenBy()))
+            .row(
+                "Age:",
+                "at least %s; first seen at %s by %s"
+                    .formatted(
+                        words(it.ageSeconds()),
+                        it.firstSeenAt(),
+                        it.firstSeenBy() == null ? "you" : it.firstSeenBy()))
             .row("Announced:", it.announcedAt())
             .row(
                 "Payers:",
@@ -95,11 +105,12 @@ final class ProviderText {
     return free.jobs()
         + " job slots"
         + (free.cpuMillicores() == null ? "" : ", " + free.cpuMillicores() + "m of CPU")
-        + (free.memoryBytes() == null ? "" : ", " + (free.memoryBytes() >> 20) + " MiB of memory") + (free.gpus() == null ? "" : ", " + free.gpus() + (free.gpus() == 1 ? " GPU" : " GPUs"));
+        + (free.memoryBytes() == null ? "" : ", " + (free.memoryBytes() >> 20) + " MiB of memory")
+        + (free.gpus() == null ? "" : ", " + free.gpus() + (free.gpus() == 1 ? " GPU" : " GPUs"));
   }
 
   static String words(long seconds) {
-return Runway.words(Duration.ofSeconds(seconds));
+    return Runway.words(Duration.ofSeconds(seconds));
   }
 
   private static String plain(String text) {

@@ -33,7 +33,10 @@ record ProviderView(
     Map<String, Long> priceMillisatoshis,
     ProviderOffering.FreeCapacity free,
     long uptimeSeconds,
-    String announcedAt, long ageSeconds, String firstSeenAt, String firstSeenBy,
+    String announcedAt,
+    long ageSeconds,
+    String firstSeenAt,
+    String firstSeenBy,
     int payers,
     String firstAcknowledgedAt,
     Experience ownJobs,
@@ -47,7 +50,7 @@ record ProviderView(
     var offering = provider.offering();
     var reputation = providers.reputation(provider);
     var age = providers.age(provider);
-var warning = providers.nameWarning(provider, pins);
+    var warning = providers.nameWarning(provider, pins);
     return new ProviderView(
         offering.name(),
         provider.author().text(),
@@ -60,7 +63,10 @@ var warning = providers.nameWarning(provider, pins);
         offering.priceList() == null ? null : prices(offering.priceList()),
         offering.free(),
         provider.uptime().toSeconds(),
-        provider.issuedAt().toString(), age.duration().toSeconds(), age.firstSeen().toString(), age.witness() == null ? null : age.witness().text(),
+        provider.issuedAt().toString(),
+        age.duration().toSeconds(),
+        age.firstSeen().toString(),
+        age.witness() == null ? null : age.witness().text(),
         reputation.payers(),
         reputation.since() == null ? null : reputation.since().toString(),
         history.apply(provider.author()),

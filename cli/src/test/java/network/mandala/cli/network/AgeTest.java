@@ -2,6 +2,7 @@ package network.mandala.cli.network;
 
 import static network.mandala.cli.network.Offerings.peer;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -27,9 +28,12 @@ class AgeTest {
 
   @Test
   void onlyAPeerThatIsNamedByItsIdIsAWitness() {
-    var named = List.of("/ip4/192.0.2.1/tcp/1", "/ip4/192.0.2.2/tcp/1/p2p/" + peer(2), "/dns/a/tcp/1/p2p/x");
+    var named =
+        List.of(
+            "/ip4/192.0.2.1/tcp/1", "/ip4/192.0.2.2/tcp/1/p2p/" + peer(2), "/dns/a/tcp/1/p2p/x");
 
-    assertThat(Witnesses.among(named).addresses()).isEqualTo(Map.of(peer(2), "/ip4/192.0.2.2/tcp/1"));
+    assertThat(Witnesses.among(named).addresses())
+        .isEqualTo(Map.of(peer(2), "/ip4/192.0.2.2/tcp/1"));
   }
 
   private static Instant daysAgo(int days) {

@@ -75,8 +75,7 @@ class OfferIT {
     var receipt = home.resolve("receipt.json");
 
     var run =
-        cli
-            .start(
+        cli.start(
                 "grüß \u001b[2Jdich",
                 "offer --model tiny --max-price 600 - --receipt",
                 receipt.toString())
@@ -185,8 +184,7 @@ class OfferIT {
       local.addWithMdns(lan.addMachine(), Offerings.ofModel("neighbor", "tiny"));
       var remembered = new RememberedPeers(cli.config());
       remembered.save(List.of("/ip4/127.0.0.1/tcp/4001"), List.of());
-      cli
-          .with("MANDALA_BOOTSTRAP", "")
+      cli.with("MANDALA_BOOTSTRAP", "")
           .with("MANDALA_P2P", lan.addMachine().launcher(P2pProgram.find(), folder).toString());
 
       var run = cli.run("providers list");

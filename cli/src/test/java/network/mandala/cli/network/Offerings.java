@@ -30,7 +30,8 @@ public final class Offerings {
         null,
         List.of(),
         List.of(),
-        priceList(satoshisPerCoreHour), new FreeCapacity(10, 4000L, 8L << 30, 1L));
+        priceList(satoshisPerCoreHour),
+        new FreeCapacity(10, 4000L, 8L << 30, 1L));
   }
 
   /**

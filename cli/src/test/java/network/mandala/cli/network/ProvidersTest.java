@@ -19,7 +19,8 @@ class ProvidersTest {
               announced(2, ofModel("twin", "tiny")),
               announced(3, ofModel("twin", "tiny")),
               announced(4, ofModel(peer(9).text(), "tiny"))),
-          Map.of(), Map.of());
+          Map.of(),
+          Map.of());
 
   @Test
   void aNameThatOneKeyUsesOrAPeerIdLeadsToItsProvider() {

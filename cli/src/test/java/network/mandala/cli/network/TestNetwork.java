@@ -1,20 +1,20 @@
 package network.mandala.cli.network;
 
-import network.mandala.network.directory.Sightings;
-import java.util.Map;
-import java.time.Instant;
-import java.time.Duration;
 import static network.mandala.p2p.testing.Hosts.eventually;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import network.mandala.network.LocalPeer;
 import network.mandala.network.Timeouts;
+import network.mandala.network.directory.Sightings;
 import network.mandala.network.job.JobExecutor;
 import network.mandala.network.job.Quote;
 import network.mandala.network.job.Terms;
@@ -87,17 +87,21 @@ public final class TestNetwork implements AutoCloseable {
   }
 
   /** The first peer's address with its ID. */
-public String addressWithId() {
- return address() + "/p2p/" + peers.getFirst().id();
-}
+  public String addressWithId() {
+    return address() + "/p2p/" + peers.getFirst().id();
+  }
 
-/** Lets the first peer remember that it has seen a provider long before. */
-public void backdate(PeerId provider, Duration age) {
- long seconds = Instant.now().minus(age).getEpochSecond();
- peers.getFirst().directory().sightings().addAll(Map.of(provider, new Sightings.Span(seconds, seconds)));
-}
+  /** Lets the first peer remember that it has seen a provider long before. */
+  public void backdate(PeerId provider, Duration age) {
+    long seconds = Instant.now().minus(age).getEpochSecond();
+    peers
+        .getFirst()
+        .directory()
+        .sightings()
+        .addAll(Map.of(provider, new Sightings.Span(seconds, seconds)));
+  }
 
-/** Those that the providers have received. */
+  /** Those that the providers have received. */
   List<Acknowledgment> acknowledgments() {
     return List.copyOf(acknowledgments);
   }

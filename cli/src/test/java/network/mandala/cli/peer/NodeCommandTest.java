@@ -59,15 +59,20 @@ class NodeCommandTest {
   }
 
   @Test
-void infoShowsTheGpusThatLlamaServerLists() throws IOException {
- var program = Files.writeString(folder.resolve("llama-server"), "#!/bin/sh\necho '  CUDA0: Tesla T4 (15360 MiB, 15000 MiB free)'\n");
- assertThat(program.toFile().setExecutable(true)).isTrue();
+  void infoShowsTheGpusThatLlamaServerLists() throws IOException {
+    var program =
+        Files.writeString(
+            folder.resolve("llama-server"),
+            "#!/bin/sh\necho '  CUDA0: Tesla T4 (15360 MiB, 15000 MiB free)'\n");
+    assertThat(program.toFile().setExecutable(true)).isTrue();
 
- assertThat(node("info --llama-server " + program).ok()).contains("Tesla T4 (nvidia, 15.0 GiB)");
- assertThat(node("info --llama-server " + program + "2").ok()).contains("unknown without llama-server");
-}
+    assertThat(node("info --llama-server " + program).ok()).contains("Tesla T4 (nvidia, 15.0 GiB)");
+    assertThat(node("info --llama-server " + program + "2").ok())
+        .contains("unknown without llama-server");
+  }
 
-@Test void aWrongSettingIsExitCodeTwo() {
+  @Test
+  void aWrongSettingIsExitCodeTwo() {
     var run = node("validate --max-queue 0 --log-level loud");
 
     assertThat(run.exitCode()).isEqualTo(2);

@@ -61,14 +61,18 @@ class HostingTest {
   }
 
   @Test
-void aProviderWhoseGpusAreTakenCannotHostIt() {
- var busy = host(HOST.priceList(), List.of("nvidia.com/gpu"), new FreeCapacity(0, 0L, 0L, 1L));
+  void aProviderWhoseGpusAreTakenCannotHostIt() {
+    var busy = host(HOST.priceList(), List.of("nvidia.com/gpu"), new FreeCapacity(0, 0L, 0L, 1L));
 
- assertThat(Hosting.of(agent("resources: {gpu: 2}"), busy)).isEqualTo(new Hosting.Unable("it has 1 of the 2 GPUs that are needed"));
- assertThat(Hosting.of(agent("resources: {gpu: 1}"), busy)).as("a GPU node's CPU and memory are not announced").isInstanceOf(Hosting.Priced.class);
-}
+    assertThat(Hosting.of(agent("resources: {gpu: 2}"), busy))
+        .isEqualTo(new Hosting.Unable("it has 1 of the 2 GPUs that are needed"));
+    assertThat(Hosting.of(agent("resources: {gpu: 1}"), busy))
+        .as("a GPU node's CPU and memory are not announced")
+        .isInstanceOf(Hosting.Priced.class);
+  }
 
-@Test void aProviderOfModelsHostsNothing() {
+  @Test
+  void aProviderOfModelsHostsNothing() {
     assertThat(Hosting.of(agent("ports: [80]"), Offerings.ofModel("south", "tiny")))
         .isEqualTo(new Hosting.Unable("it serves models only"));
   }

@@ -21,8 +21,9 @@ class GpuTest {
     assertThat(Gpu.parse(list.lines()))
         .containsExactly(
             new Gpu("Vulkan0", "NVIDIA H200", 143_771 * MIB, 143_000 * MIB),
-            new Gpu("Vulkan1", "AMD Radeon 780M Graphics (RADV PHOENIX)", 29_696 * MIB, 28_598 * MIB));
-assertThat(Gpu.parse(list.lines())).map(Gpu::vendor).containsExactly("nvidia", "amd");
+            new Gpu(
+                "Vulkan1", "AMD Radeon 780M Graphics (RADV PHOENIX)", 29_696 * MIB, 28_598 * MIB));
+    assertThat(Gpu.parse(list.lines())).map(Gpu::vendor).containsExactly("nvidia", "amd");
     assertThat(Gpu.parse("Available devices:\n  (none)\n".lines())).isEmpty();
   }
 }

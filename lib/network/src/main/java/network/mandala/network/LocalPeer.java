@@ -1,10 +1,10 @@
 package network.mandala.network;
 
-import network.mandala.network.directory.Sightings;
 import java.time.Clock;
 import java.time.Duration;
 import network.mandala.identity.fedai.Ed25519PrivateKey;
 import network.mandala.network.directory.Directory;
+import network.mandala.network.directory.Sightings;
 import network.mandala.network.gossip.Gossip;
 import network.mandala.network.message.MessageType;
 import network.mandala.network.query.QueryServer;
@@ -39,7 +39,7 @@ public record LocalPeer(
     peer.gossip.addListener(peer.directory::add);
     peer.queries.handle("list_providers", (_, _) -> peer.directory.share());
     peer.queries.handle(Sightings.QUERY, (_, _) -> peer.directory.sightings().share());
-peer.queries.serve(host);
+    peer.queries.serve(host);
     peer.gossip.subscribe();
     return peer;
   }

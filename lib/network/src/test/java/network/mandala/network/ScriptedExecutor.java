@@ -1,6 +1,5 @@
 package network.mandala.network;
 
-import network.mandala.network.job.OutputPage;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +14,7 @@ import network.mandala.network.job.JobKey;
 import network.mandala.network.job.JobRefused;
 import network.mandala.network.job.JobRequest;
 import network.mandala.network.job.JobState;
+import network.mandala.network.job.OutputPage;
 import network.mandala.network.job.Quote;
 import network.mandala.network.job.Terms;
 import network.mandala.network.job.Usage;

@@ -18,7 +18,6 @@ final class ChildProcess {
   private static final Logger LOG = LoggerFactory.getLogger(ChildProcess.class);
   private static final int START_SECONDS = 30;
   private static final Duration STOP = Duration.ofSeconds(5);
-  
 
   /** The whole path of a socket has about 100 bytes at most. */
   private static final int MAX_FOLDER_BYTES = 64;
@@ -114,6 +113,4 @@ final class ChildProcess {
       // It has ended.
     }
   }
-
-  
 }

@@ -1,12 +1,10 @@
 package network.mandala.p2p;
 
-import java.util.concurrent.CompletionException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.BufferedOutputStream;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
@@ -15,6 +13,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -32,7 +31,6 @@ final class Connection {
   private static final int MAX_QUEUED_LINES = 4096;
 
   private final SocketChannel socket;
-  
 
   /** Only answers need a limit: each caller waits for its reply. */
   private final BlockingQueue<byte[]> outgoing = new LinkedBlockingQueue<>();
@@ -123,7 +121,8 @@ final class Connection {
 
   private static JsonNode result(JsonNode reply) throws Refused {
     if (reply.has("code")) {
-      throw new Refused(reply.get("code").asText(), PlainText.excerpt(reply.path("error").asText()));
+      throw new Refused(
+          reply.get("code").asText(), PlainText.excerpt(reply.path("error").asText()));
     }
     return reply.path("result");
   }

@@ -51,7 +51,8 @@ public interface Host extends AutoCloseable {
       throws RequestFailed, InterruptedException;
 
   /** The round-trip time. Dials the addresses unless the peer is connected. */
-  Duration ping(PeerId peer, List<String> addresses, Duration timeout) throws RequestFailed, InterruptedException;
+  Duration ping(PeerId peer, List<String> addresses, Duration timeout)
+      throws RequestFailed, InterruptedException;
 
   /** Adds a listener, which must not block. */
   void onEvent(Consumer<HostEvent> listener);

@@ -43,8 +43,7 @@ final class Listeners implements AutoCloseable {
       case "dialFailed" ->
           publish(
               new HostEvent.DialFailed(
-                  line.path("address").asText(),
-                  PlainText.excerpt(line.path("error").asText())));
+                  line.path("address").asText(), PlainText.excerpt(line.path("error").asText())));
       case String _ when !PeerId.isValid(peer) -> {}
       case "connected" -> publish(new HostEvent.Connected(new PeerId(peer)));
       case "disconnected" -> publish(new HostEvent.Disconnected(new PeerId(peer)));

@@ -45,7 +45,9 @@ public final class P2pProcess implements Host {
     var host = new P2pProcess(ChildProcess.start(settings.program()));
     host.connection.start(host::dispatch, host::end);
     try {
-      var info = host.connection.callUninterruptibly(op("start").set("settings", json(settings)), LOCAL_CALL);
+      var info =
+          host.connection.callUninterruptibly(
+              op("start").set("settings", json(settings)), LOCAL_CALL);
       host.id = new PeerId(info.path("peer").asText());
       return host;
     } catch (Refused e) {
@@ -145,7 +147,8 @@ public final class P2pProcess implements Host {
   }
 
   @Override
-  public Duration ping(PeerId peer, List<String> addresses, Duration timeout) throws RequestFailed, InterruptedException {
+  public Duration ping(PeerId peer, List<String> addresses, Duration timeout)
+      throws RequestFailed, InterruptedException {
     return Duration.ofNanos(
         callPeer(op("ping"), peer, addresses, timeout).path("roundTripNanos").asLong());
   }

@@ -1,6 +1,7 @@
 package network.mandala.p2p;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import org.junit.jupiter.api.Test;
 
 class PlainTextTest {

@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -118,7 +117,8 @@ class RequestsIT extends HostFixture {
 
     Thread.currentThread().interrupt();
     assertThat(client.addresses()).isNotNull();
-    assertThatExceptionOfType(InterruptedException.class).isThrownBy(() -> ask(client, bytes("hello")));
+    assertThatExceptionOfType(InterruptedException.class)
+        .isThrownBy(() -> ask(client, bytes("hello")));
 
     assertThat(Thread.interrupted()).isFalse();
     assertThat(text(ask(client, bytes("hello")))).isEqualTo("hello");

@@ -1,7 +1,7 @@
 package network.mandala.market.capacity;
 
-import io.fabric8.kubernetes.api.model.KubernetesResourceList;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.KubernetesResourceList;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -20,7 +20,8 @@ import org.slf4j.LoggerFactory;
 public final class ClusterCapacity {
   private static final Logger log = LoggerFactory.getLogger(ClusterCapacity.class);
   private static final long PAGE_SIZE = 250;
-  private static final String HOLDING_RESOURCES = "spec.nodeName!=,status.phase!=Succeeded,status.phase!=Failed";
+  private static final String HOLDING_RESOURCES =
+      "spec.nodeName!=,status.phase!=Succeeded,status.phase!=Failed";
 
   private final KubernetesClient client;
   private volatile Resources free;
@@ -42,7 +43,8 @@ public final class ClusterCapacity {
     } catch (KubernetesClientException e) {
       free = null;
       if (!hasWarned) {
-        log.warn("Cannot list nodes and pods, so no free capacity is announced: status {}", e.getCode());
+        log.warn(
+            "Cannot list nodes and pods, so no free capacity is announced: status {}", e.getCode());
         hasWarned = true;
       }
     }
@@ -50,16 +52,38 @@ public final class ClusterCapacity {
 
   private Resources load() {
     var requested = new HashMap<String, Resources>();
-    forEach(client.pods().inAnyNamespace(), HOLDING_RESOURCES, pod -> requested.merge(pod.getSpec().getNodeName(), Resources.requestedBy(pod.getSpec()), Resources::plus));
+    forEach(
+        client.pods().inAnyNamespace(),
+        HOLDING_RESOURCES,
+        pod ->
+            requested.merge(
+                pod.getSpec().getNodeName(),
+                Resources.requestedBy(pod.getSpec()),
+                Resources::plus));
     var left = new ArrayList<Resources>();
-    forEach(client.nodes(), null, node -> left.add(NodeCapacity.free(node, requested.getOrDefault(node.getMetadata().getName(), Resources.NONE))));
+    forEach(
+        client.nodes(),
+        null,
+        node ->
+            left.add(
+                NodeCapacity.free(
+                    node, requested.getOrDefault(node.getMetadata().getName(), Resources.NONE))));
     return left.stream().reduce(Resources.NONE, Resources::plus);
   }
 
-  private static <T extends HasMetadata> void forEach(Listable<? extends KubernetesResourceList<T>> kind, String fieldSelector, Consumer<T> action) {
+  private static <T extends HasMetadata> void forEach(
+      Listable<? extends KubernetesResourceList<T>> kind,
+      String fieldSelector,
+      Consumer<T> action) {
     String next = null;
     do {
-      var page = kind.list(new ListOptionsBuilder().withFieldSelector(fieldSelector).withLimit(PAGE_SIZE).withContinue(next).build());
+      var page =
+          kind.list(
+              new ListOptionsBuilder()
+                  .withFieldSelector(fieldSelector)
+                  .withLimit(PAGE_SIZE)
+                  .withContinue(next)
+                  .build());
       page.getItems().forEach(action);
       next = page.getMetadata().getContinue();
     } while (next != null && !next.isEmpty());

@@ -14,9 +14,17 @@ final class NodeCapacity {
       return Resources.NONE;
     }
     var left = Resources.of(node.getStatus().getAllocatable()).minus(requested);
-    var taints = node.getSpec().getTaints().stream().filter(taint -> !taint.getEffect().equals("PreferNoSchedule")).toList();
+    var taints =
+        node.getSpec().getTaints().stream()
+            .filter(taint -> !taint.getEffect().equals("PreferNoSchedule"))
+            .toList();
     // Only agents with a GPU tolerate a taint, and only this one.
-    if (left.pods() == 0 || !taints.stream().allMatch(taint -> taint.getKey().equals(Resources.GPU) && taint.getEffect().equals("NoSchedule"))) {
+    if (left.pods() == 0
+        || !taints.stream()
+            .allMatch(
+                taint ->
+                    taint.getKey().equals(Resources.GPU)
+                        && taint.getEffect().equals("NoSchedule"))) {
       return Resources.NONE;
     }
     return taints.isEmpty() ? left : new Resources(0, 0, left.gpus(), left.pods());
@@ -24,6 +32,7 @@ final class NodeCapacity {
 
   private static boolean isReady(Node node) {
     return node.getStatus() != null
-        && node.getStatus().getConditions().stream().anyMatch(it -> it.getType().equals("Ready") && it.getStatus().equals("True"));
+        && node.getStatus().getConditions().stream()
+            .anyMatch(it -> it.getType().equals("Ready") && it.getStatus().equals("True"));
   }
 }

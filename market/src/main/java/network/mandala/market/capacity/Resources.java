@@ -24,13 +24,22 @@ public record Resources(long cpuMillicores, long memoryBytes, long gpus, long po
   static Resources of(Map<String, Quantity> amounts) {
     return amounts == null
         ? NONE
-        : new Resources(amount(amounts.get("cpu"), 1000), amount(amounts.get("memory"), 1), amount(amounts.get(GPU), 1), amount(amounts.get("pods"), 1));
+        : new Resources(
+            amount(amounts.get("cpu"), 1000),
+            amount(amounts.get("memory"), 1),
+            amount(amounts.get(GPU), 1),
+            amount(amounts.get("pods"), 1));
   }
 
   private static long amount(Quantity quantity, int partsPerUnit) {
     return quantity == null
         ? 0
-        : quantity.getNumericalAmount().multiply(BigDecimal.valueOf(partsPerUnit)).min(MAX_AMOUNT).setScale(0, RoundingMode.CEILING).longValue();
+        : quantity
+            .getNumericalAmount()
+            .multiply(BigDecimal.valueOf(partsPerUnit))
+            .min(MAX_AMOUNT)
+            .setScale(0, RoundingMode.CEILING)
+            .longValue();
   }
 
   /** Init containers run one by one, beside the sidecars that have started before them. */
@@ -47,7 +56,11 @@ public record Resources(long cpuMillicores, long memoryBytes, long gpus, long po
     for (var container : pod.getContainers()) {
       running = running.plus(requests(container.getResources()));
     }
-    return running.max(peak).max(requests(pod.getResources())).plus(of(pod.getOverhead())).plus(ONE_POD);
+    return running
+        .max(peak)
+        .max(requests(pod.getResources()))
+        .plus(of(pod.getOverhead()))
+        .plus(ONE_POD);
   }
 
   private static Resources requests(ResourceRequirements resources) {
@@ -55,15 +68,28 @@ public record Resources(long cpuMillicores, long memoryBytes, long gpus, long po
   }
 
   Resources plus(Resources other) {
-    return new Resources(cpuMillicores + other.cpuMillicores, memoryBytes + other.memoryBytes, gpus + other.gpus, pods + other.pods);
+    return new Resources(
+        cpuMillicores + other.cpuMillicores,
+        memoryBytes + other.memoryBytes,
+        gpus + other.gpus,
+        pods + other.pods);
   }
 
   /** Never below zero. */
   Resources minus(Resources other) {
-    return NONE.max(new Resources(cpuMillicores - other.cpuMillicores, memoryBytes - other.memoryBytes, gpus - other.gpus, pods - other.pods));
+    return NONE.max(
+        new Resources(
+            cpuMillicores - other.cpuMillicores,
+            memoryBytes - other.memoryBytes,
+            gpus - other.gpus,
+            pods - other.pods));
   }
 
   private Resources max(Resources other) {
-    return new Resources(Math.max(cpuMillicores, other.cpuMillicores), Math.max(memoryBytes, other.memoryBytes), Math.max(gpus, other.gpus), Math.max(pods, other.pods));
+    return new Resources(
+        Math.max(cpuMillicores, other.cpuMillicores),
+        Math.max(memoryBytes, other.memoryBytes),
+        Math.max(gpus, other.gpus),
+        Math.max(pods, other.pods));
   }
 }

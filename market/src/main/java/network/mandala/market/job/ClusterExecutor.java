@@ -1,6 +1,5 @@
 package network.mandala.market.job;
 
-import network.mandala.network.job.OutputPage;
 import static network.mandala.network.job.JobRefused.Reason.INVALID_JOB;
 import static network.mandala.network.job.JobRefused.Reason.OVERLOADED;
 
@@ -29,6 +28,7 @@ import network.mandala.network.job.JobExecutor;
 import network.mandala.network.job.JobKey;
 import network.mandala.network.job.JobRefused;
 import network.mandala.network.job.JobRequest;
+import network.mandala.network.job.OutputPage;
 import network.mandala.network.job.Quote;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -185,7 +185,8 @@ public final class ClusterExecutor implements JobExecutor {
       return OutputPage.EMPTY;
     }
     var version = new OutputVersion(key, tracked.windows().size(), tracked.job().usage() != null);
-    return OutputPage.of(outputs.get(version, _ -> reader.output(tracked).orElse("")), offset, maxLength);
+    return OutputPage.of(
+        outputs.get(version, _ -> reader.output(tracked).orElse("")), offset, maxLength);
   }
 
   @Override

@@ -210,7 +210,8 @@ class ClusterExecutorIT {
       operator.store(key, "één two three", receipts);
 
       await().until(() -> executor.find(key).orElseThrow().windows().size() == receipts.size());
-      assertThat(executor.output(key, 0, 100).text()).isEqualTo(String.join("", parts.subList(0, sequence)));
+      assertThat(executor.output(key, 0, 100).text())
+          .isEqualTo(String.join("", parts.subList(0, sequence)));
     }
 
     assertThat(executor.cancel(key)).isTrue();

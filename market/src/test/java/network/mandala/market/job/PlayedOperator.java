@@ -20,14 +20,18 @@ import network.mandala.identity.job.JobReceipt;
 import network.mandala.network.job.JobKey;
 
 /** Writes what the operator would, for one project that pays and has shared Runners too. */
-record PlayedOperator(KubernetesClient client, String project) {
-  static final Ed25519PrivateKey KEY = Ed25519PrivateKey.parse("07".repeat(32));
+public record PlayedOperator(KubernetesClient client, String project) {
+  public static final Ed25519PrivateKey KEY = Ed25519PrivateKey.parse("07".repeat(32));
 
   String namespace() {
     return Namespaces.ofProject(project);
   }
 
   void createProjectAndRunner() {
+    createProjectAndRunner("{inputMillisatoshis: 100, outputMillisatoshis: 500}");
+  }
+
+  public void createProjectAndRunner(String pricing) {
     var namespace = new NamespaceBuilder().withNewMetadata().withName(namespace()).and().build();
     client.resource(namespace).create();
     create(
@@ -43,13 +47,13 @@ record PlayedOperator(KubernetesClient client, String project) {
         spec:
           backend: mock
           model: {id: tiny}
-          pricing: {inputMillisatoshis: 100, outputMillisatoshis: 500}
+          pricing: %s
         """
-            .formatted(namespace()),
+            .formatted(namespace(), pricing),
         "{\"url\": \"http://tiny\", \"readyReplicas\": 1}");
   }
 
-  Resource<InferenceJob> job(JobKey key) {
+  public Resource<InferenceJob> job(JobKey key) {
     return client.resources(InferenceJob.class).inNamespace(namespace()).withName(name(key));
   }
 
@@ -58,7 +62,7 @@ record PlayedOperator(KubernetesClient client, String project) {
   }
 
   /** The members of a receipt for this output. */
-  Map<String, Object> members(JobKey key, String output) {
+  public Map<String, Object> members(JobKey key, String output) {
     var members = new HashMap<String, Object>();
     members.put("job_id", job(key).get().getMetadata().getUid());
     members.put("runner", namespace() + "/tiny");
@@ -74,12 +78,12 @@ record PlayedOperator(KubernetesClient client, String project) {
     report(key, "Completed", "Completed");
   }
 
-  void store(JobKey key, String output, Map<String, String> receipts) {
+  public void store(JobKey key, String output, Map<String, String> receipts) {
     write(name(key) + "-output", Map.of("output", output));
     write(name(key) + "-receipt", receipts);
   }
 
-  void report(JobKey key, String phase, String reason) {
+  public void report(JobKey key, String phase, String reason) {
     setStatus(
         job(key),
         """

@@ -85,13 +85,17 @@ class MarketChartIT {
   }
 
   @Test
-void itSeesNoPodsUnlessItAnnouncesCapacity() throws Exception {
- var without = Helm.objects("--set", "domain=a.example,network.enabled=true,network.announceCapacity=false");
+  void itSeesNoPodsUnlessItAnnouncesCapacity() throws Exception {
+    var without =
+        Helm.objects(
+            "--set", "domain=a.example,network.enabled=true,network.announceCapacity=false");
 
- assertThat(Helm.named(without, "ClusterRole", MARKET).toString()).doesNotContain("pods", "nodes");
-}
+    assertThat(Helm.named(without, "ClusterRole", MARKET).toString())
+        .doesNotContain("pods", "nodes");
+  }
 
-@ParameterizedTest @CsvSource(
+  @ParameterizedTest
+  @CsvSource(
       delimiter = '|',
       textBlock =
           """

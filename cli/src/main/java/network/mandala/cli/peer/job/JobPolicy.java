@@ -1,16 +1,16 @@
 package network.mandala.cli.peer.job;
 
-import network.mandala.network.job.Requirements;
-import network.mandala.network.job.Capacity;
 import java.time.Duration;
 import network.mandala.cli.peer.load.LoadDecision;
 import network.mandala.cli.peer.load.LoadReading;
 import network.mandala.cli.peer.load.LoadRules;
 import network.mandala.inference.Rates;
 import network.mandala.inference.TokenCounts;
+import network.mandala.network.job.Capacity;
 import network.mandala.network.job.JobRefused;
 import network.mandala.network.job.JobRefused.Reason;
 import network.mandala.network.job.JobRequest;
+import network.mandala.network.job.Requirements;
 
 /**
  * Which jobs a peer takes, and on which terms. Decides without I/O.
@@ -101,8 +101,10 @@ public record JobPolicy(
               .formatted(model.contextLength()));
     }
     var needs = request.requirements();
-    if ((needs.minVramGb() > 0 || needs.gpuVendor() != null) && model.gpus().stream().noneMatch(gpu -> meets(gpu, needs))) {
-      throw new JobRefused(Reason.REQUIREMENTS_NOT_MET, "This peer has no GPU of that vendor and size.");
+    if ((needs.minVramGb() > 0 || needs.gpuVendor() != null)
+        && model.gpus().stream().noneMatch(gpu -> meets(gpu, needs))) {
+      throw new JobRefused(
+          Reason.REQUIREMENTS_NOT_MET, "This peer has no GPU of that vendor and size.");
     }
     if (needs.minRamGb() * GIB > peer.load().totalBytes()) {
       throw new JobRefused(
@@ -111,10 +113,11 @@ public record JobPolicy(
   }
 
   private static boolean meets(Capacity.Gpu gpu, Requirements needs) {
- return gpu.memoryGb() >= needs.minVramGb() && (needs.gpuVendor() == null || needs.gpuVendor().equalsIgnoreCase(gpu.vendor()));
-}
+    return gpu.memoryGb() >= needs.minVramGb()
+        && (needs.gpuVendor() == null || needs.gpuVendor().equalsIgnoreCase(gpu.vendor()));
+  }
 
-private void requireRoom(JobRequest request, Observed peer) throws JobRefused {
+  private void requireRoom(JobRequest request, Observed peer) throws JobRefused {
     if (peer.draining()) {
       throw new JobRefused(Reason.SHUTTING_DOWN, "This peer is shutting down.");
     }

@@ -26,7 +26,10 @@ public final class JobStatistics {
     INFERENCES_EXECUTED,
     INFERENCES_FAILED,
     TOTAL_TOKENS_PROCESSED,
-    TOTAL_THROTTLE_DELAY_MS, MEMORY_CLEANUPS, STARVATION_PREVENTIONS }
+    TOTAL_THROTTLE_DELAY_MS,
+    MEMORY_CLEANUPS,
+    STARVATION_PREVENTIONS
+  }
 
   private record Sample(long processingMillis, long inferenceMillis) {}
 

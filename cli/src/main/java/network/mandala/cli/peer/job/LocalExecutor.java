@@ -1,6 +1,5 @@
 package network.mandala.cli.peer.job;
 
-import network.mandala.network.job.OutputPage;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +21,7 @@ import network.mandala.network.job.JobKey;
 import network.mandala.network.job.JobRefused;
 import network.mandala.network.job.JobRequest;
 import network.mandala.network.job.JobState;
+import network.mandala.network.job.OutputPage;
 import network.mandala.network.job.Quote;
 import network.mandala.network.job.Terms;
 import network.mandala.scheduler.AdmissionControl;
@@ -95,7 +95,8 @@ public final class LocalExecutor implements JobExecutor, AutoCloseable {
         policy.maxQueueSize(),
         store.unfinishedCount(),
         accepting,
-        served.map(ServedModel::contextLength).orElse(0), served.map(ServedModel::gpus).orElse(List.of()),
+        served.map(ServedModel::contextLength).orElse(0),
+        served.map(ServedModel::gpus).orElse(List.of()),
         new Capacity.Load(reading.usedBytes(), reading.totalBytes(), reading.cpuPercent()));
   }
 
@@ -160,7 +161,8 @@ public final class LocalExecutor implements JobExecutor, AutoCloseable {
 
   @Override
   public synchronized OutputPage output(JobKey key, long offset, int maxLength) {
-    return OutputPage.of(store.find(key.digest()).map(job -> job.output.text()).orElse(""), offset, maxLength);
+    return OutputPage.of(
+        store.find(key.digest()).map(job -> job.output.text()).orElse(""), offset, maxLength);
   }
 
   @Override
@@ -180,13 +182,15 @@ public final class LocalExecutor implements JobExecutor, AutoCloseable {
   }
 
   public synchronized QueueStatus queueStatus() {
- return QueueStatus.of(store.unfinished(), clock.instant());
-}
+    return QueueStatus.of(store.unfinished(), clock.instant());
+  }
 
-/** Ends throttling delays, enforces time limits and frees memory. Call it several times a second. */
-public synchronized void tick() {
-var now = clock.instant();
-store.cleanUp(load.get(), now, statistics);
+  /**
+   * Ends throttling delays, enforces time limits and frees memory. Call it several times a second.
+   */
+  public synchronized void tick() {
+    var now = clock.instant();
+    store.cleanUp(load.get(), now, statistics);
     for (var job : store.unfinished()) {
       var timeout = job.findTimeout(policy, now);
       if (timeout.isPresent()) {
@@ -236,8 +240,9 @@ store.cleanUp(load.get(), now, statistics);
     } else if (job.stop != null) {
       finish(job, job.stop);
     } else if (state instanceof DispatchState.Admitted) {
-      statistics.add(JobStatistics.Counter.STARVATION_PREVENTIONS, job.isStarving(clock.instant()) ? 1 : 0);
-job.beginCall(clock.instant());
+      statistics.add(
+          JobStatistics.Counter.STARVATION_PREVENTIONS, job.isStarving(clock.instant()) ? 1 : 0);
+      job.beginCall(clock.instant());
       scheduler.start(job.uid, job.output);
       log.info("Job {} has started", job.request.key().jobId());
     } else if (job.heldUntil != null && !clock.instant().isBefore(job.heldUntil)) {

@@ -18,9 +18,9 @@ final class LocalJob {
   record Ending(JobState state, String error) {}
 
   /** After this long, the queue has raised a job's priority by one. */
-private static final Duration STARVATION = Duration.ofSeconds(30);
+  private static final Duration STARVATION = Duration.ofSeconds(30);
 
-final JobRequest request;
+  final JobRequest request;
   final String uid;
   final JobOutput output;
   final Instant submittedAt;
@@ -67,15 +67,15 @@ final JobRequest request;
   }
 
   boolean isStarving(Instant now) {
- return state() == JobState.PENDING && !now.isBefore(submittedAt.plus(STARVATION));
-}
+    return state() == JobState.PENDING && !now.isBefore(submittedAt.plus(STARVATION));
+  }
 
-/** Whether it ended before that time, and its receipts are published. */
-boolean isSettledBefore(Instant time) {
- return published && completedAt != null && completedAt.isBefore(time);
-}
+  /** Whether it ended before that time, and its receipts are published. */
+  boolean isSettledBefore(Instant time) {
+    return published && completedAt != null && completedAt.isBefore(time);
+  }
 
-CompletionRequest nextCall() {
+  CompletionRequest nextCall() {
     return new CompletionRequest(
         uid, request.model(), input + output.text(), output.tokensLeft(), null, null);
   }

@@ -21,6 +21,9 @@ public record QueueStatus(int pending, int processing, int starving, Duration ol
         pending.size(),
         unfinished.size() - pending.size(),
         (int) pending.stream().filter(job -> job.isStarving(now)).count(),
-        pending.stream().map(job -> Duration.between(job.submittedAt, now)).max(Comparator.naturalOrder()).orElse(Duration.ZERO));
+        pending.stream()
+            .map(job -> Duration.between(job.submittedAt, now))
+            .max(Comparator.naturalOrder())
+            .orElse(Duration.ZERO));
   }
 }

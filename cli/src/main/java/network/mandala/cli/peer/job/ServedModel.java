@@ -1,9 +1,9 @@
 package network.mandala.cli.peer.job;
 
-import network.mandala.network.job.Capacity;
-import java.util.List;
 import java.net.URI;
+import java.util.List;
 import network.mandala.inference.client.RunnerApiKey;
+import network.mandala.network.job.Capacity;
 
 /**
  * The model as it is served right now.
@@ -12,4 +12,5 @@ import network.mandala.inference.client.RunnerApiKey;
  * @param address of llama-server; null while that restarts
  * @param gpus those that llama-server finds
  */
-public record ServedModel(String name, int contextLength, URI address, RunnerApiKey apiKey, List<Capacity.Gpu> gpus) {}
+public record ServedModel(
+    String name, int contextLength, URI address, RunnerApiKey apiKey, List<Capacity.Gpu> gpus) {}

@@ -19,6 +19,8 @@ public enum MemoryCleanup {
 
   /** While it runs, what is in use above 70%. */
   public long bytesToFree(LoadReading load) {
-    return this == IDLE ? 0 : Math.max(0, load.usedBytes() - load.totalBytes() / 100 * TARGET_PERCENT);
+    return this == IDLE
+        ? 0
+        : Math.max(0, load.usedBytes() - load.totalBytes() / 100 * TARGET_PERCENT);
   }
 }

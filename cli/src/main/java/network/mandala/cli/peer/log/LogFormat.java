@@ -1,11 +1,10 @@
 package network.mandala.cli.peer.log;
 
-import network.mandala.p2p.PlainText;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
-import java.util.regex.Pattern;
 import network.mandala.http.Json;
+import network.mandala.p2p.PlainText;
 import org.slf4j.event.Level;
 
 /** How a log entry is written. */
@@ -15,8 +14,6 @@ public enum LogFormat {
 
   private static final DateTimeFormatter TIME =
       new DateTimeFormatterBuilder().appendInstant(3).toFormatter();
-
-  
 
   /** Always one line, whatever another peer has put into the message. */
   String line(Instant time, Level level, String target, String message) {

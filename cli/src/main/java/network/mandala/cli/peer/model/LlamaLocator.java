@@ -1,7 +1,5 @@
 package network.mandala.cli.peer.model;
 
-import network.mandala.network.job.Capacity;
-import network.mandala.llama.Gpu;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,7 +12,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.mandala.cli.console.Failure;
 import network.mandala.cli.process.Checkout;
+import network.mandala.llama.Gpu;
 import network.mandala.llama.LlamaProgram;
+import network.mandala.network.job.Capacity;
 
 /**
  * Finds llama-server.
@@ -23,7 +23,7 @@ import network.mandala.llama.LlamaProgram;
  */
 public record LlamaLocator(Map<String, String> environment, Path home) {
   private static final double GIB = 1L << 30;
-private static final String SCRIPT = "dev/local-cluster/llama-server.sh";
+  private static final String SCRIPT = "dev/local-cluster/llama-server.sh";
 
   /** What it needs to find its libraries and devices. LLAMA_ variables could undo our options. */
   private static final Pattern PASSED_ON =
@@ -75,26 +75,31 @@ private static final String SCRIPT = "dev/local-cluster/llama-server.sh";
       }
     }
     var variables = passedOn();
-variables.put(LlamaProgram.API_KEY, apiKey);
-return new LlamaProgram(List.of(program.toString()), variables).endingWithThisProcess();
-}
+    variables.put(LlamaProgram.API_KEY, apiKey);
+    return new LlamaProgram(List.of(program.toString()), variables).endingWithThisProcess();
+  }
 
-/** Whether it is the checkout's script, and has never run. */
-public boolean needsImage(Path program) {
- return program.endsWith(SCRIPT) && !Files.isDirectory(Checkout.cacheOf(environment).resolve("llama-root"));
-}
+  /** Whether it is the checkout's script, and has never run. */
+  public boolean needsImage(Path program) {
+    return program.endsWith(SCRIPT)
+        && !Files.isDirectory(Checkout.cacheOf(environment).resolve("llama-root"));
+  }
 
-/** The GPUs that the program finds. It uses them by itself. */
-public List<Capacity.Gpu> findGpus(Path program) throws IOException, InterruptedException {
- return Gpu.list(new LlamaProgram(List.of(program.toString()), passedOn())).stream()
-   .map(gpu -> new Capacity.Gpu(gpu.name(), gpu.vendor(), Math.round(gpu.totalBytes() / GIB * 10) / 10.0)).toList();
-}
+  /** The GPUs that the program finds. It uses them by itself. */
+  public List<Capacity.Gpu> findGpus(Path program) throws IOException, InterruptedException {
+    return Gpu.list(new LlamaProgram(List.of(program.toString()), passedOn())).stream()
+        .map(
+            gpu ->
+                new Capacity.Gpu(
+                    gpu.name(), gpu.vendor(), Math.round(gpu.totalBytes() / GIB * 10) / 10.0))
+        .toList();
+  }
 
-private Map<String, String> passedOn() {
- var variables = new HashMap<>(environment);
- variables.keySet().removeIf(PASSED_ON.asMatchPredicate().negate());
- return variables;
-}
+  private Map<String, String> passedOn() {
+    var variables = new HashMap<>(environment);
+    variables.keySet().removeIf(PASSED_ON.asMatchPredicate().negate());
+    return variables;
+  }
 
   private static Failure missing(String why) {
     return ModelProblem.of(

@@ -1,6 +1,5 @@
 package network.mandala.cli.peer.model;
 
-import network.mandala.network.job.Capacity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -16,6 +15,7 @@ import network.mandala.llama.LlamaProgram;
 import network.mandala.llama.LlamaServer;
 import network.mandala.llama.MemoryBudget;
 import network.mandala.llama.ModelLoadException;
+import network.mandala.network.job.Capacity;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,7 +27,7 @@ public final class LocalModel implements AutoCloseable {
   private final ModelChoice choice;
   private final LlamaServer server;
   private final RunnerApiKey apiKey;
-private volatile List<Capacity.Gpu> gpus = List.of();
+  private volatile List<Capacity.Gpu> gpus = List.of();
 
   /**
    * How a model is run.
@@ -83,9 +83,9 @@ private volatile List<Capacity.Gpu> gpus = List.of();
           header.parameters(),
           choice.contextLength());
       var model = new LocalModel(choice, server, new RunnerApiKey(apiKey));
-// Drivers can take seconds to answer, and jobs need not wait for that.
-Thread.ofPlatform().name("gpus").daemon().start(() -> model.findGpus(locator, program));
-return model;
+      // Drivers can take seconds to answer, and jobs need not wait for that.
+      Thread.ofPlatform().name("gpus").daemon().start(() -> model.findGpus(locator, program));
+      return model;
     } catch (ModelLoadException e) {
       throw ModelProblem.of(e);
     } catch (IOException e) {
@@ -94,17 +94,17 @@ return model;
   }
 
   private void findGpus(LlamaLocator locator, Path program) {
- try {
-  gpus = locator.findGpus(program);
-  gpus.forEach(gpu -> log.info("Found the GPU {} with {} GiB", gpu.name(), gpu.memoryGb()));
- } catch (IOException e) {
-  log.warn("Cannot ask {} for its GPUs, so none is announced: {}", program, Failure.words(e));
- } catch (InterruptedException _) {
-  Thread.currentThread().interrupt();
- }
-}
+    try {
+      gpus = locator.findGpus(program);
+      gpus.forEach(gpu -> log.info("Found the GPU {} with {} GiB", gpu.name(), gpu.memoryGb()));
+    } catch (IOException e) {
+      log.warn("Cannot ask {} for its GPUs, so none is announced: {}", program, Failure.words(e));
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
 
-public ServedModel served() {
+  public ServedModel served() {
     return new ServedModel(
         choice.name(), choice.contextLength(), server.address().orElse(null), apiKey, gpus);
   }

@@ -1,17 +1,19 @@
 package network.mandala.cli.peer.monitor;
 
-import network.mandala.cli.peer.job.QueueStatus;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.Locale;
 import network.mandala.cli.peer.job.JobStatistics;
+import network.mandala.cli.peer.job.QueueStatus;
 import network.mandala.http.Json;
 import network.mandala.network.job.Capacity;
 
 /** A peer's state at one time, under the older node's names. */
 public record PeerStatus(
     Duration uptime,
-    Capacity capacity, QueueStatus queue, JobStatistics jobs,
+    Capacity capacity,
+    QueueStatus queue,
+    JobStatistics jobs,
     NetworkCounts network,
     RecentErrors errors) {
   private static final int MAX_ERRORS = 100;
@@ -57,11 +59,14 @@ public record PeerStatus(
     gauge(text, "queue_size", capacity.queueSize());
     gauge(text, "queue_capacity", capacity.queueCapacity());
     gauge(text, "pending_jobs", queue.pending());
-gauge(text, "processing_jobs", queue.processing());
-gauge(text, "starving_jobs", queue.starving());
-gauge(text, "oldest_job_age_secs", queue.oldestAge().toSeconds());
-gauge(text, "estimated_wait_secs", queue.pending() * jobs.averageInferenceMillis() / 1000 / Math.max(1, queue.processing()));
-gauge(text, "accepting_jobs", capacity.accepting() ? 1 : 0);
+    gauge(text, "processing_jobs", queue.processing());
+    gauge(text, "starving_jobs", queue.starving());
+    gauge(text, "oldest_job_age_secs", queue.oldestAge().toSeconds());
+    gauge(
+        text,
+        "estimated_wait_secs",
+        queue.pending() * jobs.averageInferenceMillis() / 1000 / Math.max(1, queue.processing()));
+    gauge(text, "accepting_jobs", capacity.accepting() ? 1 : 0);
     gauge(text, "active_peers", network.activePeers());
     counter(text, "peer_connections", network.connections());
     counter(text, "peer_disconnections", network.disconnections());

@@ -1,6 +1,5 @@
 package network.mandala.cli.peer.job;
 
-import network.mandala.network.job.Capacity;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +7,7 @@ import java.net.URI;
 import java.util.List;
 import network.mandala.cli.peer.load.LoadDecision;
 import network.mandala.inference.client.RunnerApiKey;
+import network.mandala.network.job.Capacity;
 import network.mandala.network.job.JobRefused;
 import network.mandala.network.job.JobRequest;
 import network.mandala.network.job.Requirements;
@@ -89,20 +89,45 @@ class JobPolicyTest {
   }
 
   @ParameterizedTest
-@CsvSource({"16, , true", "0, NVIDIA, true", "24, amd, true", "17, nvidia, false", "25, , false", "0, intel, false"})
-void oneGpuMustHaveTheVendorAndTheMemory(double gigabytes, String vendor, boolean isTaken) throws JobRefused {
- var gpus = List.of(new Capacity.Gpu("T4", "nvidia", 16), new Capacity.Gpu("RX", "amd", 24));
- var peer = new JobPolicy.Observed(new ServedModel("tiny", 256, TINY.address(), RunnerApiKey.NONE, gpus), false, 0, 0, SomeJobs.IDLE);
- var request = new JobRequest(SomeJobs.key("a1"), "tiny", 15, 8, 10, new Requirements(gigabytes, 0, vendor), List.of(), null, null, true);
+  @CsvSource({
+    "16, , true",
+    "0, NVIDIA, true",
+    "24, amd, true",
+    "17, nvidia, false",
+    "25, , false",
+    "0, intel, false"
+  })
+  void oneGpuMustHaveTheVendorAndTheMemory(double gigabytes, String vendor, boolean isTaken)
+      throws JobRefused {
+    var gpus = List.of(new Capacity.Gpu("T4", "nvidia", 16), new Capacity.Gpu("RX", "amd", 24));
+    var peer =
+        new JobPolicy.Observed(
+            new ServedModel("tiny", 256, TINY.address(), RunnerApiKey.NONE, gpus),
+            false,
+            0,
+            0,
+            SomeJobs.IDLE);
+    var request =
+        new JobRequest(
+            SomeJobs.key("a1"),
+            "tiny",
+            15,
+            8,
+            10,
+            new Requirements(gigabytes, 0, vendor),
+            List.of(),
+            null,
+            null,
+            true);
 
- if (isTaken) {
-  assertThat(POLICY.decide(request, peer)).isEqualTo(new LoadDecision.Accept());
- } else {
-  assertRefused(request, peer, JobRefused.Reason.REQUIREMENTS_NOT_MET, "no GPU");
- }
-}
+    if (isTaken) {
+      assertThat(POLICY.decide(request, peer)).isEqualTo(new LoadDecision.Accept());
+    } else {
+      assertRefused(request, peer, JobRefused.Reason.REQUIREMENTS_NOT_MET, "no GPU");
+    }
+  }
 
-private static void assertRefused(
+  private static void assertRefused(
       JobRequest request, JobPolicy.Observed peer, JobRefused.Reason reason, String message) {
     assertThatThrownBy(() -> POLICY.decide(request, peer))
         .hasMessageContaining(message)

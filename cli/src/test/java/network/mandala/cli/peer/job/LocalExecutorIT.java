@@ -86,7 +86,8 @@ class LocalExecutorIT {
             "tiny",
             256,
             URI.create("http://127.0.0.1:" + llama.getAddress().getPort()),
-            RunnerApiKey.NONE, List.of());
+            RunnerApiKey.NONE,
+            List.of());
     InstantSource time = () -> now;
     return new LocalExecutor(
         SomeJobs.policy(order),
@@ -198,41 +199,42 @@ class LocalExecutorIT {
   }
 
   @Test
-void aJobThatWaitsLongIsCountedAsStarvingUntilItStarts() throws Exception {
- load = new LoadReading(10L << 30, 9L << 30, 99);
- executor.submit(request("a1"), "a1");
- now = now.plusSeconds(30);
- assertThat(executor.queueStatus()).isEqualTo(new QueueStatus(1, 0, 1, Duration.ofSeconds(30)));
+  void aJobThatWaitsLongIsCountedAsStarvingUntilItStarts() throws Exception {
+    load = new LoadReading(10L << 30, 9L << 30, 99);
+    executor.submit(request("a1"), "a1");
+    now = now.plusSeconds(30);
+    assertThat(executor.queueStatus()).isEqualTo(new QueueStatus(1, 0, 1, Duration.ofSeconds(30)));
 
- executor.tick();
- nextCall();
+    executor.tick();
+    nextCall();
 
- assertThat(executor.queueStatus()).isEqualTo(new QueueStatus(0, 1, 0, Duration.ZERO));
- assertThat(executor.statistics().count(Counter.STARVATION_PREVENTIONS)).isOne();
-}
+    assertThat(executor.queueStatus()).isEqualTo(new QueueStatus(0, 1, 0, Duration.ZERO));
+    assertThat(executor.statistics().count(Counter.STARVATION_PREVENTIONS)).isOne();
+  }
 
-@Test
-void whenMemoryIsShortOldJobsAreForgottenOnceTheirReceiptsAreOut() throws Exception {
- for (var id : List.of("a1", "a2", "a3")) {
-  now = now.plus(Duration.ofMinutes(16));
-  executor.submit(request(id), id);
-  nextCall().token("one").end(1);
-  awaitState(id, JobState.COMPLETED);
- }
- executor.markPublished(key("a2"));
- executor.markPublished(key("a3"));
- executor.tick();
- assertThat(executor.jobs()).hasSize(3);
+  @Test
+  void whenMemoryIsShortOldJobsAreForgottenOnceTheirReceiptsAreOut() throws Exception {
+    for (var id : List.of("a1", "a2", "a3")) {
+      now = now.plus(Duration.ofMinutes(16));
+      executor.submit(request(id), id);
+      nextCall().token("one").end(1);
+      awaitState(id, JobState.COMPLETED);
+    }
+    executor.markPublished(key("a2"));
+    executor.markPublished(key("a3"));
+    executor.tick();
+    assertThat(executor.jobs()).hasSize(3);
 
- load = new LoadReading(10L << 30, 1L << 30, 0);
- executor.tick();
- executor.tick();
+    load = new LoadReading(10L << 30, 1L << 30, 0);
+    executor.tick();
+    executor.tick();
 
- assertThat(executor.jobs()).map(job -> job.key().jobId()).containsExactly("a1", "a3");
- assertThat(executor.statistics().count(Counter.MEMORY_CLEANUPS)).isOne();
-}
+    assertThat(executor.jobs()).map(job -> job.key().jobId()).containsExactly("a1", "a3");
+    assertThat(executor.statistics().count(Counter.MEMORY_CLEANUPS)).isOne();
+  }
 
-@Test void afterACrashOfTheModelTheOutputIsContinued() throws Exception {
+  @Test
+  void afterACrashOfTheModelTheOutputIsContinued() throws Exception {
     executor.submit(request("a1"), "hello");
     nextCall().token(" one").exchange().close();
 

@@ -1,12 +1,12 @@
 package network.mandala.cli.peer.monitor;
 
-import network.mandala.cli.peer.job.QueueStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import network.mandala.cli.peer.job.JobStatistics;
+import network.mandala.cli.peer.job.QueueStatus;
 import network.mandala.network.job.Capacity;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +21,9 @@ class PeerStatusTest {
     var status =
         new PeerStatus(
             Duration.ZERO,
-            capacity, QueueStatus.EMPTY, new JobStatistics(),
+            capacity,
+            QueueStatus.EMPTY,
+            new JobStatistics(),
             new NetworkCounts(0, 0, 0, 0, 0, 0, 0),
             errors);
     for (int count = 0; count < 100; count++) {

@@ -1,6 +1,5 @@
 package network.mandala.network.buyer;
 
-import network.mandala.p2p.PlainText;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -22,6 +21,7 @@ import network.mandala.network.message.MessageType;
 import network.mandala.network.message.Receipt;
 import network.mandala.network.query.QueryClient;
 import network.mandala.network.query.QueryFailed;
+import network.mandala.p2p.PlainText;
 
 /** One job at one provider: sends the prompt, polls for the output, and checks the receipt. */
 final class Assignment {

@@ -1,6 +1,5 @@
 package network.mandala.network.buyer;
 
-import network.mandala.p2p.PlainText;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -31,6 +30,7 @@ import network.mandala.network.query.QueryClient;
 import network.mandala.network.query.QueryFailed;
 import network.mandala.p2p.Peer;
 import network.mandala.p2p.PeerId;
+import network.mandala.p2p.PlainText;
 import network.mandala.p2p.RequestFailed;
 
 /**
@@ -58,7 +58,7 @@ public final class Buyer {
   public Purchase buy(Order order, PurchaseListener listener)
       throws PurchaseFailed, InterruptedException {
     check(order);
-    
+
     var deadline = peer.clock().instant().plus(order.timeout());
     if (!peer.awaitPeer(
         MessageType.WORK_OFFER, Collections.min(List.of(order.timeout(), timeouts.takeover())))) {

@@ -90,7 +90,7 @@ public final class Directory {
       case Announce announce -> peers.put(announce.author(), announce);
       case ProviderAnnouncement provider -> {
         if (isCurrent(provider)) {
- sightings.record(provider.author());
+          sightings.record(provider.author());
           providers
               .asMap()
               .merge(
@@ -143,10 +143,10 @@ public final class Directory {
   }
 
   public Sightings sightings() {
- return sightings;
-}
+    return sightings;
+  }
 
-/** A snapshot; a provider without any is absent. */
+  /** A snapshot; a provider without any is absent. */
   public Map<PeerId, Reputation> reputations() {
     var reputations = new HashMap<PeerId, Reputation>();
     acknowledgments

@@ -6,7 +6,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import network.mandala.network.query.QueryClient;
 import network.mandala.network.query.QueryFailed;
@@ -27,7 +26,8 @@ public final class Sightings {
   /** The first and the last sighting, in Unix seconds. */
   public record Span(long firstSeconds, long lastSeconds) {
     private Span union(Span other) {
-      return new Span(Math.min(firstSeconds, other.firstSeconds), Math.max(lastSeconds, other.lastSeconds));
+      return new Span(
+          Math.min(firstSeconds, other.firstSeconds), Math.max(lastSeconds, other.lastSeconds));
     }
   }
 
@@ -57,7 +57,10 @@ public final class Sightings {
     long oldest = clock.instant().minus(RETENTION).getEpochSecond();
     spans.values().removeIf(span -> span.lastSeconds < oldest);
     spans.entrySet().stream()
-        .sorted(Map.Entry.comparingByValue(Comparator.comparingLong((Span span) -> span.firstSeconds - span.lastSeconds).thenComparingLong(Span::firstSeconds)))
+        .sorted(
+            Map.Entry.comparingByValue(
+                Comparator.comparingLong((Span span) -> span.firstSeconds - span.lastSeconds)
+                    .thenComparingLong(Span::firstSeconds)))
         .skip(MAX_PROVIDERS * 9L / 10)
         .map(Map.Entry::getKey)
         .toList()

@@ -49,7 +49,8 @@ public record ProviderAnnouncement(
             new FreeCapacity(
                 free.get("jobs").asInt(),
                 Members.number(free.path("cpu_millicores")),
-                Members.number(free.path("memory_bytes")), Members.number(free.path("gpus"))));
+                Members.number(free.path("memory_bytes")),
+                Members.number(free.path("gpus"))));
     return new ProviderAnnouncement(
         author,
         offering,
@@ -84,7 +85,8 @@ public record ProviderAnnouncement(
         body.putObject("free")
             .put("jobs", free.jobs())
             .put("cpu_millicores", free.cpuMillicores())
-            .put("memory_bytes", free.memoryBytes()).put("gpus", free.gpus()));
+            .put("memory_bytes", free.memoryBytes())
+            .put("gpus", free.gpus()));
     return Members.withoutNulls(body);
   }
 }

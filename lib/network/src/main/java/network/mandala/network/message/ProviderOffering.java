@@ -35,10 +35,10 @@ public record ProviderOffering(
    * @param gpus left for agents; null if it does not say
    */
   public record FreeCapacity(int jobs, Long cpuMillicores, Long memoryBytes, Long gpus) {
- public static FreeCapacity ofJobs(int jobs) {
-  return new FreeCapacity(jobs, null, null, null);
- }
-}
+    public static FreeCapacity ofJobs(int jobs) {
+      return new FreeCapacity(jobs, null, null, null);
+    }
+  }
 
   public ProviderOffering {
     models = List.copyOf(models);

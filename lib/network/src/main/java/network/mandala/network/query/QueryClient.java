@@ -1,6 +1,5 @@
 package network.mandala.network.query;
 
-import network.mandala.p2p.PlainText;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.time.Instant;
@@ -9,11 +8,11 @@ import network.mandala.http.Json;
 import network.mandala.network.message.MessageReader;
 import network.mandala.p2p.Host;
 import network.mandala.p2p.PeerId;
+import network.mandala.p2p.PlainText;
 import network.mandala.p2p.RequestFailed;
 
 /** Asks one peer. Thread-safe. */
 public final class QueryClient {
-  
 
   private final Host host;
   private final PeerId peer;
@@ -32,14 +31,14 @@ public final class QueryClient {
     return Json.object().put("type", type).put("version", Version.CURRENT.toString());
   }
 
-  
-
   /** Returns a response that is no error. */
-  public ObjectNode ask(ObjectNode query, Duration timeout) throws QueryFailed, InterruptedException {
+  public ObjectNode ask(ObjectNode query, Duration timeout)
+      throws QueryFailed, InterruptedException {
     var response = exchange(QueryServer.PROTOCOL, query, timeout);
     if (response.path("type").asText().equals("error")) {
       throw new QueryFailed(
-          PlainText.excerpt(response.path("code").asText()), PlainText.excerpt(response.path("message").asText()));
+          PlainText.excerpt(response.path("code").asText()),
+          PlainText.excerpt(response.path("message").asText()));
     }
     return response;
   }

@@ -1,6 +1,5 @@
 package network.mandala.network.worker;
 
-import network.mandala.p2p.PlainText;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +17,7 @@ import network.mandala.network.job.JobRequest;
 import network.mandala.network.job.Terms;
 import network.mandala.network.message.MessageType;
 import network.mandala.network.message.Receipt;
-import network.mandala.network.query.QueryClient;
+import network.mandala.p2p.PlainText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -23,7 +23,11 @@ final class Announcer {
 
   /** What is announced as soon as it changes. */
   private record State(
-      List<String> models, List<Capacity.Gpu> gpus, int queueSize, boolean accepting, Optional<ProviderOffering> offering) {}
+      List<String> models,
+      List<Capacity.Gpu> gpus,
+      int queueSize,
+      boolean accepting,
+      Optional<ProviderOffering> offering) {}
 
   private final LocalPeer peer;
   private final JobExecutor executor;
@@ -53,7 +57,9 @@ final class Announcer {
     var now = peer.clock().instant();
     var capacity = executor.capacity();
     var state =
-        new State(capacity.models(), capacity.gpus(),
+        new State(
+            capacity.models(),
+            capacity.gpus(),
             capacity.queueSize(),
             capacity.accepting(),
             settings.offering().get());

@@ -1,7 +1,5 @@
 package network.mandala.network.worker;
 
-import network.mandala.p2p.Host;
-import network.mandala.network.job.OutputPage;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.benmanes.caffeine.cache.Cache;
@@ -20,6 +18,7 @@ import network.mandala.network.job.JobKey;
 import network.mandala.network.job.JobRefused;
 import network.mandala.network.job.JobRequest;
 import network.mandala.network.job.JobState;
+import network.mandala.network.job.OutputPage;
 import network.mandala.network.job.Requirements;
 import network.mandala.network.job.Usage;
 import network.mandala.network.message.Acknowledgment;
@@ -30,6 +29,7 @@ import network.mandala.network.message.Receipt;
 import network.mandala.network.message.WorkOffer;
 import network.mandala.network.query.QueryFailed;
 import network.mandala.network.query.QueryServer;
+import network.mandala.p2p.Host;
 import network.mandala.p2p.PeerId;
 
 /** Answers the queries about jobs. Anyone sees a job's state; only its payer gets more. */
@@ -200,12 +200,17 @@ final class JobQueries {
     var page =
         job.state() == JobState.PENDING
             ? OutputPage.EMPTY
-            : executor.output(job.key(), query.path("output_offset").asLong(), isPaged ? PAGE_CHARACTERS : Host.MAX_FRAME_BYTES);
+            : executor.output(
+                job.key(),
+                query.path("output_offset").asLong(),
+                isPaged ? PAGE_CHARACTERS : Host.MAX_FRAME_BYTES);
     if (isPaged) {
       response.put("output", page.text()).put("output_length", page.totalLength());
     } else {
       // An output that was cut above exceeds a frame, and so is refused as too large.
-      response.put("output", page.text().isEmpty() && job.state() != JobState.COMPLETED ? null : page.text());
+      response.put(
+          "output",
+          page.text().isEmpty() && job.state() != JobState.COMPLETED ? null : page.text());
     }
     var usage = Optional.ofNullable(job.usage());
     response

@@ -1,6 +1,5 @@
 package network.mandala.network.worker;
 
-import network.mandala.p2p.PlainText;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.ArrayList;
@@ -26,8 +25,8 @@ import network.mandala.network.message.MessageType;
 import network.mandala.network.message.ProviderAnnouncement;
 import network.mandala.network.message.Receipt;
 import network.mandala.network.message.WorkOffer;
-import network.mandala.network.query.QueryClient;
 import network.mandala.p2p.PeerId;
+import network.mandala.p2p.PlainText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,6 +1,7 @@
 package network.mandala.network.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Instant;
 import java.util.Map;
 import java.util.stream.IntStream;

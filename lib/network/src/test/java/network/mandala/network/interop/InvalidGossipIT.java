@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import network.mandala.network.message.InvalidMessage.Reason;
 import network.mandala.network.message.Receipt;
+import network.mandala.network.testing.Bodies;
 import network.mandala.p2p.PeerId;
 import network.mandala.p2p.testing.Hosts;
 import org.junit.jupiter.api.AfterEach;

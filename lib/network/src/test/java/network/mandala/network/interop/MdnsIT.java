@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import network.mandala.network.interop.JsPeer.Discovery;
 import network.mandala.network.message.Announce;
+import network.mandala.network.testing.Bodies;
 import network.mandala.p2p.PeerId;
 import network.mandala.p2p.testing.Hosts;
 import network.mandala.p2p.testing.Lan;

@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import network.mandala.network.LocalPeer;
 import network.mandala.network.Timeouts;
-import network.mandala.network.message.Acknowledgment;
 import network.mandala.network.message.Message;
 import network.mandala.network.message.ProviderOffering;
+import network.mandala.network.testing.Bodies;
 import network.mandala.network.worker.Worker;
 import network.mandala.network.worker.WorkerSettings;
 import network.mandala.p2p.KeyFile;
@@ -22,11 +22,7 @@ import network.mandala.p2p.testing.Hosts;
  *
  * @param heard the valid gossip, also its own
  */
-record Provider(
-    LocalPeer peer, Worker worker, List<Message> heard, List<Acknowledgment> acknowledged)
-    implements AutoCloseable {
-  /** Not ASCII, and with characters that some encoders escape. */
-  static final String REGION = "Zürich <&> 東京";
+record Provider(LocalPeer peer, Worker worker, List<Message> heard) implements AutoCloseable {
 
   static final Timeouts TIMEOUTS = new Timeouts(Duration.ofSeconds(1), Duration.ofSeconds(90));
 
@@ -42,18 +38,17 @@ record Provider(
     var offering =
         new ProviderOffering(
             name,
-            REGION,
+            Bodies.REGION,
             null,
             null,
             models,
             List.of("T4"),
             null,
             ProviderOffering.FreeCapacity.ofJobs(10));
-    var acknowledged = new CopyOnWriteArrayList<Acknowledgment>();
+
     var settings =
-        new WorkerSettings(name, "9.9.9", TIMEOUTS, () -> Optional.of(offering), acknowledged::add);
-    return new Provider(
-        peer, Worker.start(peer, new UppercaseExecutor(), settings), heard, acknowledged);
+        new WorkerSettings(name, "9.9.9", TIMEOUTS, () -> Optional.of(offering), _ -> {});
+    return new Provider(peer, Worker.start(peer, new UppercaseExecutor(), settings), heard);
   }
 
   PeerId id() {

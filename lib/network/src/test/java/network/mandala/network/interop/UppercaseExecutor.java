@@ -1,6 +1,5 @@
 package network.mandala.network.interop;
 
-import network.mandala.network.job.OutputPage;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -14,6 +13,7 @@ import network.mandala.network.job.JobKey;
 import network.mandala.network.job.JobRefused;
 import network.mandala.network.job.JobRequest;
 import network.mandala.network.job.JobState;
+import network.mandala.network.job.OutputPage;
 import network.mandala.network.job.Quote;
 import network.mandala.network.job.Terms;
 import network.mandala.network.job.Usage;
@@ -21,7 +21,7 @@ import network.mandala.network.message.Receipt;
 
 /** Repeats a prompt in capitals at once, for any reward. The prompt {@code wait} stays pending. */
 final class UppercaseExecutor implements JobExecutor {
-  static final String MODEL = "uppercase";
+  static final String MODEL = "tiny";
 
   private final Map<JobKey, Job> jobs = new ConcurrentHashMap<>();
   private final Map<JobKey, String> outputs = new ConcurrentHashMap<>();

@@ -1,4 +1,4 @@
-package network.mandala.network.interop;
+package network.mandala.network.testing;
 
 import static network.mandala.network.interop.JsPeer.json;
 
@@ -7,14 +7,17 @@ import java.time.Instant;
 import network.mandala.p2p.PeerId;
 
 /** Messages as another implementation writes them, with the members that it must send. */
-final class Bodies {
+public final class Bodies {
+  /** Not ASCII, and with characters that some encoders escape. */
+  public static final String REGION = "Zürich <&> 東京";
+
   private Bodies() {}
 
-  static long now() {
+  public static long now() {
     return Instant.now().getEpochSecond();
   }
 
-  static ObjectNode announce(PeerId peer) {
+  public static ObjectNode announce(PeerId peer) {
     return json(
         """
         {"manifest_id": "manifest-1", "version": "1.0.0", "manifest_hash": "%s",
@@ -23,30 +26,30 @@ final class Bodies {
             .formatted("0".repeat(64), now(), peer));
   }
 
-  static ObjectNode offer(String jobId) {
-    return json("{\"model\": \"uppercase\", \"reward\": 100, \"currency\": \"sat\"}")
+  public static ObjectNode offer(String jobId) {
+    return json("{\"model\": \"tiny\", \"reward\": 100, \"currency\": \"sat\"}")
         .put("job_id", jobId);
   }
 
-  static ObjectNode claim(String jobId, PeerId peer) {
+  public static ObjectNode claim(String jobId, PeerId peer) {
     return json("{\"manifest_id\": \"manifest-1\"}")
         .put("job_id", jobId)
         .put("agent_peer_id", peer.text())
         .put("timestamp", now());
   }
 
-  static ObjectNode receipt(String jobId, String outputsHash) {
+  public static ObjectNode receipt(String jobId, String outputsHash) {
     return json("{\"receipt_id\": \"receipt-1\", \"latency_ms\": 100, \"energy_kwh_estimate\": 0.000001}")
         .put("job_id", jobId)
         .put("outputs_hash", outputsHash)
         .put("completed_at", now());
   }
 
-  static ObjectNode provider() {
+  public static ObjectNode provider() {
     return json(
         """
         {"name": "js", "region": "%s", "models": [], "gpus": [], "free": {"jobs": 1},
          "uptime_seconds": 5, "timestamp": %d, "expires_at": %d}"""
-            .formatted(Provider.REGION, now(), now() + 120));
+            .formatted(REGION, now(), now() + 120));
   }
 }
