@@ -7,7 +7,6 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +33,7 @@ import network.mandala.p2p.PeerId;
 
 /** Answers the queries about jobs. Anyone sees a job's state; only its payer gets more. */
 final class JobQueries {
-  private static final int MAX_LISTED = 1000;
+
   private static final int MAX_NAME_LENGTH = 200;
 
   /** Fits a frame even if JSON escapes every character. */
@@ -68,7 +67,10 @@ final class JobQueries {
     peer.queries().handle("get_job_result", this::result);
     peer.queries().handle("cancel_job", this::cancel);
     peer.queries().handle("acknowledge_job", this::acknowledge);
-    peer.queries().handle("list_jobs", (_, query) -> list(query.path("filter")));
+    peer.queries()
+        .handle(
+            "list_jobs",
+            (_, query) -> JobList.of(executor.jobs(), query.path("filter"), settings.name()));
   }
 
   private ObjectNode submit(PeerId caller, ObjectNode query) throws QueryFailed {
@@ -264,32 +266,6 @@ final class JobQueries {
             });
     peer.directory().add(acknowledgment);
     return QueryServer.response("job_acknowledged").put("job_id", key.jobId());
-  }
-
-  private ObjectNode list(JsonNode filter) {
-    var response = QueryServer.response("job_list");
-    var list = response.putArray("jobs");
-    executor.jobs().stream()
-        .filter(
-            job ->
-                !filter.hasNonNull("status")
-                    || job.state().word().equals(filter.get("status").asText()))
-        .filter(
-            job ->
-                !filter.hasNonNull("model")
-                    || job.request().model().contains(filter.get("model").asText()))
-        .sorted(Comparator.comparing(Job::submittedAt).reversed())
-        .skip(Math.max(0, filter.path("offset").asLong()))
-        .limit(Math.clamp(filter.path("limit").asLong(MAX_LISTED), 0, MAX_LISTED))
-        .forEach(
-            job ->
-                list.addObject()
-                    .put("job_id", job.key().jobId())
-                    .put("status", job.state().word())
-                    .put("model", job.request().model())
-                    .put("node_id", settings.name())
-                    .put("submitted_at", seconds(job.submittedAt())));
-    return response;
   }
 
   private static ObjectNode about(String type, Job job) {
