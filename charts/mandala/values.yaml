@@ -357,8 +357,8 @@ network:
   bootstrapPeers: []
   # Multiaddresses at which others reach the Service.
   announceAddresses: []
-  # Announces the CPU, memory and GPUs that are left for agents. For that, the market may list all nodes and pods.
-  announceCapacity: true
+  # Announces the CPU, memory and GPUs that are left for agents. You must allow the market to list nodes and pods (docs/providers/network.md).
+  announceCapacity: false
   maxPeers: 50
   service:
     # With ClusterIP, only connections that the market opens leave the cluster.

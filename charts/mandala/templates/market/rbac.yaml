@@ -25,12 +25,6 @@ rules:
     resourceNames: {{ toJson . }}
     verbs: [list, watch]
   {{- end }}
-  {{- if and .Values.network.announceCapacity (include "mandala.bridge.enabled" .) }}
-  # To announce what is left for agents: the nodes' allocatable resources, less the pods' requests.
-  - apiGroups: [""]
-    resources: [nodes, pods]
-    verbs: [list]
-  {{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

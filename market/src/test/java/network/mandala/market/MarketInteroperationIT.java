@@ -1,8 +1,11 @@
 package network.mandala.market;
 
 import static network.mandala.network.message.MessageType.PROVIDER;
+import static network.mandala.p2p.testing.Hosts.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBuilder;
+import io.fabric8.kubernetes.api.model.rbac.PolicyRuleBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -12,9 +15,11 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.identity.fedai.Ed25519PrivateKey;
 import network.mandala.identity.job.JobReceipt;
+import network.mandala.market.capacity.ClusterCapacity;
 import network.mandala.market.job.PlayedOperator;
 import network.mandala.network.job.JobKey;
 import network.mandala.network.testing.Bodies;
@@ -92,6 +97,48 @@ class MarketInteroperationIT extends ProviderContract {
     assertThat(List.of("cpu_millicores", "memory_bytes", "gpus"))
         .map(member -> free.get(member).asLong())
         .containsExactly(3500L, 7L << 30, 1L);
+  }
+
+  @Test
+  void knowsTheCapacityOnlyWhileItMayListNodesAndPods() {
+    var rule =
+        new PolicyRuleBuilder()
+            .withApiGroups("")
+            .withResources("nodes", "pods")
+            .withVerbs("list")
+            .build();
+    var role =
+        API.client()
+            .resource(
+                new ClusterRoleBuilder()
+                    .withNewMetadata()
+                    .withName("capacity")
+                    .and()
+                    .withRules(rule)
+                    .build());
+    API.client()
+        .resource(
+            """
+         apiVersion: rbac.authorization.k8s.io/v1
+         kind: ClusterRoleBinding
+         metadata: {name: capacity}
+         roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: capacity}
+         subjects: [{kind: User, name: market}]
+         """)
+        .create();
+    try (var client = new KubernetesClientBuilder().withConfig(API.configAs("market")).build()) {
+      var capacity = new ClusterCapacity(client);
+      Callable<Boolean> isKnown =
+          () -> {
+            capacity.refresh();
+            return capacity.free().isPresent();
+          };
+
+      role.create();
+      eventually().until(isKnown);
+      role.delete();
+      eventually().until(isKnown, known -> !known);
+    }
   }
 
   private static MarketConfig config(Path folder, String bootstrap) throws IOException {

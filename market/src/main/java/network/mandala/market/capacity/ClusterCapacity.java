@@ -44,7 +44,8 @@ public final class ClusterCapacity {
       free = null;
       if (!hasWarned) {
         log.warn(
-            "Cannot list nodes and pods, so no free capacity is announced: status {}", e.getCode());
+            "No free capacity is announced: listing nodes and pods failed with status {}. For 403, allow the market to list them.",
+            e.getCode());
         hasWarned = true;
       }
     }

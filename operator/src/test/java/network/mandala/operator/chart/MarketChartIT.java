@@ -26,7 +26,7 @@ class MarketChartIT {
             "--set",
             "domain=a.example,inference.sharedProjects={models},bridge.public.gpuTotal=2",
             "--set",
-            "network.enabled=true,network.region=eu-west,network.key.existingSecret=own",
+            "network.enabled=true,network.region=eu-west,network.announceCapacity=true,network.key.existingSecret=own",
             "--set",
             "network.bootstrapPeers={/dns4/peer.example/tcp/4001}",
             "--set",
@@ -76,22 +76,11 @@ class MarketChartIT {
                   resources: [projects]
                   resourceNames: [acme, network]
                   verbs: [list, watch]
-                - {apiGroups: [""], resources: [nodes, pods], verbs: [list]}
                 """));
     assertThat(objects)
         .map(object -> object.at("/roleRef/name").asText())
         .doesNotContain("mandala-market-tenant");
     assertThat(marketProjects(objects)).map(JsonNode::asText).containsExactly("acme", "network");
-  }
-
-  @Test
-  void itSeesNoPodsUnlessItAnnouncesCapacity() throws Exception {
-    var without =
-        Helm.objects(
-            "--set", "domain=a.example,network.enabled=true,network.announceCapacity=false");
-
-    assertThat(Helm.named(without, "ClusterRole", MARKET).toString())
-        .doesNotContain("pods", "nodes");
   }
 
   @ParameterizedTest
