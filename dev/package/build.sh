@@ -1,15 +1,15 @@
 #!/usr/bin/env bash
 # Builds the files of a release in target/dist, and prints their paths. ./mandala package runs it.
-# Usage: dev/package/build.sh MAN_PAGE [SIGNING_KEY]
+# Usage: dev/package/build.sh all|cli MAN_PAGE [SIGNING_KEY]
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 for part in ../local-cluster/lib ../images/java ../images/compiled; do
   # shellcheck source=/dev/null
   . "$HERE/$part.sh"
 done
-[ "$#" -ge 1 ] || die "usage: dev/package/build.sh MAN_PAGE [SIGNING_KEY]"
+[[ $# -ge 2 && $1 =~ ^(all|cli)$ ]] || die "usage: dev/package/build.sh all|cli MAN_PAGE [SIGNING_KEY]"
 [ "$(uname -sm)" = "Linux x86_64" ] || die "packages are built on x86_64 Linux"
-man_page=$1 key=${2:-}
+scope=$1 man_page=$2 key=${3:-}
 DIST=$REPOSITORY/target/dist
 MODULES=java.base,java.logging,java.management,java.naming,java.net.http,java.security.jgss,java.security.sasl,java.sql,java.xml,jdk.httpserver,jdk.management,jdk.net,jdk.unsupported,jdk.zipfs
 CYCLONEDX=org.cyclonedx:cyclonedx-maven-plugin:2.9.1
@@ -20,6 +20,16 @@ SOURCES=(charts examples docs README.md CHANGELOG.md SECURITY.md dev/local-clust
 pack() { # folder, its name in the archive
   tar --create --directory "$(dirname "$1")" --transform "s|^$(basename "$1")|$2|S" --sort=name --mtime=2026-01-01T00:00:00Z \
     --owner=0 --group=0 --numeric-owner --mode=u+w,go-w,a+rX --hard-dereference --format=gnu "$(basename "$1")"
+}
+
+# cmd.exe needs carriage returns, and Windows unpacks no symbolic links.
+pack_for_windows() {
+  local name=mandala-cli-$version
+  mkdir -p "$work/windows/$name"
+  cp -al "$stage"/{lib,LICENSE} "$work/windows/$name"
+  sed 's/$/\r/' "$HERE/launcher.cmd" >"$work/windows/$name/mandala.cmd"
+  (cd "$work/windows" && find "$name" -type f -print0 | LC_ALL=C sort -z |
+    xargs -0 "$JDK/bin/jar" --create --no-manifest --no-compress --date=2026-01-01T00:00:00Z --file "$out/$name-windows.zip")
 }
 
 add_command_line() {
@@ -64,6 +74,7 @@ write_sbom() {
 }
 
 pack_command_line() {
+  pack_for_windows
   pack "$stage" "mandala-cli-$version" | gzip -n >"$out/mandala-cli-$version-java.tar.gz"
   add_runtime
   install -D "$p2p" "$stage/tools/p2p"
@@ -79,11 +90,13 @@ pack_everything() {
 
 [ -z "$key" ] || openssl dgst -sha256 -sign "$key" </dev/null >/dev/null 2>&1 || die "$key is not an unencrypted ECDSA or RSA private key in PEM form"
 find_jdk
-"$HERE/../local-cluster/packages.sh"
-"$HERE/../local-cluster/programs.sh" kubernetes
+if [ "$scope" = all ]; then
+  "$HERE/../local-cluster/packages.sh"
+  "$HERE/../local-cluster/programs.sh" kubernetes
+  images=$(IMAGES_PREFIX="" "$HERE/../images/build.sh")
+fi
 p2p=$("$REPOSITORY/p2p/build.sh" amd64)
 "$HERE/../images/compile.sh" cli
-images=$(IMAGES_PREFIX="" "$HERE/../images/build.sh")
 mkdir -p "$REPOSITORY/target"
 need_free_space "$REPOSITORY/target" 3 "for the packages"
 work=$(mktemp -d "$REPOSITORY/target/.package-XXXXXX"); trap 'rm -rf "$work"' EXIT
@@ -91,9 +104,11 @@ stage=$work/stage out=$work/dist
 mkdir "$out"
 add_command_line
 version=$(JAVA_HOME=$JDK "$stage/mandala" version | cut -d' ' -f2)
-with_progress "listing the Java libraries" write_sbom
 with_progress "packing the command line" pack_command_line
-with_progress "packing the chart and the images" pack_everything
+if [ "$scope" = all ]; then
+  with_progress "listing the Java libraries" write_sbom
+  with_progress "packing the chart and the images" pack_everything
+fi
 (cd "$out" && sha256sum mandala-* >SHA256SUMS)
 [ -z "$key" ] || openssl dgst -sha256 -sign "$key" -out "$out/SHA256SUMS.sig" "$out/SHA256SUMS"
 rm -rf "$DIST"; mv "$out" "$DIST"

@@ -33,6 +33,9 @@ final class PackageCommand implements Callable<Integer> {
       description = "Sign the checksums with this ECDSA or RSA private key, in PEM form.")
   private Path key;
 
+  @Option(names = "--cli-only", description = "Build only the archives of the command line.")
+  private boolean cliOnly;
+
   @Override
   public Integer call() throws IOException {
     if (key != null && !Files.isReadable(key)) {
@@ -49,10 +52,16 @@ final class PackageCommand implements Callable<Integer> {
   }
 
   /** Writes the manual page, and returns the script that does the rest. */
-  private static Program program(Checkout checkout) throws IOException {
+  private Program program(Checkout checkout) throws IOException {
     var page = Files.createDirectories(checkout.root().resolve("target")).resolve("mandala.1");
     Files.writeString(page, ManPage.of(Main.commandLine()));
     return Program.of(
-        "packaging", checkout.root(), TIMEOUT, "bash", "dev/package/build.sh", page.toString());
+        "packaging",
+        checkout.root(),
+        TIMEOUT,
+        "bash",
+        "dev/package/build.sh",
+        cliOnly ? "cli" : "all",
+        page.toString());
   }
 }
