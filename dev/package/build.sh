@@ -12,13 +12,14 @@ done
 scope=$1 man_page=$2 key=${3:-}
 DIST=$REPOSITORY/target/dist
 MODULES=java.base,java.logging,java.management,java.naming,java.net.http,java.security.jgss,java.security.sasl,java.sql,java.xml,jdk.httpserver,jdk.management,jdk.net,jdk.unsupported,jdk.zipfs
+EPOCH=2026-01-01T00:00:00Z
 CYCLONEDX=org.cyclonedx:cyclonedx-maven-plugin:2.9.1
 # What "mandala up" and "mandala install" read, and the manual.
 SOURCES=(charts examples docs README.md CHANGELOG.md SECURITY.md dev/local-cluster ':!dev/local-cluster/src' ':!dev/local-cluster/pom.xml' dev/images/{java.sh,jobs.sh,JdkModules.java})
 
 # The same files give the same bytes, whoever packs them and when.
 pack() { # folder, its name in the archive
-  tar --create --directory "$(dirname "$1")" --transform "s|^$(basename "$1")|$2|S" --sort=name --mtime=2026-01-01T00:00:00Z \
+  tar --create --directory "$(dirname "$1")" --transform "s|^$(basename "$1")|$2|S" --sort=name --mtime=$EPOCH \
     --owner=0 --group=0 --numeric-owner --mode=u+w,go-w,a+rX --hard-dereference --format=gnu "$(basename "$1")"
 }
 
@@ -29,12 +30,23 @@ pack_for_windows() {
   cp -al "$stage"/{lib,LICENSE} "$work/windows/$name"
   sed 's/$/\r/' "$HERE/launcher.cmd" >"$work/windows/$name/mandala.cmd"
   (cd "$work/windows" && find "$name" -type f -print0 | LC_ALL=C sort -z |
-    xargs -0 "$JDK/bin/jar" --create --no-manifest --no-compress --date=2026-01-01T00:00:00Z --file "$out/$name-windows.zip")
+    xargs -0 "$JDK/bin/jar" --create --no-manifest --no-compress --date=$EPOCH --file "$out/$name-windows.zip")
+}
+
+# Maven records file modes, which depend on the umask of the checkout. The JDK's jar records none.
+repack_jar() { # file
+  local content=$work/jars/${1##*/}
+  mkdir -p "$content"
+  (cd "$content" && "$JDK/bin/jar" --extract --file "$1")
+  rm "$1"
+  "$JDK/bin/jar" --create --no-manifest --date=$EPOCH --file "$1" -C "$content" .
 }
 
 add_command_line() {
+  local jar
   mkdir -p "$stage"/{lib,share}
   tr ':' '\n' <"$(cli_folder)/cli.classpath" | grep -v '/mandala-suite-' | xargs -d '\n' cp -t "$stage/lib"
+  for jar in "$stage"/lib/mandala-*.jar; do repack_jar "$jar"; done
   install -m 755 "$HERE/launcher.sh" "$stage/mandala"
   cp --no-dereference "$REPOSITORY"/{mvp-node,RAIS} "$stage"
   cp "$REPOSITORY/LICENSE" "$stage"
