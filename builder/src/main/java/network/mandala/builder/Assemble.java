@@ -1,8 +1,5 @@
 package network.mandala.builder;
 
-import com.google.cloud.tools.jib.api.Jib;
-import com.google.cloud.tools.jib.api.JibContainerBuilder;
-import com.google.cloud.tools.jib.api.buildplan.AbsoluteUnixPath;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -18,7 +15,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import network.mandala.registry.Reference;
 import network.mandala.registry.RegistryClient;
 import network.mandala.registry.artifact.Folders;
 import network.mandala.registry.sbom.Packages;
@@ -190,8 +186,7 @@ final class Assemble {
     return push.push(
         registry,
         settings.base(),
-        image(settings.base()),
-        new ImagePush.Content(layers, programs()),
+        content(layers),
         (client, image, base) -> push.attach(client, image, base, packages()));
   }
 
@@ -201,19 +196,12 @@ final class Assemble {
     return push.push(
         registry,
         kept.image(),
-        image(kept.image()),
-        new ImagePush.Content(List.of(application()), programs()),
+        content(List.of(application())),
         (client, image, on) -> push.attach(client, image, base, kept.packages()));
   }
 
-  private JibContainerBuilder image(Reference on) throws IOException {
-    var plan = first.plan();
-    var image =
-        Jib.from(push.named(on))
-            .setWorkingDirectory(AbsoluteUnixPath.get(APPLICATION))
-            .setEntrypoint(plan.command().isEmpty() ? null : plan.command());
-    environment().forEach(image::addEnvironmentVariable);
-    return image;
+  private ImageContent content(List<TarLayer> layers) throws IOException {
+    return new ImageContent(layers, APPLICATION, first.plan().command(), environment(), programs());
   }
 
   /** Those of Node.js lie where it looks for them, those of others in a folder of their own. */

@@ -31,12 +31,15 @@ final class BaseImage {
    *
    * @param digest of the image for this processor
    */
-  record Mounted(Digest digest, int layers, int mounted, long bytes) {}
+  record Mounted(Digest digest, int layers, int mounted, long bytes) {
+    boolean isComplete() {
+      return mounted == layers;
+    }
+  }
 
   /**
-   * Makes the layers appear in {@code repository} of the same registry without moving a byte. Jib
-   * then finds them there, and neither downloads nor uploads them; it would first download what is
-   * missing. What cannot be mounted is left to it.
+   * Makes the layers appear in {@code repository} of the same registry without moving a byte. A
+   * registry may decline.
    */
   Mounted mountInto(String repository) {
     var manifest = manifest();

@@ -1,6 +1,5 @@
 package network.mandala.builder;
 
-import com.google.cloud.tools.jib.api.Jib;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -103,14 +102,7 @@ final class DependencyLayers {
 
   /** Makes the image of the base and a layer, and remembers it. */
   Kept keep(Key key, TarLayer layer, Packages packages) throws IOException, InterruptedException {
-    var target = repository.with(key.ofImage().hex());
-    push.mount(registry, settings.base(), target);
-    var digest =
-        push.containerize(
-            registry,
-            Jib.from(push.named(settings.base())),
-            new ImagePush.Content(List.of(layer), List.of()),
-            target);
+    var digest = push.pushLayer(registry, layer, repository.with(key.ofImage().hex()));
     var kept = new Kept(repository.with(digest), packages);
     var text = packages.json();
     if (text.length() <= MOST_PACKAGES_BYTES) {

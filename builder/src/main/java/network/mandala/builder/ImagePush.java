@@ -3,6 +3,7 @@ package network.mandala.builder;
 import com.google.cloud.tools.jib.api.CacheDirectoryCreationException;
 import com.google.cloud.tools.jib.api.Containerizer;
 import com.google.cloud.tools.jib.api.InvalidImageReferenceException;
+import com.google.cloud.tools.jib.api.Jib;
 import com.google.cloud.tools.jib.api.JibContainerBuilder;
 import com.google.cloud.tools.jib.api.RegistryException;
 import com.google.cloud.tools.jib.api.RegistryImage;
@@ -25,8 +26,8 @@ import network.mandala.registry.sbom.Packages;
 import network.mandala.registry.sbom.Sbom;
 
 /**
- * Pushes the image of a step to the registry: the base by name where it can, the rest by Jib. The
- * same base and layers give the same digest.
+ * Pushes the image of a step to the registry. A base in the same registry is mounted; Jib copies
+ * any other. The same base and layers give the same digest.
  */
 final class ImagePush {
   private final Settings settings;
@@ -49,39 +50,57 @@ final class ImagePush {
   }
 
   /**
-   * What an image has beyond what Jib gives it.
-   *
-   * @param path folders with programs that go before those of the base
-   */
-  record Content(List<TarLayer> layers, List<String> path) {
-    static final Content NONE = new Content(List.of(), List.of());
-  }
-
-  /**
    * @param container on the base, with its layers and its command; what all images have in common
    *     is added
    */
   Outcome.Assembled push(JibContainerBuilder container, Afterwards afterwards)
       throws IOException, InterruptedException {
     try (var registry = registry()) {
-      return push(registry, settings.base(), container, Content.NONE, afterwards);
+      var base = mount(registry, settings.base(), settings.target());
+      return finish(registry, containerize(container, settings.target()), base, afterwards);
     }
   }
 
   /**
-   * @param on the image that the container is made from
+   * @param on the image that gets the content
    */
   Outcome.Assembled push(
-      RegistryClient registry,
-      Reference on,
-      JibContainerBuilder container,
-      Content content,
-      Afterwards afterwards)
+      RegistryClient registry, Reference on, ImageContent content, Afterwards afterwards)
       throws IOException, InterruptedException {
     var base = mount(registry, on, settings.target());
-    var image =
-        settings.target().with(containerize(registry, container, content, settings.target()));
-    afterwards.run(registry, image, base);
+    return finish(
+        registry, extend(registry, on, base, content, settings.target()), base, afterwards);
+  }
+
+  /** Pushes an image that only later builds use: the base with one more layer. */
+  Digest pushLayer(RegistryClient registry, TarLayer layer, Reference target)
+      throws IOException, InterruptedException {
+    var base = mount(registry, settings.base(), target);
+    return extend(registry, settings.base(), base, ImageContent.of(layer), target);
+  }
+
+  private Digest extend(
+      RegistryClient registry,
+      Reference on,
+      Optional<BaseImage.Mounted> mounted,
+      ImageContent content,
+      Reference target)
+      throws IOException, InterruptedException {
+    var base =
+        mounted.isPresent() && mounted.get().isComplete()
+            ? on.with(mounted.get().digest())
+            : target.with(containerize(Jib.from(named(on)), target));
+    return new ImageLayers(registry, settings.temporaryFolder()).add(base, content, target);
+  }
+
+  private Outcome.Assembled finish(
+      RegistryClient registry,
+      Digest digest,
+      Optional<BaseImage.Mounted> base,
+      Afterwards afterwards)
+      throws IOException {
+    var image = settings.target().with(digest);
+    afterwards.run(registry, image, base.map(BaseImage.Mounted::digest));
     long size = sizeOf(registry, image);
     long millis = Duration.between(started, Instant.now()).toMillis();
     out.printf(
@@ -97,9 +116,10 @@ final class ImagePush {
   /**
    * Makes the layers of an image appear where another is made from it.
    *
-   * @return its digest; empty when it is of another registry, which is left to Jib
+   * @return empty when it is of another registry, which is left to Jib
    */
-  Optional<Digest> mount(RegistryClient registry, Reference base, Reference target) {
+  private Optional<BaseImage.Mounted> mount(
+      RegistryClient registry, Reference base, Reference target) {
     if (!base.host().equals(target.host())) {
       return Optional.empty();
     }
@@ -114,7 +134,7 @@ final class ImagePush {
             + mounted.layers()
             + " layers mounted, "
             + Sizes.words(mounted.bytes()));
-    return Optional.of(mounted.digest());
+    return Optional.of(mounted);
   }
 
   /**
@@ -138,17 +158,6 @@ final class ImagePush {
                 new Referrers.Document(
                     Provenance.MEDIA_TYPE, Provenance.of(settings, image, base))));
     out.println("Attached its SBOM (" + sbom.packages() + " packages) and provenance");
-  }
-
-  /** Makes an image and pushes it, with layers that Jib cannot make. */
-  Digest containerize(
-      RegistryClient registry, JibContainerBuilder container, Content content, Reference target)
-      throws IOException, InterruptedException {
-    var digest = containerize(container, target);
-    return content.layers().isEmpty()
-        ? digest
-        : new ImageLayers(registry, settings.temporaryFolder())
-            .add(target, content.layers(), content.path());
   }
 
   /** Makes an image and pushes it. */

@@ -315,8 +315,8 @@ class BuildIT {
     assertThat(requests).noneMatch(request -> request.startsWith("PUT") && request.contains(layer));
     assertThat(requests)
         .filteredOn(request -> request.startsWith("PUT") && request.contains("/blobs/"))
-        .as("the application, the configuration before and with it, two documents, an empty one")
-        .hasSize(6);
+        .as("the application, the configuration, two documents, an empty one")
+        .hasSize(5);
     assertThat(build.output()).contains("1 of 1 layers mounted");
   }
 
