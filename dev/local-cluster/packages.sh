@@ -18,6 +18,7 @@ ip iproute2
 ps procps
 openssl openssl
 curl curl
+xz xz-utils
 /etc/ssl/certs/ca-certificates.crt ca-certificates
 "
 

@@ -14,7 +14,7 @@
 # Result: $MANDALA_CACHE/packages/<name>-<hash>, and $MANDALA_CACHE/bin/* as links to the current ones.
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-for part in lib conda go debian; do
+for part in lib conda go debian sid; do
   # shellcheck source=/dev/null
   . "$HERE/$part.sh"
 done
@@ -33,24 +33,19 @@ title() {
 version() { # name: what its files depend on
   case $1 in
     kubernetes | prometheus | linters) cat "$HERE/packages/$1.lock" ;;
-    containerd | registry) debian_version "$(debian_package "$1")" ;;
+    containerd) pinned_version containerd ;;
+    registry) cat /etc/os-release 2>/dev/null || true ;; # the release of Debian or Ubuntu decides the version
     *) find "$HERE/programs/$1" -type f -print0 | LC_ALL=C sort -z | xargs -0 cat ;;
   esac | cat - <(uname -m) | sha256sum | cut -c1-12
 }
 
 debian_package() { case $1 in registry) echo docker-registry ;; *) echo "$1" ;; esac; }
 
-# Elsewhere the release of Debian or Ubuntu decides the version.
-debian_version() { cat /etc/os-release 2>/dev/null; echo "$1"; suite_of "$1"; }
-
-# Pods with users of their own, in which Dockerfiles are built, need containerd 2: only Debian's development suite has it. It asks no more of
-# the C library than Debian 12 has.
-suite_of() { case $1 in containerd) echo sid ;; esac; }
-
-# Apt with another suite and nothing of this machine's settings but its mirror.
-use_suite() { # suite, folder
+# Apt with the suite sid and nothing of this machine's settings but its mirror.
+use_sid() { # package, folder
+  local archive; archive=$(sid_archive "$1")
   mkdir -p "$2"/{lists,cache/archives}/partial; : >"$2/status"
-  echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $(debian_mirror) $1 main" >"$2/sources.list"
+  echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $archive sid main" >"$2/sources.list"
   cat >"$2/apt.conf" <<K
 Dir::Etc::SourceList "$2/sources.list"; Dir::Etc::SourceParts "/dev/null"; Dir::State::Lists "$2/lists"; Dir::State::Status "$2/status"; Dir::Cache "$2/cache";
 Acquire::Check-Valid-Until "false"; Acquire::Languages "none"; APT::Sandbox::User "root";
@@ -68,7 +63,9 @@ get_debian() { # name, target: unpacked, not installed, so that no service start
     return
   fi
   cd "$2"
-  if [ -n "$(suite_of "$package")" ]; then use_suite "$(suite_of "$package")" "$2/apt"; fi
+  # Pods with users of their own, in which Dockerfiles are built, need containerd 2: only sid has it. It asks no more of the C library than
+  # Debian 12 has.
+  if [ "$1" = containerd ]; then use_sid containerd "$2/apt"; package=containerd=$(pinned_version containerd); fi
   apt-get download -q "$package" || { apt-get update -q && apt-get download -q "$package"; } || die "Debian's package $package could not be fetched: check the network and /etc/apt"
   dpkg-deb -x ./*.deb root; rm ./*.deb
   for program in $(debian_programs "$1"); do mv "root/usr/bin/${program#*:}" "bin/${program%:*}"; done

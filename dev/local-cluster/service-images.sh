@@ -5,7 +5,7 @@
 # Result: $MANDALA_CACHE/images/service-<name>-<hash>.tar, with service-<name>.tar as a link to the current one.
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-for part in lib settings images debian conda; do
+for part in lib settings images debian sid conda; do
   # shellcheck source=/dev/null
   . "$HERE/$part.sh"
 done
@@ -18,7 +18,7 @@ defaults() {
   COMMANDS=()        # its programs that stay, with the libraries that they need; they are on the path
   KEEP=()            # patterns of other files that stay
   PACKAGES=()        # Debian packages
-  SUITE=""           # where they are from, when that is not the base image's suite
+  FROM_SID=""        # set when they are from sid; sid.sh pins the first one
   PROGRAMS_INSIDE=() # programs of $CACHE/bin
   FILES=""           # a folder beside the recipe that it needs
   ENVIRONMENT=()     # variables of the image, each as NAME=value
@@ -53,6 +53,15 @@ await_debian() {
   done
 }
 
+# The other packages and all libraries come from the same archive as the pinned one.
+install_from_sid() { # lower, upper
+  local archive sources=etc/apt/sources.list; archive=$(sid_archive "${PACKAGES[0]}")
+  mkdir -p "$2/etc/apt"
+  awk -v archive="$archive" '$1 == "deb" {$(NF - 2) = archive; print; exit}' "$1/$sources" >"$2/$sources"
+  install_over "$1" "$2" sid "${PACKAGES[0]}=$(pinned_version "${PACKAGES[0]}")" "${PACKAGES[@]:1}"
+  rm "$2/$sources"
+}
+
 make_image() { # name, target; the recipe's variables are set
   local work=$IMAGES/.service-$1 layout lower upper layers labels config program package variable
   layout=$work/layout lower=$work/debian upper=$work/upper
@@ -64,7 +73,8 @@ make_image() { # name, target; the recipe's variables are set
   layers=$(layout_on "$layout" "$IMAGES/$(debian_image)")
   if [ "${#PACKAGES[@]}" -gt 0 ]; then
     unpack_layer "$layout" "$layers" "$lower"
-    install_over "$lower" "$upper" "$SUITE" "${PACKAGES[@]}"; finish_upper "$upper"
+    if [ -n "$FROM_SID" ]; then install_from_sid "$lower" "$upper"; else install_over "$lower" "$upper" "" "${PACKAGES[@]}"; fi
+    finish_upper "$upper"
     for package in "${PACKAGES[@]}"; do labels+="network.mandala.$package=$(package_version "$upper" "$package")"$'\n'; done
   fi
   for program in "${PROGRAMS_INSIDE[@]}"; do install -D -m 755 "$CACHE/bin/$program" "$upper/usr/local/bin/$program"; done
@@ -81,6 +91,7 @@ recipe_hash() { # name: what the image depends on
     debian_image
     [ -z "$FILES" ] || find "$HERE/$FILES" -type f -print0 | LC_ALL=C sort -z | xargs -0 cat
     [ -z "$CONDA" ] || lock_lines "$CONDA"
+    [ -z "$FROM_SID" ] || pinned_version "${PACKAGES[0]}"
     for program in "${PROGRAMS_INSIDE[@]}"; do readlink -f "$CACHE/bin/$program"; done
   } | sha256sum | cut -c1-12
 }

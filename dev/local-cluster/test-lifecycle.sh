@@ -159,6 +159,25 @@ without_micromamba() { env HOME="$work/empty" MANDALA_CACHE="$work/empty" PATH=/
 
 without_network() { env MANDALA_CACHE="$work/empty" unshare --net bash "$HERE/programs.sh" kubernetes; }
 
+# Prints which of two stand-in archives would give llama.cpp.
+chosen_archive() ( # version in the mirror, version in the snapshot; "pinned" is the wanted one
+  MANDALA_DEBIAN_MIRROR=file:$work/mirror MANDALA_DEBIAN_SNAPSHOT=file:$work/snapshot
+  for part in debian sid; do
+    # shellcheck source=/dev/null
+    . "$HERE/$part.sh"
+  done
+  for archive in mirror snapshot; do
+    folder=$work/$archive/dists/sid/main/binary-$(dpkg --print-architecture); mkdir -p "$folder"
+    printf 'Package: llama.cpp-tools\nVersion: %s\n\nPackage: other\nVersion: pinned\n' "$1" |
+      sed "s/pinned/$(pinned_version llama.cpp-tools)/" | xz >"$folder/Packages.xz"
+    shift
+  done
+  export MANDALA_DEBIAN_MIRROR MANDALA_DEBIAN_SNAPSHOT
+  sid_archive llama.cpp-tools
+)
+
+chooses() { [ "$(chosen_archive "$2" "$3")" = "file:$work/$1" ]; } # archive, versions as above
+
 # What release 45642b3 left after a reboot, when its programs are gone: nothing of it may be touched.
 refuses_a_cluster_whose_programs_are_gone() {
   mkdir -p "$STATE/cilium" "$STATE/etcd"; echo /elsewhere >"$STATE/checkout"; echo data >"$STATE/etcd/data"
@@ -184,6 +203,9 @@ check "who is not root is refused" refuses "needs root" as_nobody
 check "a full disk is named before a download" refuses "is full: 3 GiB are needed for the programs" env MANDALA_CACHE="$work/tiny" "$HERE/programs.sh" kubernetes
 check "a missing micromamba is named, with the way to install it" refuses "micromamba is missing.*Install it with" without_micromamba
 check "a missing network is named" refuses "conda-forge cannot be reached" without_network
+check "a pinned package comes from the mirror that has it" chooses mirror pinned pinned
+check "and from the snapshot when the mirror has moved on" chooses snapshot 1:9.0-1 pinned
+check "another version is never taken" refuses "llama.cpp-tools .* is neither in" chosen_archive 1:9.0-1 1:0.1-1
 check "a cluster of an earlier release is never opened by programs that cannot read it" refuses_a_cluster_whose_programs_are_gone
 check "addresses that are taken are refused with their route" refuses_taken_addresses
 check "a port that is taken is refused with the name of its holder" refuses_a_taken_port
