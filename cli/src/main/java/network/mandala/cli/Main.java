@@ -99,6 +99,9 @@ public final class Main {
    * takes most of a short run.
    */
   public static CommandLine commandLine(List<Class<?>> extraCommands, String... arguments) {
+    // The Kubernetes client passes the kubeconfig's key through a key store that never leaves
+    // memory. Stretching that store's fixed password would take a fifth of a short run.
+    System.setProperty("keystore.pkcs12.keyPbeIterationCount", "1");
     var all = Stream.concat(COMMANDS.stream(), extraCommands.stream()).toList();
     var line = new CommandLine(new Main());
     boolean needsAll = arguments.length > 0 && arguments[0].equals("completion");
