@@ -8,6 +8,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
@@ -52,13 +53,25 @@ record LlamaClient(HttpClient http) {
             .header("content-type", "application/json")
             .POST(BodyPublishers.ofString(body.toString()))
             .build();
-    var response = http.send(request, BodyHandlers.ofInputStream());
+    var response = send(request);
     if (response.statusCode() == OK) {
       return response.body();
     }
     try (var in = response.body()) {
       throw refusal(
           response.statusCode(), parse(new String(in.readAllBytes(), StandardCharsets.UTF_8)));
+    }
+  }
+
+  /**
+   * Tries twice: llama-server may close a connection after a stream, as the next call reuses it.
+   */
+  private HttpResponse<InputStream> send(HttpRequest request)
+      throws IOException, InterruptedException {
+    try {
+      return http.send(request, BodyHandlers.ofInputStream());
+    } catch (IOException noResponse) {
+      return http.send(request, BodyHandlers.ofInputStream());
     }
   }
 

@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.atomic.AtomicInteger;
 import network.mandala.runner.call.Refused;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -57,6 +58,40 @@ class LlamaClientTest {
     answers(500, "{\"error\":{\"code\":500,\"message\":\"no memory\",\"type\":\"server_error\"}}");
 
     assertThatThrownBy(this::ask).isInstanceOf(IOException.class).hasMessageContaining("500");
+  }
+
+  @Test
+  void aCallWhoseConnectionIsClosedWithoutAResponseIsSentAgain() throws Exception {
+    var calls = closesConnections(1);
+
+    ask();
+
+    assertThat(calls).hasValue(2);
+  }
+
+  @Test
+  void aCallIsSentAtMostTwice() {
+    var calls = closesConnections(2);
+
+    assertThatThrownBy(this::ask).isInstanceOf(IOException.class);
+
+    assertThat(calls).hasValue(2);
+  }
+
+  private AtomicInteger closesConnections(int times) {
+    var calls = new AtomicInteger();
+    server.createContext(
+        "/chat",
+        exchange -> {
+          try (exchange) {
+            exchange.getRequestBody().readAllBytes();
+            if (calls.incrementAndGet() > times) {
+              exchange.sendResponseHeaders(200, 2);
+              exchange.getResponseBody().write("{}".getBytes(StandardCharsets.UTF_8));
+            }
+          }
+        });
+    return calls;
   }
 
   private void ask() throws IOException, InterruptedException {
