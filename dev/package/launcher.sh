@@ -12,10 +12,9 @@ fi
 case ${LC_ALL:-${LC_CTYPE:-${LANG:-}}} in *[Uu][Tt][Ff]*8) ;; *) export LC_ALL=C.UTF-8 ;; esac
 # Short commands start faster without the optimizing compiler, but only its code uses the processor's AES and SHA instructions.
 case "${1:-} ${2:-}" in
-  "model push" | "runner create" | "image push" | "agent push" | "agent exec" | "backup "* | "install "* | "spore build" | "spore publish" | "node "*) level=4 ;;
-  *) level=1 ;;
+  "model push" | "runner create" | "image push" | "agent push" | "agent exec" | "backup "* | "install "* | "spore build" | "spore publish" | "node "*)
+    level=4 scaling=5 ;; # they start sooner if code that runs only at the start is not compiled
+  *) level=1 scaling=1 ;;
 esac
-# A peer starts sooner if code that runs only at its start is not compiled.
-if [ "${1:-}" = node ]; then scaling=5; else scaling=1; fi
 exec "$java" -XX:TieredStopAtLevel=$level -XX:CompileThresholdScaling=$scaling -XX:+UseSerialGC -Dmandala.home="$home" --enable-native-access=ALL-UNNAMED \
   --sun-misc-unsafe-memory-access=allow -cp "$home/lib/*" network.mandala.cli.Main "$@"
