@@ -8,6 +8,7 @@ import java.util.Set;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.condition.ConditionReason;
 import network.mandala.operator.reconcile.Jobs;
+import network.mandala.operator.reconcile.LastLines;
 
 /** Explains why a build pod failed. */
 final class BuildFailure {
@@ -144,11 +145,7 @@ final class BuildFailure {
   }
 
   private static String lastLines(String log) {
-    if (log == null || log.isBlank()) {
-      return "(no output)";
-    }
-    var lines = log.strip().lines().toList();
-    return String.join("\n", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
+    return log == null || log.isBlank() ? "(no output)" : LastLines.excerpt(log, LAST_LINES);
   }
 
   private static String describe(String reason) {

@@ -7,14 +7,19 @@ import java.util.regex.Pattern;
 public final class LastLines {
   private static final int MAX_LINES = 10;
 
+  /** What npm and the tools that compile its packages put before the lines of a script. */
+  private static final String NPM = "npm (error|ERR!)( \\[error]| (node-pre-)?gyp ERR!)?( stack)?";
+
   /** A stack frame of Node.js or Java. */
-  private static final Pattern FRAME = Pattern.compile("\\s+(at .+[^{]|\\.\\.\\. \\d+ more)");
+  private static final Pattern FRAME =
+      Pattern.compile("(" + NPM + ")?\\s+(at .+[^{]|\\.\\.\\. \\d+ more)");
 
   /** The last stack frame of Node.js, followed by the error's fields. */
   private static final Pattern FRAME_AND_FIELDS = Pattern.compile("\\s+at .+ \\{");
 
   private static final Pattern ERROR =
-      Pattern.compile("(Uncaught |Caused by: |Exception in .*)?[\\w.$]*(Error|Exception)\\b.*");
+      Pattern.compile(
+          "(" + NPM + " )?(Uncaught |Caused by: |Exception in .*)?[\\w.$]*(Error|Exception)\\b.*");
 
   private LastLines() {}
 
@@ -23,13 +28,18 @@ public final class LastLines {
     if (log == null || log.isBlank()) {
       return " It wrote nothing.";
     }
+    return " Its last lines were:\n" + excerpt(log, MAX_LINES);
+  }
+
+  /** The end of a log without stack frames, and the line with the error if that comes earlier. */
+  public static String excerpt(String log, int maxLines) {
     var lines =
         log.lines()
             .filter(line -> !line.isBlank() && !FRAME.matcher(line).matches())
             .map(line -> FRAME_AND_FIELDS.matcher(line).matches() ? "{" : line)
             .toList();
-    var last = lines.subList(Math.max(0, lines.size() - MAX_LINES), lines.size());
-    return " Its last lines were:\n" + error(lines, last) + String.join("\n", last).strip();
+    var last = lines.subList(Math.max(0, lines.size() - maxLines), lines.size());
+    return error(lines, last) + String.join("\n", last).strip();
   }
 
   /** The line with the error, if it comes before the last lines. */

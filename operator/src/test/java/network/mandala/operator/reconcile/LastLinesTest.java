@@ -69,6 +69,26 @@ class LastLinesTest {
   }
 
   @Test
+  void showTheErrorOfAnInstallScriptWithoutItsStack() {
+    var log =
+        """
+        npm error gyp ERR! stack Error: `make` failed with exit code: 2
+        npm error gyp ERR! stack     at ChildProcess.onExit (/app/build.js:194:23)
+        npm error [error] cwd /app/node_modules/boat
+        npm error     at maybeClose (node:internal/child_process:1124:16)
+        npm error [error] not ok
+        """;
+
+    assertThat(LastLines.excerpt(log, 2))
+        .isEqualTo(
+            """
+            npm error gyp ERR! stack Error: `make` failed with exit code: 2
+            ...
+            npm error [error] cwd /app/node_modules/boat
+            npm error [error] not ok""");
+  }
+
+  @Test
   void keepTheTracebackOfPython() {
     var log =
         "Traceback (most recent call last):\n  File \"/app/bot.py\", line 2, in <module>\nKeyError: 'TOKEN'";
