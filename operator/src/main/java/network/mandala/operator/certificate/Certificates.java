@@ -3,7 +3,6 @@ package network.mandala.operator.certificate;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,10 +33,6 @@ public final class Certificates implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(Certificates.class);
   private static final int CONCURRENCY = 8;
-
-  /** An outage of the authority, which does not count as a refusal. */
-  private static final URI SERVER_INTERNAL =
-      URI.create("urn:ietf:params:acme:error:serverInternal");
 
   private static final Duration CLEANUP_INTERVAL = Duration.ofMinutes(10);
 
@@ -197,7 +192,7 @@ public final class Certificates implements AutoCloseable {
       var told = e.getRetryAfter().filter(later::isBefore).orElse(later);
       fail(record, refusal(CertificateOrder.format(e), told), true);
     } catch (AcmeServerException e) {
-      boolean isOutage = SERVER_INTERNAL.equals(e.getType());
+      boolean isOutage = RetrySchedule.isOutage(e);
       fail(
           record,
           isOutage ? outage(record, e) : refusal(record, CertificateOrder.format(e)),
