@@ -115,9 +115,16 @@ model_answers() {
     --data '{"model": "tiny", "max_tokens": 2, "messages": [{"role": "user", "content": "hello"}]}' "http://infer.localhost:$HTTP_PORT/v1/chat/completions"
 }
 
-# The installation's own registry stands for a provider's, which asks for a login too.
+# Unlike a provider's registry of these images, the installation's own lets nobody pull without a login.
+add_pull_secret() {
+  printf '{"auths": {"%s": {"username": "mandala", "password": "%s"}}}' "$REGISTRY" "$(login)" |
+    kubectl -n mandala-system create secret generic pull --type kubernetes.io/dockerconfigjson --from-file .dockerconfigjson=/dev/stdin &&
+    echo 'images: {pullSecrets: [pull]}' >pull.yaml && install -f pull.yaml
+}
+
+# The installation's own registry stands for a provider's.
 installs_again_from_a_registry() {
-  echo "# a comment" >>mandala.yaml &&
+  add_pull_secret && echo "# a comment" >>mandala.yaml &&
     MANDALA_REGISTRY_PASSWORD=$(login) mandala install --image-registry "$REGISTRY/mandala/again" --registry-user mandala --plain-http &&
     kubectl -n mandala-system get deployment mandala-operator -o yaml | grep "image: $REGISTRY/mandala/again/operator:" &&
     grep "# a comment" mandala.yaml && answers guestbook.kept.localhost/entries "written before the backup"
