@@ -9,7 +9,7 @@ metadata:
     mandala.network/agent: "hello"
     mandala.network/project: "demo"
     mandala.network/component: "build"
-  name: "hello-build-baf9ead02a04"
+  name: "hello-build-baf9ead03131"
   namespace: "mandala-build-demo"
 data:
   host: "cmVnaXN0cnkuZXhhbXBsZS5vcmc="
@@ -30,7 +30,7 @@ metadata:
     mandala.network/project: "demo"
     mandala.network/component: "build"
     mandala.network/queue: "dockerfiles"
-  name: "hello-build-baf9ead02a04"
+  name: "hello-build-baf9ead03131"
   namespace: "mandala-build-demo"
 spec:
   backoffLimit: 4
@@ -81,7 +81,7 @@ spec:
         - name: "MANDALA_SOURCE"
           value: "registry.example.org/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
         - name: "MANDALA_TARGET_IMAGE"
-          value: "registry.example.org/demo/hello:baf9ead05fd246252a042af494d8c6d8"
+          value: "registry.example.org/demo/hello:baf9ead05fd246253131e9535fe5a423"
         - name: "SSL_CERT_FILE"
           value: "/trust/ca.crt"
         image: "registry/builder:1"
@@ -148,7 +148,7 @@ spec:
         - name: "MANDALA_SOURCE"
           value: "registry.example.org/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
         - name: "MANDALA_TARGET_IMAGE"
-          value: "registry.example.org/demo/hello:baf9ead05fd246252a042af494d8c6d8"
+          value: "registry.example.org/demo/hello:baf9ead05fd246253131e9535fe5a423"
         - name: "SSL_CERT_FILE"
           value: "/trust/ca.crt"
         image: "registry/builder:1"
@@ -212,7 +212,7 @@ spec:
         - name: "MANDALA_SOURCE"
           value: "registry.example.org/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
         - name: "MANDALA_TARGET_IMAGE"
-          value: "registry.example.org/demo/hello/frontend:baf9ead05fd246252a042af494d8c6d8"
+          value: "registry.example.org/demo/hello/frontend:baf9ead05fd246253131e9535fe5a423"
         - name: "SSL_CERT_FILE"
           value: "/trust/ca.crt"
         image: "registry/builder:1"
@@ -336,10 +336,11 @@ spec:
               grep -Eq 'connection refused|connection reset|i/o timeout|TLS handshake timeout|no such host|server misbehaving|network is unreachable|no route to host|unexpected EOF|toomanyrequests|50[0234] ' <<<"$last"; then
               exit 75
             fi
-            if tail -n 200 /storage/log | grep -Eq 'Cannot fork|fork: retry|Resource temporarily unavailable|failed to create new OS thread'; then
+            # No pipe: grep leaves at its first match, and tail would fail on it.
+            if grep -Eq 'Cannot fork|fork: retry|Resource temporarily unavailable|failed to create new OS thread' <<<"$(tail -n 200 /storage/log)"; then
               fail "A step started more processes and threads than a build may have at a time ($MANDALA_PROCESSES): let it start fewer, or ask the provider to raise build.dockerfile.processes."
             fi
-            if tail -n 5 /storage/log | grep -Eq 'exit status 137|signal: killed|Killed'; then
+            if grep -Eq 'exit status 137|signal: killed|Killed' <<<"$last"; then
               fail "A step was killed, most likely because it used more memory than a build has: let it use less, or ask the provider to raise build.memory."
             fi
             exit 2
@@ -423,7 +424,7 @@ spec:
             path: "username"
           - key: "password"
             path: "password"
-          secretName: "hello-build-baf9ead02a04"
+          secretName: "hello-build-baf9ead03131"
       - name: "buildah"
         secret:
           defaultMode: 288
@@ -436,7 +437,7 @@ spec:
             path: "containers.conf"
           - key: "variables"
             path: "variables"
-          secretName: "hello-build-baf9ead02a04"
+          secretName: "hello-build-baf9ead03131"
       - configMap:
           name: "mandala-trust"
           optional: true

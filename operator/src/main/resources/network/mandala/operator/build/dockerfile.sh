@@ -80,10 +80,11 @@ if [ "$code" != 0 ]; then
     grep -Eq 'connection refused|connection reset|i/o timeout|TLS handshake timeout|no such host|server misbehaving|network is unreachable|no route to host|unexpected EOF|toomanyrequests|50[0234] ' <<<"$last"; then
     exit 75
   fi
-  if tail -n 200 /storage/log | grep -Eq 'Cannot fork|fork: retry|Resource temporarily unavailable|failed to create new OS thread'; then
+  # No pipe: grep leaves at its first match, and tail would fail on it.
+  if grep -Eq 'Cannot fork|fork: retry|Resource temporarily unavailable|failed to create new OS thread' <<<"$(tail -n 200 /storage/log)"; then
     fail "A step started more processes and threads than a build may have at a time ($MANDALA_PROCESSES): let it start fewer, or ask the provider to raise build.dockerfile.processes."
   fi
-  if tail -n 5 /storage/log | grep -Eq 'exit status 137|signal: killed|Killed'; then
+  if grep -Eq 'exit status 137|signal: killed|Killed' <<<"$last"; then
     fail "A step was killed, most likely because it used more memory than a build has: let it use less, or ask the provider to raise build.memory."
   fi
   exit 2

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,11 +37,22 @@ class DockerfileScriptTest {
     assertThat(script.waitFor()).isEqualTo(exitCode);
   }
 
+  @Test
+  void tooManyProcessesAreNamedHoweverMuchIsWrittenAfterThem() throws Exception {
+    var script = start("sh: 0: Cannot fork\n" + "%3000s\n".repeat(190));
+
+    assertThat(script.getInputStream())
+        .asString(StandardCharsets.UTF_8)
+        .contains("more processes and threads than a build may have");
+    assertThat(script.waitFor()).isEqualTo(2);
+  }
+
+  /** The log is a format of printf. */
   private Process start(String log) throws Exception {
     Files.writeString(folder.resolve("uid_map"), "0 100000 65536\n");
     Files.writeString(folder.resolve("variables"), "");
     var standIns =
-        "buildah() { printf %s \"$LOG\"; return 125; }; df() { echo 50%; }; ulimit() { :; }\n";
+        "buildah() { printf \"$LOG\"; return 125; }; df() { echo 50%; }; ulimit() { :; }\n";
     var script =
         BuildSteps.DOCKERFILE_SCRIPT.replaceAll(
             "(?=/storage|/image)|/proc/self|/etc/mandala-buildah", ".");
