@@ -96,6 +96,9 @@ ledger:
       limits: {memory: 384Mi}
     storage:
       size: 2Gi
+backup:
+  storage:
+    size: 20Gi
 # Windows so short that one can watch; Prometheus looks every ten seconds here.
 billing:
   prometheus:

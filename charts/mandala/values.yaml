@@ -26,6 +26,7 @@ images:
   bridge: ""
   gateway: ""
   market: ""
+  backup: ""
   runner: ""
   # For GGUF models on GPUs. Empty: such Runners must name an image.
   runnerGpu: ""
@@ -842,6 +843,29 @@ funding:
   topUpUrl: ""
   # Additional plain text there.
   topUpText: ""
+
+backup:
+  # Cron expression, such as "0 3 * * *". Empty: no scheduled backups.
+  schedule: ""
+  timeZone: Etc/UTC
+  # How many backups stay.
+  keep: 3
+  # Copies the files on tenants' volumes.
+  volumes: true
+  # A run is stopped after this time.
+  timeoutHours: 6
+  # Age of the last success at which MandalaBackupOverdue fires.
+  alertAfterHours: 30
+  storage:
+    # Must hold `keep` + 2 full backups.
+    size: 200Gi
+    className: ""
+    existingClaim: ""
+  resources:
+    requests: {cpu: 100m, memory: 256Mi}
+    limits: {memory: 1Gi}
+  nodeSelector: {}
+  tolerations: []
 
 metrics:
   # Adds prometheus.io annotations to pods.

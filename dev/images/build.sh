@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Builds the images of our own processes, without a container engine. An image is not touched when nothing that goes into it has changed.
 # Usage: dev/images/build.sh [--gpu] [NAME...]   prints one line per image: name, reference, tar file (to push, or for dev/local-cluster/import-images.sh)
-#   NAME    operator, builder, activator, billing, bridge, gateway, market, runner, runner-gpu or runner-cuda (default: all but the last two)
+#   NAME    operator, builder, activator, billing, bridge, gateway, market, backup, runner, runner-gpu or runner-cuda (default: all but the last two)
 #   --gpu   also runner-gpu, the image of runners that have GPUs
 # Environment:
 #   IMAGES_BASE    a reference in a registry, or FILE.tar!REFERENCE; any image with glibc (default: the local cluster's Debian)
@@ -15,7 +15,7 @@ for part in ../local-cluster/lib ../local-cluster/settings java compiled; do
   # shellcheck source=/dev/null
   . "$HERE/$part.sh"
 done
-ALL="operator builder activator billing bridge gateway market runner"
+ALL="operator builder activator billing bridge gateway market backup runner"
 OUTPUT=$CACHE/images
 PREFIX=${IMAGES_PREFIX:-$REGISTRY/mandala/}
 
@@ -54,13 +54,15 @@ make_bases() { # unless they are given or there
 # A local base changes its name with its content; of another one we know the reference only.
 base_identity() { case $1 in *.tar!*) echo "$(readlink -f "${1%%!*}")!${1#*!}" ;; *) echo "$1" ;; esac; }
 
-module_of() { case $1 in runner*) echo runner-image ;; *) echo "$1" ;; esac; }
+module_of() { case $1 in runner*) echo runner-image ;; backup) echo cli ;; *) echo "$1" ;; esac; }
+
+hash_file_of() { if [ "$1" = backup ]; then echo "$(cli_folder)/cli.hash"; else echo "$processes/$(module_of "$1").hash"; fi; }
 
 child_of() { [ "$1" != market ] || "$REPOSITORY/p2p/build.sh"; } # the program that a process starts; its path changes with its sources
 
 # A change of one process leaves the images of the others as they are.
 tag_of() { # name of an image, program that it starts
-  { echo "$1"; cat "$processes/$(module_of "$1").hash" "$processes/images.hash" "$JDK/release"
+  { echo "$1"; cat "$(hash_file_of "$1")" "$processes/images.hash" "$JDK/release"
     base_identity "$(base_of "$1")"; echo "$PREFIX"; uname -m; printf %s "${2#"$CACHE"}"; } | sha256sum | cut -c1-12
 }
 
@@ -95,6 +97,7 @@ for name in "${names[@]}"; do
   if [ -f "$tar" ]; then touch "$tar"; continue; fi
   classpath=$processes/$(module_of "$name").classpath
   if [ "$name" = runner-cuda ]; then classpath=$OUTPUT/runner-cuda.classpath; write_cuda_classpath "$classpath"; fi
+  if [ "$name" = backup ]; then classpath=$OUTPUT/backup.classpath; sed 's|^[^:]*/mandala-suite-[^:]*:||' "$(cli_folder)/cli.classpath" >"$classpath"; fi
   missing+=("$name"); orders+=("$name" "$classpath" "$(base_of "$name")" "$PREFIX$name:$tag" "$tar" "$child")
 done
 if [ "${#missing[@]}" -gt 0 ]; then

@@ -126,3 +126,19 @@ gateway:
     labels: {severity: warning}
     annotations:
       summary: Model requests fail or time out. Read the gateway's log.
+# These read kube-state-metrics. The chart puts in the release's namespace and backup.alertAfterHours.
+backup:
+  - alert: MandalaBackupOverdue
+    expr: >-
+      time() - (max(kube_cronjob_status_last_successful_time{namespace="mandala-system", cronjob="mandala-backup"})
+      or max(kube_cronjob_created{namespace="mandala-system", cronjob="mandala-backup"})) > 30 * 3600
+    for: 5m
+    labels: {severity: critical}
+    annotations:
+      summary: The last successful backup is too old. Read the log of the last Job of the CronJob mandala-backup.
+  - alert: MandalaBackupUnmonitored
+    expr: absent(kube_cronjob_created{namespace="mandala-system", cronjob="mandala-backup"})
+    for: 30m
+    labels: {severity: warning}
+    annotations:
+      summary: The CronJob mandala-backup is gone, or kube-state-metrics is not scraped, so a missed backup would go unnoticed.

@@ -1,6 +1,7 @@
 {{- $runs := dict
   "operator" true
   "activator" .Values.activator.enabled
+  "backup" (.Values.backup).schedule
   "billing" (include "mandala.billing.enabled" .)
   "bridge" (include "mandala.bridge.enabled" .)
   "gateway" (include "mandala.gateway.enabled" .)
@@ -37,7 +38,9 @@ metadata:
   labels: {{- merge (include "mandala.labels" . | fromYaml) (.Values.metrics.prometheusRule.labels | default dict) | toYaml | nindent 4 }}
 spec:
   groups:
-    {{- range $component, $rules := .Files.Get "files/alerts.yaml" | fromYaml }}
+    {{- $hours := (include "mandala.backup.values" . | fromYaml).alertAfterHours | int }}
+    {{- $alerts := .Files.Get "files/alerts.yaml" | replace "mandala-system" .Release.Namespace | replace "> 30 * 3600" (printf "> %d * 3600" $hours) }}
+    {{- range $component, $rules := fromYaml $alerts }}
     {{- if get $runs $component }}
     - name: mandala-{{ $component }}
       rules: {{- toYaml $rules | nindent 8 }}

@@ -47,6 +47,10 @@ spec:
             matchLabels: {mandala.network/component: build}
         - podSelector:
             matchLabels: {{- include "mandala.selector" (list $ "bridge") | nindent 14 }}
+        {{- if ($.Values.backup).schedule }}
+        - podSelector:
+            matchLabels: {{- include "mandala.selector" (list $ "backup") | nindent 14 }}
+        {{- end }}
         {{- toYaml . | nindent 8 }}
         {{- if $.Values.registry.ingress.enabled }}
         - namespaceSelector:

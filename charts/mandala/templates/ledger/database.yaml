@@ -145,5 +145,9 @@ spec:
             matchLabels: {{- include "mandala.selector" (list . "bridge") | nindent 14 }}
         - podSelector:
             matchLabels: {{- include "mandala.selector" (list . "gateway") | nindent 14 }}
+        {{- if (.Values.backup).schedule }}
+        - podSelector:
+            matchLabels: {{- include "mandala.selector" (list . "backup") | nindent 14 }}
+        {{- end }}
 {{- end }}
 {{- end }}

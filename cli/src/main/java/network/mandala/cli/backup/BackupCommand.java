@@ -7,5 +7,12 @@ import picocli.CommandLine.Command;
     name = "backup",
     description = "Backs up and restores a whole installation.",
     mixinStandardHelpOptions = true,
-    subcommands = {CreateCommand.class, VerifyCommand.class, RestoreCommand.class})
+    subcommands = {
+      CreateCommand.class,
+      VerifyCommand.class,
+      RestoreCommand.class,
+      RunCommand.class,
+      ListCommand.class,
+      FetchCommand.class
+    })
 public final class BackupCommand {}

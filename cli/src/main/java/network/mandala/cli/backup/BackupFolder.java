@@ -20,8 +20,8 @@ record BackupFolder(Path root) {
   static final String LEDGER = "ledger.jsonl.gz";
   static final String KEYS = "keys.json";
   static final String VALUES = "values.yaml";
+  static final String MANIFEST = "backup.json";
 
-  private static final String MANIFEST = "backup.json";
   private static final int BUFFER_BYTES = 64 << 10;
 
   /** A new or empty folder that only this user can read. */
@@ -85,13 +85,17 @@ record BackupFolder(Path root) {
     return manifest;
   }
 
-  private BackupManifest readManifest() throws IOException {
+  BackupManifest readManifest() throws IOException {
     if (!Files.isRegularFile(file(MANIFEST))) {
       throw new Failure(
           "%s has no %s: it is not a backup, or the backup did not finish"
               .formatted(root, MANIFEST));
     }
-    var json = Json.PLAIN.readTree(file(MANIFEST).toFile());
+    return parseManifest(Files.readAllBytes(file(MANIFEST)));
+  }
+
+  BackupManifest parseManifest(byte[] content) throws IOException {
+    var json = Json.PLAIN.readTree(content);
     int format = json.path("format").asInt();
     if (format < 1) {
       throw new IOException(file(MANIFEST) + " is damaged");

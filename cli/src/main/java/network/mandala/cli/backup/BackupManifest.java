@@ -31,9 +31,16 @@ record BackupManifest(
    * @param problem why the copy is missing or may be inconsistent; empty if it is neither
    */
   record Volume(String namespace, String claim, long user, boolean copied, String problem) {
+    static final String LEFT_OUT = "was left out by --no-volumes";
+
     String path() {
       return "volumes/%s/%s.tar.gz".formatted(namespace, claim);
     }
+  }
+
+  /** Whether a volume was wanted and could not be copied. */
+  boolean lacksVolumes() {
+    return volumes.stream().anyMatch(v -> !v.copied() && !v.problem().equals(Volume.LEFT_OUT));
   }
 
   String summary() {

@@ -20,11 +20,24 @@ import network.mandala.kubernetes.exec.PodSession;
 /** A pod that runs scripts with their input and output streamed. Closing deletes it. */
 record HelperPod(KubernetesClient client, Pod pod) implements AutoCloseable {
   private static final Duration SILENCE = Duration.ofMinutes(10);
+  private static final int START_MINUTES = 5;
   private static final int SHOWN_CHARACTERS = 300;
 
-  void awaitRunning(long timeout, TimeUnit unit) {
+  /** Creates the pod and waits until it runs. */
+  static HelperPod start(KubernetesClient client, Pod desired) {
+    var pod = new HelperPod(client, client.resource(desired).create());
     try {
-      client.resource(pod).waitUntilReady(timeout, unit);
+      pod.awaitRunning();
+      return pod;
+    } catch (RuntimeException e) {
+      pod.close();
+      throw e;
+    }
+  }
+
+  private void awaitRunning() {
+    try {
+      client.resource(pod).waitUntilReady(START_MINUTES, TimeUnit.MINUTES);
     } catch (KubernetesClientTimeoutException e) {
       throw new Failure(
           "pod %s did not start: see kubectl -n %s get events"

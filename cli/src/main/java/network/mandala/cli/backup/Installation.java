@@ -21,16 +21,19 @@ record Installation(
     String namespace,
     String domain,
     String registryHost,
-    boolean hasLedger) {
+    boolean hasLedger,
+    LedgerAccess.Route ledgerRoute) {
 
-  static Installation find(KubernetesClient client, String namespace) {
+  static Installation find(
+      KubernetesClient client, String namespace, LedgerAccess.Route ledgerRoute) {
     var configuration = InstallationRegistry.operatorConfiguration(client, namespace);
     return new Installation(
         client,
         namespace,
         configuration.path("domain").asText(),
         configuration.at("/registry/host").asText(),
-        LedgerAccess.isEnabled(client, namespace));
+        LedgerAccess.isEnabled(client, namespace),
+        ledgerRoute);
   }
 
   IdentityKeys keys() {
@@ -48,7 +51,7 @@ record Installation(
   }
 
   LedgerAccess openLedger() {
-    return LedgerAccess.open(client, namespace);
+    return LedgerAccess.open(client, namespace, ledgerRoute);
   }
 
   /** The values that Helm was given, as YAML. Empty if another tool installed the chart. */
@@ -72,7 +75,7 @@ record Installation(
     }
   }
 
-  private static PodSpec operatorPod(KubernetesClient client, String namespace) {
+  static PodSpec operatorPod(KubernetesClient client, String namespace) {
     return client
         .apps()
         .deployments()

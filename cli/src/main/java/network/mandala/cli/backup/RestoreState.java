@@ -33,6 +33,10 @@ record RestoreState(KubernetesClient client, String namespace) {
     WRITTEN
   }
 
+  boolean isUnderWay() {
+    return record().get() != null;
+  }
+
   Phase phaseOf(BackupManifest backup) {
     var state = Optional.ofNullable(record().get()).map(ConfigMap::getData);
     if (state.isPresent() && !state.get().get(BACKUP).equals(backup.createdAt())) {

@@ -10,7 +10,6 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import network.mandala.cli.backup.BackupManifest.Volume;
 import network.mandala.cli.console.Failure;
@@ -23,7 +22,6 @@ import network.mandala.cli.console.Failure;
  */
 record VolumeBackup(KubernetesClient client, String image, BackupFolder folder) {
   private static final long DEFAULT_USER = 65532;
-  private static final int START_MINUTES = 5;
   private static final int ATTEMPTS = 3;
   private static final int CHANGED = 75;
 
@@ -44,16 +42,11 @@ record VolumeBackup(KubernetesClient client, String image, BackupFolder folder) 
 
   /** A volume that cannot be copied is reported, so that one tenant cannot prevent a backup. */
   Volume save(String namespace, String claim) throws IOException, InterruptedException {
-    var mounting = mountingPods(namespace, claim);
+    var mounting = mountingPods(client, namespace, claim);
     long user = user(namespace, claim, mounting);
     var file = folder.file(new Volume(namespace, claim, user, true, "").path());
     Files.createDirectories(file.getParent());
-    var node =
-        mounting.stream()
-            .map(PodSpec::getNodeName)
-            .filter(Objects::nonNull)
-            .findFirst()
-            .orElse(null);
+    var node = nodeOf(mounting);
     try (var pod =
         start(VolumePod.desired(namespace, claim, image, user, node, VolumePod.Access.READ))) {
       for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
@@ -86,18 +79,29 @@ record VolumeBackup(KubernetesClient client, String image, BackupFolder folder) 
     }
   }
 
+  /** First deletes the pods of killed backups, which would keep a claim from being deleted. */
   private HelperPod start(Pod desired) {
-    var pod = new HelperPod(client, client.resource(desired).create());
-    try {
-      pod.awaitRunning(START_MINUTES, TimeUnit.MINUTES);
-      return pod;
-    } catch (RuntimeException e) {
-      pod.close();
-      throw e;
-    }
+    client
+        .pods()
+        .inNamespace(desired.getMetadata().getNamespace())
+        .withLabel(VolumePod.LABEL)
+        .withField("status.phase", "Succeeded")
+        .list()
+        .getItems()
+        .forEach(pod -> client.resource(pod).delete());
+    return HelperPod.start(client, desired);
   }
 
-  private List<PodSpec> mountingPods(String namespace, String claim) {
+  /** Null if none has one. */
+  static String nodeOf(List<PodSpec> pods) {
+    return pods.stream()
+        .map(PodSpec::getNodeName)
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(null);
+  }
+
+  static List<PodSpec> mountingPods(KubernetesClient client, String namespace, String claim) {
     return client
         .pods()
         .inNamespace(namespace)

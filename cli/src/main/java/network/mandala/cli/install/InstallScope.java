@@ -1,8 +1,8 @@
 package network.mandala.cli.install;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import network.mandala.cli.preflight.ChartValues;
 
 /** How much of Mandala an installation has. */
@@ -16,6 +16,7 @@ enum InstallScope {
           "activator", Map.of("enabled", false),
           "edge", Map.of("enabled", false),
           "billing", Map.of("prometheus", Map.of("url", "")),
+          "backup", Map.of("schedule", ""),
           "bridge", Map.of("enabled", false),
           "gateway", Map.of("enabled", false),
           "network", Map.of("enabled", false))),
@@ -40,11 +41,16 @@ enum InstallScope {
     return images;
   }
 
-  /** The same with the market's, if the values enable it: it takes minutes to compile. */
+  /** The same with those that only some values need: the market's takes minutes to compile. */
   List<String> images(ChartValues given) {
-    return this == ALL && given.at("network.enabled").asBoolean(false)
-        ? Stream.concat(images.stream(), Stream.of("market")).toList()
-        : images;
+    var needed = new ArrayList<>(images);
+    if (this == ALL && given.at("network.enabled").asBoolean(false)) {
+      needed.add("market");
+    }
+    if (this == ALL && !given.text("backup.schedule").isEmpty()) {
+      needed.add("backup");
+    }
+    return needed;
   }
 
   /** What agents and frontends are built on, as dev/local-cluster/ names it. */

@@ -35,6 +35,13 @@ public final class LedgerAccess implements AutoCloseable {
   private final PortForward forward;
   private final Ledger ledger;
 
+  /** How the chart's own database is reached. */
+  public enum Route {
+    PORT_FORWARD,
+    /** From a pod that its network policy admits. */
+    SERVICE
+  }
+
   private LedgerAccess(
       KubernetesClient client, String namespace, PortForward forward, Ledger ledger) {
     this.client = client;
@@ -45,17 +52,31 @@ public final class LedgerAccess implements AutoCloseable {
 
   /** The caller keeps the client open for as long. */
   public static LedgerAccess open(KubernetesClient client, String namespace) {
-    return open(client, namespace, "password");
+    return open(client, namespace, Route.PORT_FORWARD);
+  }
+
+  public static LedgerAccess open(KubernetesClient client, String namespace, Route route) {
+    return open(client, namespace, "password", route);
   }
 
   /** With the password under another key of the Secret, as during its rotation. */
   public static LedgerAccess open(KubernetesClient client, String namespace, String passwordKey) {
+    return open(client, namespace, passwordKey, Route.PORT_FORWARD);
+  }
+
+  private static LedgerAccess open(
+      KubernetesClient client, String namespace, String passwordKey, Route route) {
     var secret = secret(client, namespace, LEDGER);
     var annotations = secret.getMetadata().getAnnotations();
     var name = annotations == null ? LEDGER : annotations.getOrDefault(CREDENTIALS, LEDGER);
     var credentials = name.equals(LEDGER) ? secret : secret(client, namespace, name);
     var address = new LedgerAddress(value(secret, "url"));
-    var forward = address.ownPort().map(port -> forward(client, namespace, port)).orElse(null);
+    var forward =
+        address
+            .ownPort()
+            .filter(_ -> route == Route.PORT_FORWARD)
+            .map(port -> forward(client, namespace, port))
+            .orElse(null);
     var settings =
         new DatabaseSettings(
             (forward == null ? address : address.atLocalPort(forward.localPort())).url(),

@@ -22,6 +22,15 @@ class InstallScopeTest {
   }
 
   @Test
+  void theBackupsImageIsBuiltOnlyForASchedule() {
+    var scheduled = ChartValues.parse(List.of("backup.schedule=0 3 * * *"));
+
+    assertThat(InstallScope.ALL.images(scheduled)).contains("operator", "backup");
+    assertThat(InstallScope.ALL.images(ChartValues.EMPTY)).doesNotContain("backup");
+    assertThat(InstallScope.FIRST_AGENT.images(scheduled)).doesNotContain("backup");
+  }
+
+  @Test
   void valuesOnTheCommandLineAreYaml() {
     var values = ChartValues.parse(List.of("a.b=1", "a.b=2", "a.c=[x, y]", "d=", "e=k=v"));
 

@@ -12,6 +12,7 @@ import network.mandala.images.training.MarketTraining;
 import network.mandala.images.training.OperatorTraining;
 import network.mandala.images.training.RunnerTraining;
 import network.mandala.images.training.Training;
+import network.mandala.images.training.UsageTraining;
 
 /** The images of our own processes: what runs in each, and how it is trained. */
 enum OwnImage {
@@ -22,6 +23,7 @@ enum OwnImage {
   BRIDGE("network.mandala.bridge.Main", JvmFlags.SERVING, LedgerlessTraining::bridge),
   GATEWAY("network.mandala.gateway.Main", JvmFlags.SERVING, LedgerlessTraining::gateway),
   MARKET("network.mandala.market.Main", JvmFlags.WAITING, MarketTraining::new),
+  BACKUP("network.mandala.cli.backup.BackupJob", JvmFlags.WAITING, _ -> new UsageTraining()),
   RUNNER("network.mandala.runner.Main", JvmFlags.BESIDE_A_MODEL, _ -> new RunnerTraining()),
   RUNNER_GPU("network.mandala.runner.Main", JvmFlags.BESIDE_A_MODEL, _ -> new RunnerTraining()),
   RUNNER_CUDA("network.mandala.runner.Main", JvmFlags.BESIDE_A_MODEL, _ -> new RunnerTraining());

@@ -94,6 +94,8 @@ class ChartIT {
           domain=a.example,operator.replicas=two         | at '/operator/replicas': got string, want integer
           domain=a.example,operator.replicas=0           | at '/operator/replicas': minimum: got 0, want 1
           domain=a.example,build.timeout=10              | at '/build/timeout': got number, want string
+          domain=a.example,backup.keep=0                 | at '/backup/keep': minimum: got 0, want 1
+          domain=a.example,backup.schedule=nightly       | at '/backup/schedule': 'nightly' does not match pattern
           domain=Agents_Example                          | at '/domain': 'Agents_Example' does not match pattern
           domain=a.example,url.scheme=ftp                | at '/url/scheme': value must be one of 'http', 'https'
           domain=a.example,registry.host=https://r.x     | at '/registry/host': 'https://r.x' does not match pattern
@@ -155,7 +157,7 @@ class ChartIT {
         "domain=a.example",
         "domain=a.example,gateway.enabled=true,gateway.router.anybody=true,tls.acme.enabled=true,"
             + "billing.prometheus.url=http://p.example,build.dockerfile.enabled=true,"
-            + "metrics.serviceMonitor.enabled=true"
+            + "metrics.serviceMonitor.enabled=true,backup.schedule=@daily"
       })
   void isUpgradedWithTheReusedValuesOfTheOldestChart(String set, @TempDir Path folder)
       throws Exception {

@@ -50,7 +50,9 @@ class MonitoringIT {
             "--set",
             VALUES,
             "--set",
-            "gateway.enabled=true,network.enabled=true,billing.prometheus.url=http://p.example");
+            "gateway.enabled=true,network.enabled=true,billing.prometheus.url=http://p.example",
+            "--namespace=elsewhere",
+            "--set=backup.schedule=@daily,backup.alertAfterHours=200");
     rules = Helm.named(objects, "PrometheusRule", "mandala").path("spec");
   }
 
@@ -86,6 +88,11 @@ class MonitoringIT {
         .containsExactly("mandala-activator", "mandala-registry");
     assertThat(Helm.named(few, "PrometheusRule", "mandala").path("spec").findValuesAsText("name"))
         .containsExactly("mandala-activator", "mandala-operator");
+  }
+
+  @Test
+  void aBackupIsOverdueAfterTheConfiguredTime() {
+    assertThat(rules.findValuesAsText("expr")).anyMatch(it -> it.endsWith("> 200 * 3600"));
   }
 
   /** Micrometer replaces dots, and adds a suffix to counters and timers. */
@@ -130,14 +137,15 @@ scrape_configs: [{job_name: mandala, static_configs: [{targets: ["127.0.0.1:%d"]
     target.start();
     try (var _ =
         RunningProgram.start(folder, "prometheus", List.of("--web.listen-address=" + address))) {
-      awaitAlerts(address, List.of("MandalaNoLeader", "MandalaBillingDown"));
+      awaitAlerts(
+          address, List.of("MandalaNoLeader", "MandalaBillingDown", "MandalaBackupUnmonitored"));
       state = State.HEALTHY;
       awaitAlerts(address, List.of());
       state = State.BROKEN;
       awaitAlerts(
           address,
           rules.findValuesAsText("alert").stream()
-              .filter(name -> !name.equals("MandalaBillingDown"))
+              .filter(name -> !name.matches("MandalaBillingDown|MandalaBackupUnmonitored"))
               .toList());
     } finally {
       target.stop(0);
