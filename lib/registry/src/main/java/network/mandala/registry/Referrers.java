@@ -47,8 +47,7 @@ public final class Referrers {
       byte[] manifest = manifest(subject, config, document, content);
       var digest = Digest.of(manifest);
       if (!registry.pushReferrer(image.with(digest), manifest)) {
-        var entry = Json.object();
-        describe(entry, Manifest.IMAGE, digest, manifest.length);
+        var entry = Descriptor.of(Manifest.IMAGE, manifest).toJson();
         entry.put("artifactType", document.mediaType());
         unlisted.add(new Unlisted(entry, digest, manifest));
       }
@@ -102,18 +101,12 @@ public final class Referrers {
     manifest.put("schemaVersion", 2);
     manifest.put("mediaType", Manifest.IMAGE);
     manifest.put("artifactType", document.mediaType());
-    describe(manifest.putObject("config"), EMPTY_TYPE, config, EMPTY.length);
-    describe(
-        manifest.putArray("layers").addObject(),
-        document.mediaType(),
-        content,
-        document.content().length);
-    describe(manifest.putObject("subject"), subject.mediaType(), subject.digest(), subject.size());
+    manifest.set("config", new Descriptor(EMPTY_TYPE, config, EMPTY.length).toJson());
+    manifest
+        .putArray("layers")
+        .add(new Descriptor(document.mediaType(), content, document.content().length).toJson());
+    manifest.set("subject", Descriptor.of(subject).toJson());
     return bytes(manifest);
-  }
-
-  private static void describe(ObjectNode descriptor, String type, Digest digest, long size) {
-    descriptor.put("mediaType", type).put("digest", digest.value()).put("size", size);
   }
 
   private static byte[] bytes(ObjectNode node) {

@@ -3,6 +3,7 @@ package network.mandala.operator.image;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import network.mandala.http.Json;
+import network.mandala.registry.Descriptor;
 import network.mandala.registry.Digest;
 import network.mandala.registry.Manifest;
 
@@ -59,14 +60,11 @@ public final class ImageManifest {
   public static byte[] manifest(byte[] config, List<Layer> layers) {
     var manifest = Json.object();
     manifest.put("schemaVersion", 2).put("mediaType", Manifest.IMAGE);
-    describe(manifest.putObject("config"), CONFIG_TYPE, Digest.of(config), config.length);
+    manifest.set("config", Descriptor.of(CONFIG_TYPE, config).toJson());
     var list = manifest.putArray("layers");
     layers.forEach(
-        layer -> describe(list.addObject(), layer.mediaType(), layer.digest(), layer.size()));
+        layer ->
+            list.add(new Descriptor(layer.mediaType(), layer.digest(), layer.size()).toJson()));
     return Json.bytes(manifest);
-  }
-
-  private static void describe(ObjectNode descriptor, String type, Digest digest, long size) {
-    descriptor.put("mediaType", type).put("digest", digest.value()).put("size", size);
   }
 }

@@ -1,8 +1,8 @@
 package network.mandala.registry.artifact;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import network.mandala.http.Json;
+import network.mandala.registry.Descriptor;
 import network.mandala.registry.Digest;
 import network.mandala.registry.Manifest;
 import network.mandala.registry.Reference;
@@ -22,12 +22,8 @@ final class OneLayer {
     manifest.put("schemaVersion", 2);
     manifest.put("mediaType", Manifest.IMAGE);
     manifest.put("artifactType", type);
-    describe(
-        manifest.putObject("config"),
-        EMPTY_CONFIG_TYPE,
-        Digest.of(EMPTY_CONFIG),
-        EMPTY_CONFIG.length);
-    describe(manifest.putArray("layers").addObject(), layerType, layer, size);
+    manifest.set("config", Descriptor.of(EMPTY_CONFIG_TYPE, EMPTY_CONFIG).toJson());
+    manifest.putArray("layers").add(new Descriptor(layerType, layer, size).toJson());
     return Json.bytes(manifest);
   }
 
@@ -43,9 +39,5 @@ final class OneLayer {
           RegistryFault.Kind.CORRUPT, "%s has no layer of type %s".formatted(artifact, layerType));
     }
     return new Digest(layers.get(0).path("digest").asText());
-  }
-
-  private static void describe(ObjectNode descriptor, String type, Digest digest, long size) {
-    descriptor.put("mediaType", type).put("digest", digest.value()).put("size", size);
   }
 }

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import network.mandala.http.Json;
+import network.mandala.registry.Descriptor;
 import network.mandala.registry.Digest;
 import network.mandala.registry.Manifest;
 import network.mandala.registry.Progress;
@@ -76,12 +77,7 @@ public final class ImageLayout {
           throw new IllegalArgumentException("it is an index of indexes");
         }
       }
-      images.put(
-          reference,
-          Json.object()
-              .put("mediaType", manifest.mediaType())
-              .put("digest", manifest.digest().value())
-              .put("size", manifest.size()));
+      images.put(reference, Descriptor.of(manifest).toJson());
     } catch (IllegalArgumentException e) {
       throw new RegistryFault(
           RegistryFault.Kind.CORRUPT, reference + " cannot be copied: " + e.getMessage());
