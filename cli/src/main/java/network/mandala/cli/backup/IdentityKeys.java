@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import network.mandala.cli.ledger.LedgerAccess;
+import network.mandala.runtime.config.KeyHistory;
 
 /**
  * The keys by which others know an installation, in Base64, by purpose. Its other keys only protect
@@ -17,8 +18,8 @@ import network.mandala.cli.ledger.LedgerAccess;
 record IdentityKeys(KubernetesClient client, String namespace) {
   private static final String KEY = "key";
 
-  /** The keys from before rotations, in a Secret. They are saved as {@code PURPOSE-history}. */
-  private static final String HISTORY = "history";
+  /** The keys from before rotations are saved under their purpose with this suffix. */
+  private static final String HISTORY_SUFFIX = "-" + KeyHistory.FIELD;
 
   /** The chart puts this annotation on the Secrets that it generates. */
   private static final String GENERATED = "mandala.network/override-value";
@@ -38,8 +39,8 @@ record IdentityKeys(KubernetesClient client, String namespace) {
         .forEach(
             (purpose, secret) -> {
               keys.put(purpose, secret.getData().get(KEY));
-              Optional.ofNullable(secret.getData().get(HISTORY))
-                  .ifPresent(history -> keys.put(purpose + "-" + HISTORY, history));
+              Optional.ofNullable(secret.getData().get(KeyHistory.FIELD))
+                  .ifPresent(history -> keys.put(purpose + HISTORY_SUFFIX, history));
             });
     return keys;
   }
@@ -82,11 +83,11 @@ record IdentityKeys(KubernetesClient client, String namespace) {
   }
 
   private static String purposeOf(String name) {
-    return name.replace("-" + HISTORY, "");
+    return name.replace(HISTORY_SUFFIX, "");
   }
 
   private static String fieldOf(String name) {
-    return name.endsWith("-" + HISTORY) ? HISTORY : KEY;
+    return name.endsWith(HISTORY_SUFFIX) ? KeyHistory.FIELD : KEY;
   }
 
   private Map<String, Secret> secrets() {

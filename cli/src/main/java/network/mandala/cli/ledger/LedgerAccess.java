@@ -15,6 +15,7 @@ import network.mandala.kubernetes.PortForward;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.database.DatabaseSettings;
 import network.mandala.ledger.project.LedgerProject;
+import network.mandala.runtime.config.KeyHistory;
 
 /**
  * The way to the ledger of a cluster: with the credentials of the chart's Secrets, through the API
@@ -112,8 +113,9 @@ public final class LedgerAccess implements AutoCloseable {
   List<PublicKey> nodeKeys() {
     var secret = secret(client, namespace, nodeKeySecret(client, namespace).orElse(NODE_KEY));
     var current = value(secret, "key");
-    var history = secret.getData().containsKey("history") ? value(secret, "history") : "";
-    return Stream.concat(Stream.of(current), history.lines().filter(line -> !line.isBlank()))
+    var history =
+        secret.getData().containsKey(KeyHistory.FIELD) ? value(secret, KeyHistory.FIELD) : "";
+    return Stream.concat(Stream.of(current), KeyHistory.parse(history).stream())
         .map(key -> PrivateKey.parse(key.strip()).publicKey())
         .distinct()
         .toList();

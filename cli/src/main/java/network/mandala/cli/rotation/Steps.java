@@ -1,7 +1,5 @@
 package network.mandala.cli.rotation;
 
-import static network.mandala.cli.rotation.KeyEdits.HISTORY;
-
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -10,6 +8,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import network.mandala.cli.console.Console;
+import network.mandala.runtime.config.KeyHistory;
 
 /** How each key is rotated. */
 record Steps(
@@ -35,7 +34,7 @@ record Steps(
           List.of(
               Step.of("switching to the new key", this::replace),
               // Whoever has the old key could forge the receipt by which a job is charged.
-              Step.of("removing the old key", data -> KeyEdits.without(data, HISTORY))
+              Step.of("removing the old key", data -> KeyEdits.without(data, KeyHistory.FIELD))
                   .precededBy(() -> new RunningWork(client).awaitStartedJobs(timeout, console)));
       case SESSIONS ->
           List.of(
