@@ -70,7 +70,7 @@ class AgentClientsIT {
     }
     // Each of eight asked twice, for 20 tokens.
     assertThat(ledger.accounts().balance(projectId).value()).isEqualTo(CREDIT - 8 * 2 * 20);
-    assertThat(ledger.audit().run().findings()).isEmpty();
+    assertThat(ledger.audit(List.of()).run().findings()).isEmpty();
   }
 
   /** The same with llama.cpp and a model, where {@code clients/model.sh granite} has made one. */

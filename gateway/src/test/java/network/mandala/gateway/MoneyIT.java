@@ -83,7 +83,7 @@ class MoneyIT {
 
     assertThat(balance()).isEqualTo(1000 - 241);
     assertThat(held()).isZero();
-    assertThat(ledger.audit().run().findings()).isEmpty();
+    assertThat(ledger.audit(List.of()).run().findings()).isEmpty();
   }
 
   @Test
@@ -118,7 +118,7 @@ class MoneyIT {
       assertThat(good).isBetween(1, 2);
       assertThat(balance()).isEqualTo(60 - good * 24);
     }
-    assertThat(ledger.audit().run().findings()).isEmpty();
+    assertThat(ledger.audit(List.of()).run().findings()).isEmpty();
   }
 
   /** It is the caller's to change, and no other node would answer it. */

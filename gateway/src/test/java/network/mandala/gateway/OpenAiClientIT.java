@@ -107,7 +107,7 @@ class OpenAiClientIT {
     assertThat(vectors.at("/data/0/embedding")).isNotEqualTo(vectors.at("/data/1/embedding"));
     // Two answers of 16.1, and two tokens that were read.
     assertThat(balance()).isEqualTo(10_000 - 32);
-    assertThat(ledger.audit().run().findings()).isEmpty();
+    assertThat(ledger.audit(List.of()).run().findings()).isEmpty();
   }
 
   @ParameterizedTest
@@ -252,7 +252,7 @@ class OpenAiClientIT {
     } finally {
       runner.stop(0);
     }
-    assertThat(ledger.audit().run().findings()).isEmpty();
+    assertThat(ledger.audit(List.of()).run().findings()).isEmpty();
   }
 
   /** Else whoever asks for more than there is time for would read it for nothing. */

@@ -76,7 +76,7 @@ class TicksOnMySqlIT {
       assertThat(ReceiptChain.verify(ledger.receipts().of(project, 1, 1000), KEY.publicKey()).ok())
           .isTrue();
     }
-    assertThat(ledger.audit().run().ok()).isTrue();
+    assertThat(ledger.audit(List.of()).run().ok()).isTrue();
   }
 
   private static long expected(long windows, double cores, double gibibytes) {

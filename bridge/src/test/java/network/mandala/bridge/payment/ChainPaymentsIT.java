@@ -442,7 +442,7 @@ class ChainPaymentsIT {
   private void is(PaymentState state, long balance) {
     assertThat(play.payments.find(paid.id()).orElseThrow().state()).isEqualTo(state);
     assertThat(play.balance(project)).isEqualTo(balance);
-    assertThat(mysql.ledger().audit().run().findings()).isEmpty();
+    assertThat(mysql.ledger().audit(List.of()).run().findings()).isEmpty();
   }
 
   private List<EntryKind> kinds() {

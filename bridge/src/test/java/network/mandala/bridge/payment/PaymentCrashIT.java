@@ -7,6 +7,7 @@ import static network.mandala.bridge.payment.PlayPayments.utxos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.List;
 import network.mandala.crds.project.Network;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.identity.bsv.WalletKey;
@@ -60,7 +61,7 @@ class PaymentCrashIT {
         assertThat(statement).isLessThan(MOST_STATEMENTS);
       }
       assertThat(statement).as("statements that were tried").isGreaterThan(5);
-      assertThat(mysql.ledger().audit().run().findings()).isEmpty();
+      assertThat(mysql.ledger().audit(List.of()).run().findings()).isEmpty();
     }
   }
 }

@@ -86,7 +86,7 @@ class FundingIT {
     var sweep = only(paid);
     assertThat(PlayWallet.evidence(sweep, List.of(paid)).unchecked()).isZero();
     assertThat(balance(project)).isEqualTo(1500);
-    assertThat(ledger.audit().run().findings()).isEmpty();
+    assertThat(ledger.audit(List.of()).run().findings()).isEmpty();
   }
 
   @Test
@@ -130,7 +130,7 @@ class FundingIT {
     assertThat(kinds(project))
         .containsExactly(
             EntryKind.FUNDING, EntryKind.REVERSAL, EntryKind.FUNDING, EntryKind.TOP_UP);
-    assertThat(ledger.audit().run().findings()).isEmpty();
+    assertThat(ledger.audit(List.of()).run().findings()).isEmpty();
   }
 
   /** One node is enough for a rejection; others may mine it. */
@@ -245,7 +245,7 @@ class FundingIT {
       play.hide();
     }
     assertThat(statement).as("statements that were tried").isGreaterThan(15);
-    assertThat(ledger.audit().run().findings()).isEmpty();
+    assertThat(ledger.audit(List.of()).run().findings()).isEmpty();
   }
 
   private Transaction only(Transaction source) {

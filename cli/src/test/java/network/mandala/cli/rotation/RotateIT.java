@@ -143,7 +143,7 @@ class RotateIT {
         .contains("are valid");
     assertThat(mandala("ledger verify --file " + file + " --key " + keys.getLast()).failed())
         .contains("receipt 1: it names the key");
-    assertThat(ledger.audit().run().findings()).as("a key that is not known").isNotEmpty();
+    assertThat(ledger.audit(List.of()).run().findings()).as("a key that is not known").isNotEmpty();
   }
 
   @Test

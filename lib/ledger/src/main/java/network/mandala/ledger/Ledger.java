@@ -95,12 +95,10 @@ public final class Ledger implements AutoCloseable {
     return new JdbiReceipts(database);
   }
 
-  /** All receipts of a project must have the key of its first. */
-  public Audit audit() {
-    return audit(List.of());
-  }
-
-  /** Receipts may also have any of these keys, which the installation has had. */
+  /**
+   * Each receipt must have the key of its project's first, or one of these, which the installation
+   * has had.
+   */
   public Audit audit(List<PublicKey> nodeKeys) {
     return new JdbiAudit(database, nodeKeys);
   }

@@ -46,7 +46,7 @@ class ConcurrencyIT {
       assertThat(ledger.accounts().balance(project)).isEqualTo(sat(expected));
       assertThat(ledger.receipts().of(project, 1, 1000)).hasSize(TURNS);
     }
-    assertThat(ledger.audit().run().findings()).isEmpty();
+    assertThat(ledger.audit(List.of()).run().findings()).isEmpty();
   }
 
   @Test

@@ -63,7 +63,7 @@ class WholePathIT {
     assertThat(verification.problems()).isEmpty();
     assertThat(verification.posted()).isEqualTo(sat(1_000));
 
-    assertThat(ledger.audit().run().findings()).isEmpty();
+    assertThat(ledger.audit(List.of()).run().findings()).isEmpty();
     assertThat(ledger.report().rows(window(0).start(), window(1).start()))
         .filteredOn(row -> row.projectId().equals(project))
         .hasSize(2);

@@ -42,7 +42,7 @@ class MillionWindowsBenchmark {
       var charged =
           processes.invokeAll(List.of(process(first, load, 0), process(second, load, BATCH / 2)));
       long receipts = charged.get(0).get() + charged.get(1).get();
-      var findings = first.audit().run().findings();
+      var findings = first.audit(List.of()).run().findings();
       var rows = first.report().rows(Instant.EPOCH, Instant.parse("2100-01-01T00:00:00Z"));
       var quantity =
           rows.stream().map(row -> row.quantity()).reduce(BigInteger.ZERO, BigInteger::add);

@@ -28,7 +28,7 @@ class AuditIT {
   @Test
   void rightBooksHaveNoFindings() {
     try (var ledger = books()) {
-      var report = ledger.audit().run();
+      var report = ledger.audit(List.of()).run();
 
       assertThat(report.findings()).isEmpty();
       assertThat(report.ok()).isTrue();
@@ -72,7 +72,7 @@ class AuditIT {
                 return tx.execute(sql);
               });
 
-      assertThat(ledger.audit().run().findings())
+      assertThat(ledger.audit(List.of()).run().findings())
           .anySatisfy(
               finding -> {
                 assertThat(finding.check()).isEqualTo(check);

@@ -48,7 +48,7 @@ class BackupIT {
 
       assertThat(checksums(target)).containsKey("entry").isEqualTo(checksums(source));
       assertThat(backup.hasProjects()).isTrue();
-      assertThat(target.audit().run().findings()).isEmpty();
+      assertThat(target.audit(List.of()).run().findings()).isEmpty();
       assertThatThrownBy(() -> target.database().read(sql -> sql.execute("delete from entry")))
           .hasMessageContaining("never deleted");
     }

@@ -65,7 +65,7 @@ class MigrationIT {
       assertThat(versions(ledger)).startsWith("1", "2").doesNotHaveDuplicates();
       assertThat(ledger.accounts().balance(project)).isEqualTo(sat(5000 - 100 - 500));
       assertThat(ledger.debits(NODE_KEY).charge(List.of(debit))).isEmpty();
-      assertThat(ledger.audit().run().findings()).isEmpty();
+      assertThat(ledger.audit(List.of()).run().findings()).isEmpty();
     }
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.sql.SQLException;
+import java.util.List;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.database.LedgerUnavailable.Cause;
 import network.mandala.ledger.testing.MySqlServer;
@@ -44,7 +45,7 @@ class OutageIT {
     ledger.journal().credit(project, sat(7), "during", "paid", "tenant");
     assertThat(ledger.accounts().balance(project)).isEqualTo(sat(12));
     assertThat(ledger.database().isReachable()).isTrue();
-    assertThat(ledger.audit().run().findings()).isEmpty();
+    assertThat(ledger.audit(List.of()).run().findings()).isEmpty();
   }
 
   @Test

@@ -89,7 +89,7 @@ class CrashAtEveryStatementIT {
           .isEqualTo(sat(expected));
       assertThat(statement).isLessThan(MOST_STATEMENTS);
     }
-    assertThat(ledger.audit().run().findings()).isEmpty();
+    assertThat(ledger.audit(List.of()).run().findings()).isEmpty();
     assertThat(statement).as("statements that were tried").isGreaterThan(3);
   }
 

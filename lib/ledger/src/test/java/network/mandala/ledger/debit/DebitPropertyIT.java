@@ -60,7 +60,7 @@ class DebitPropertyIT {
         .withShrinkCycles(0)
         .forAll(longs().all())
         .checkAssert(seed -> run(ledger, crash, new Random(seed)));
-    assertThat(ledger.audit().run().findings()).isEmpty();
+    assertThat(ledger.audit(List.of()).run().findings()).isEmpty();
   }
 
   private void run(Ledger ledger, Crash crash, Random random) {

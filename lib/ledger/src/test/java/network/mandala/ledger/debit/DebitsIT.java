@@ -239,7 +239,7 @@ class DebitsIT {
 
   private void assertBalance(long satoshis) {
     assertThat(mysql.ledger().accounts().balance(project)).isEqualTo(sat(satoshis));
-    assertThat(mysql.ledger().audit().run().findings())
+    assertThat(mysql.ledger().audit(List.of()).run().findings())
         .filteredOn(finding -> finding.projectId().equals(project))
         .isEmpty();
   }

@@ -6,6 +6,7 @@ import static network.mandala.ledger.Fixtures.sat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import network.mandala.ledger.journal.KeyReused;
 import network.mandala.ledger.money.Satoshis;
 import network.mandala.ledger.testing.MySqlServer;
@@ -129,7 +130,7 @@ class HoldsIT {
     var funds = mysql.ledger().accounts().funds(project);
     assertThat(funds.balance()).isEqualTo(sat(balance));
     assertThat(funds.held()).isEqualTo(sat(held));
-    assertThat(mysql.ledger().audit().run().findings())
+    assertThat(mysql.ledger().audit(List.of()).run().findings())
         .filteredOn(finding -> finding.projectId().equals(project))
         .isEmpty();
   }
