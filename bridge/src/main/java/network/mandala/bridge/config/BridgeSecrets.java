@@ -21,11 +21,6 @@ import network.mandala.runtime.config.KeyHistory;
 public record BridgeSecrets(
     WalletKey node, List<WalletKey> history, SessionKeys sessions, DatabaseSettings ledger) {
 
-  /** Of an installation whose key was never rotated. */
-  public BridgeSecrets(WalletKey node, SessionKeys sessions, DatabaseSettings ledger) {
-    this(node, List.of(), sessions, ledger);
-  }
-
   public WalletKeys walletKeys() {
     return new WalletKeys(node, history);
   }

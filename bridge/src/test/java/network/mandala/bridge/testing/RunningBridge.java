@@ -63,7 +63,8 @@ public final class RunningBridge implements AutoCloseable {
       var process =
           new BridgeProcess(
               config,
-              new BridgeSecrets(NODE, SessionKeys.parse("ab".repeat(32)), mysql.settings()),
+              new BridgeSecrets(
+                  NODE, List.of(), SessionKeys.parse("ab".repeat(32)), mysql.settings()),
               new KubernetesClientBuilder().withConfig(api.config()).build(),
               Clock.systemUTC());
       process.start();

@@ -190,7 +190,7 @@ class ProviderPushIT {
             "{http: {host: 127.0.0.1, port: 0, drain: 0s}, health: {port: 0}, domain: node.test}");
     return new BridgeProcess(
         BridgeConfig.load(file, Map.of()),
-        new BridgeSecrets(key, SessionKeys.parse("ab".repeat(32)), database),
+        new BridgeSecrets(key, List.of(), SessionKeys.parse("ab".repeat(32)), database),
         new KubernetesClientBuilder().withConfig(cluster.config()).build(),
         Clock.systemUTC());
   }

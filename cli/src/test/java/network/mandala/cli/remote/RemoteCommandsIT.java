@@ -72,6 +72,7 @@ class RemoteCommandsIT {
             BridgeConfig.load(file, Map.of()),
             new BridgeSecrets(
                 WalletKey.parse("11".repeat(32)),
+                List.of(),
                 SessionKeys.parse("ab".repeat(32)),
                 mysql.settings()),
             new KubernetesClientBuilder().withConfig(api.config()).build(),
