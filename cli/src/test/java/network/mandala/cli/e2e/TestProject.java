@@ -35,8 +35,6 @@ final class TestProject implements BeforeAllCallback, AfterAllCallback {
 
   @Override
   public void beforeAll(ExtensionContext context) {
-    // The second try of a class begins while the project of the first one still goes.
-    TestCluster.await().until(() -> projects().isEmpty());
     mandala("project", "create", name).ok();
   }
 

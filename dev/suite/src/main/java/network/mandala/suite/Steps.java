@@ -108,26 +108,8 @@ final class Steps {
     return maven(title, name, arguments, Map.of());
   }
 
-  /**
-   * The tests on the cluster, through the command line. A class with one that fails is run once
-   * more: it shares the machine with everything else. It is the whole class, whose tests are the
-   * steps of one story. The summary names those that passed only then.
-   */
+  /** The tests on the cluster, through the command line. */
   StepResult endToEnd(Cluster cluster, String tests) {
-    var first = onTheCluster("testing on the cluster", cluster, tests);
-    var failed = first.report().failedClasses();
-    if (!first.problem().isEmpty() || failed.isEmpty()) {
-      return first;
-    }
-    var second = onTheCluster("testing on the cluster again", cluster, String.join(",", failed));
-    var duration = first.duration().plus(second.duration());
-    return second.problem().isEmpty() && second.report().count().passed() > 0
-        ? StepResult.passed(
-            first.name(), first.report().triedAgain(second.report()), duration, second.log())
-        : first;
-  }
-
-  private StepResult onTheCluster(String title, Cluster cluster, String tests) {
     var arguments = new ArrayList<>(FAILSAFE);
     arguments.addAll(
         List.of(
@@ -143,7 +125,10 @@ final class Steps {
             // What was compiled for the tests of the modules is taken as it is.
             "-Dmaven.compiler.useIncrementalCompilation=false"));
     return maven(
-        title, "end to end", arguments, Map.of("KUBECONFIG", cluster.kubeconfig().toString()));
+        "testing on the cluster",
+        "end to end",
+        arguments,
+        Map.of("KUBECONFIG", cluster.kubeconfig().toString()));
   }
 
   /** Takes the cluster down and proves that it starts, recovers and goes without a trace. */
@@ -202,7 +187,7 @@ final class Steps {
     variables.put(
         "MAVEN_OPTS",
         "--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow"
-            + " -XX:TieredStopAtLevel=1");
+            + " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
     var program = new Program(title, command, checkout.root(), variables, MAVEN);
     var log = runner.logFile(program);
     var start = Instant.now();

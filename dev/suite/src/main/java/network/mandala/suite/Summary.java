@@ -50,10 +50,6 @@ record Summary(List<StepResult> steps, TestReport report) {
       lines.add("");
       report.failures().forEach(failure -> lines.add("FAILED  " + failure));
     }
-    if (!report.repeated().isEmpty()) {
-      lines.add("");
-      report.repeated().forEach(failure -> lines.add("PASSED ON THE SECOND TRY  " + failure));
-    }
     lines.add("");
     lines.add(report.count().toString());
     return String.join(System.lineSeparator(), lines);

@@ -8,9 +8,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
@@ -21,23 +18,19 @@ import javax.xml.stream.XMLStreamReader;
  * What JUnit XML reports say, as Surefire and Failsafe write them.
  *
  * @param failures one line each: class, test, the message or its beginning and end
- * @param repeated the same of tests that failed first and passed when they were run again
  * @param slowest where the time went
  */
-record TestReport(
-    TestCount count, List<String> failures, List<String> repeated, SlowestTests slowest) {
+record TestReport(TestCount count, List<String> failures, SlowestTests slowest) {
   private static final int LONGEST_MESSAGE = 1000;
-  private static final Pattern TEST = Pattern.compile("(\\w+)\\..*: ");
 
   static final TestReport EMPTY = new TestReport(TestCount.NONE, List.of());
 
   TestReport {
     failures = List.copyOf(failures);
-    repeated = List.copyOf(repeated);
   }
 
   TestReport(TestCount count, List<String> failures) {
-    this(count, failures, List.of(), SlowestTests.NONE);
+    this(count, failures, SlowestTests.NONE);
   }
 
   /**
@@ -74,7 +67,6 @@ record TestReport(
     int passed = 0;
     int skipped = 0;
     var failures = new ArrayList<String>();
-    var repeated = new ArrayList<String>();
     var tests = new ArrayList<SlowestTests.Time>();
     var classes = new ArrayList<SlowestTests.Time>();
     String test = null;
@@ -101,8 +93,6 @@ record TestReport(
                 ok = false;
               }
             }
-            case "flakyFailure", "flakyError" ->
-                repeated.add(test + ": " + shortened(xml.getAttributeValue(null, "message")));
             case "skipped" -> {
               if (test != null && ok) {
                 skipped++;
@@ -124,7 +114,6 @@ record TestReport(
     return new TestReport(
         new TestCount(passed, failures.size(), skipped),
         failures,
-        repeated,
         new SlowestTests(tests, classes));
   }
 
@@ -132,44 +121,7 @@ record TestReport(
     return new TestReport(
         count.plus(other.count),
         Stream.concat(failures.stream(), other.failures.stream()).toList(),
-        Stream.concat(repeated.stream(), other.repeated.stream()).toList(),
         slowest.plus(other.slowest));
-  }
-
-  /**
-   * Simple names of the classes that have a failure; empty when there is none, or one of no test.
-   */
-  Set<String> failedClasses() {
-    var classes = new TreeSet<String>();
-    for (var failure : failures) {
-      var test = TEST.matcher(failure);
-      if (!test.lookingAt()) {
-        return Set.of();
-      }
-      classes.add(test.group(1));
-    }
-    return classes;
-  }
-
-  /** This one, after the classes with failures were run once more. */
-  TestReport triedAgain(TestReport second) {
-    int failed = second.count.failed();
-    var mended =
-        failures.stream()
-            .filter(
-                failure ->
-                    second.failures.stream()
-                        .noneMatch(still -> nameOf(still).equals(nameOf(failure))))
-            .toList();
-    return new TestReport(
-        new TestCount(count.passed() + count.failed() - failed, failed, count.skipped()),
-        second.failures,
-        Stream.concat(repeated.stream(), mended.stream()).toList(),
-        slowest.plus(second.slowest));
-  }
-
-  private static String nameOf(String failure) {
-    return failure.substring(0, Math.max(0, failure.indexOf(':')));
   }
 
   private static List<Path> files(Path checkout) {

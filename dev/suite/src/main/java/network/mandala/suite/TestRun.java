@@ -48,19 +48,11 @@ final class TestRun {
     var selection = option.select(checkout);
     var programs = CompletableFuture.supplyAsync(steps::programs, Thread::startVirtualThread);
     var results = new ArrayList<StepResult>();
-    results.add(
-        steps.unitTests(
-            List.of(
-                "spotless:check",
-                TELL_ALL,
-                "--fail-at-end",
-                "-Dsurefire.rerunFailingTestsCount=1")));
+    results.add(steps.unitTests(List.of("spotless:check", TELL_ALL, "--fail-at-end")));
     results.add(steps.linters());
     results.add(programs.join());
     if (results.getLast().ok()) {
-      results.add(
-          steps.serverTests(
-              List.of(TELL_ALL, "--fail-at-end", "-Dfailsafe.rerunFailingTestsCount=1")));
+      results.add(steps.serverTests(List.of(TELL_ALL, "--fail-at-end")));
       var cluster = new AtomicReference<Cluster>();
       results.add(steps.install("cluster", () -> cluster.set(installation.cluster(selection))));
       results.addAll(onTheCluster(cluster.get()));

@@ -37,8 +37,7 @@ class SummaryTest {
             .mapToObj(i -> new SlowestTests.Time("SomeTest.number" + i, i))
             .toList();
     var report =
-        new TestReport(
-            new TestCount(11, 0, 0), List.of(), List.of(), new SlowestTests(times, List.of()));
+        new TestReport(new TestCount(11, 0, 0), List.of(), new SlowestTests(times, List.of()));
 
     var text = Summary.of(List.of(passed("modules", report))).text();
 

@@ -8,8 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.List;
-import java.util.Set;
 import javax.xml.stream.XMLStreamException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,22 +49,6 @@ class TestReportTest {
         .startsWith("B.fails: from xxx")
         .endsWith("xxx to")
         .hasSizeLessThan(1100);
-  }
-
-  @Test
-  void aTestThatPassedOnTheSecondTryIsNamedAndHasPassed() throws XMLStreamException {
-    var report =
-        parse(
-            """
-            <testsuite name="a.b.SomeIT">
-              <testcase name="trembles" classname="a.b.SomeIT">
-                <flakyFailure message="too late">trace<system-out>x</system-out></flakyFailure>
-              </testcase>
-            </testsuite>
-            """);
-
-    assertThat(report.count()).isEqualTo(new TestCount(1, 0, 0));
-    assertThat(report.repeated()).containsExactly("SomeIT.trembles: too late");
   }
 
   @Test
@@ -133,25 +115,5 @@ class TestReportTest {
   private static void write(Path file, String content) throws IOException {
     Files.createDirectories(file.getParent());
     Files.writeString(file, content);
-  }
-
-  @Test
-  void aClassThatFailedIsTriedAgainAndWhatPassesThenIsNamed() {
-    var first =
-        new TestReport(
-            new TestCount(7, 2, 1), List.of("ShopIT.opens(Path): late", "ShopIT.sells: no shop"));
-    assertThat(first.failedClasses()).isEqualTo(Set.of("ShopIT"));
-    assertThat(TestReport.EMPTY.failedClasses()).isEmpty();
-    assertThat(TestReport.lost("killed").failedClasses()).isEmpty();
-
-    var second = new TestReport(new TestCount(3, 1, 0), List.of("ShopIT.sells: sold out"));
-
-    assertThat(first.triedAgain(second))
-        .isEqualTo(
-            new TestReport(
-                new TestCount(8, 1, 1),
-                List.of("ShopIT.sells: sold out"),
-                List.of("ShopIT.opens(Path): late"),
-                SlowestTests.NONE));
   }
 }
