@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import network.mandala.cli.connection.DefaultProject;
@@ -12,8 +13,11 @@ import network.mandala.cli.connection.DefaultProject;
 public record CommandRun(int exitCode, String out, String err) {
   /** Words are separated by spaces; an empty default project means none. */
   public static CommandRun of(String defaultProject, String words, String... more) {
-    var arguments =
-        Stream.concat(Stream.of(words.split(" ")), Stream.of(more)).toArray(String[]::new);
+    return of(defaultProject, Stream.concat(Stream.of(words.split(" ")), Stream.of(more)).toList());
+  }
+
+  public static CommandRun of(String defaultProject, List<String> words) {
+    var arguments = words.toArray(String[]::new);
     var out = new StringWriter();
     var err = new StringWriter();
     int exitCode =

@@ -12,11 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import network.mandala.cli.CommandRun;
 
-/**
- * Runs {@code ./mandala} as a person does: a process of its own, arguments in, exit code and two
- * streams out.
- */
+/** Runs commands as a person does: arguments in, exit code and two streams out. */
 final class CommandLine {
   static final Path CHECKOUT =
       Path.of(System.getProperty("mandala.home")).toAbsolutePath().normalize();
@@ -39,13 +37,18 @@ final class CommandLine {
     }
   }
 
+  /** In this JVM, because a new one for each command would take a quarter of the tests' CPU. */
   static Result mandala(String... arguments) {
-    var command = new ArrayList<>(List.of(CHECKOUT.resolve("mandala").toString()));
-    command.addAll(List.of(arguments));
-    return run(command.toArray(String[]::new));
+    var run = CommandRun.of("", List.of(arguments));
+    return new Result(run.exitCode(), run.out(), run.err());
   }
 
-  /** As above, with variables of its own. */
+  /** Through {@code ./mandala}, for commands that use the standard streams themselves. */
+  static Result mandalaProcess(String... arguments) {
+    return mandala(Map.of(), arguments);
+  }
+
+  /** Through {@code ./mandala}, with variables of its own. */
   static Result mandala(Map<String, String> environment, String... arguments) {
     var command = new ArrayList<>(List.of(CHECKOUT.resolve("mandala").toString()));
     command.addAll(List.of(arguments));

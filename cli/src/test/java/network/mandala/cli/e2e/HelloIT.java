@@ -1,6 +1,6 @@
 package network.mandala.cli.e2e;
 
-import static network.mandala.cli.e2e.CommandLine.mandala;
+import static network.mandala.cli.e2e.CommandLine.mandalaProcess;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -68,17 +68,18 @@ class HelloIT {
   @Test
   @Order(5)
   void listStatusAndLogsAnswerWhatAPersonAsks() throws JsonProcessingException {
-    assertThat(mandala("agent", "list", "--project", PROJECT.name()).ok())
+    assertThat(mandalaProcess("agent", "list", "--project", PROJECT.name()).ok())
         .containsPattern("hello +yes +1/1 +http")
         .containsPattern("py +yes +1/1 +http");
-    assertThat(mandala("agent", "status", "hello", "--project", PROJECT.name()).ok())
+    assertThat(mandalaProcess("agent", "status", "hello", "--project", PROJECT.name()).ok())
         .contains("Ready", "Built", "RolledOut", "Routed", "@sha256:");
-    assertThat(mandala("agent", "logs", "hello", "--project", PROJECT.name()).ok())
+    assertThat(mandalaProcess("agent", "logs", "hello", "--project", PROJECT.name()).ok())
         .contains("listening on port 8080");
     var json =
         new ObjectMapper()
             .readTree(
-                mandala("agent", "status", "py", "--project", PROJECT.name(), "--output", "json")
+                mandalaProcess(
+                        "agent", "status", "py", "--project", PROJECT.name(), "--output", "json")
                     .ok());
     assertThat(json.at("/status/url").asText()).startsWith("http");
   }
@@ -113,6 +114,6 @@ class HelloIT {
                 "--name",
                 name));
     arguments.addAll(java.util.List.of(more));
-    return mandala(arguments.toArray(String[]::new));
+    return mandalaProcess(arguments.toArray(String[]::new));
   }
 }

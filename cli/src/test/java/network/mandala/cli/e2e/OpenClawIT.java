@@ -48,6 +48,8 @@ class OpenClawIT {
 
   private static String inPod(String... command) {
     var exec = Stream.of("agent", "exec", "claw", "--project", PROJECT.name(), "--");
-    return mandala(Stream.concat(exec, Arrays.stream(command)).toArray(String[]::new)).ok();
+    return CommandLine.mandalaProcess(
+            Stream.concat(exec, Arrays.stream(command)).toArray(String[]::new))
+        .ok();
   }
 }
