@@ -126,13 +126,15 @@
                 <mandala.home>${mandala.home}</mandala.home>
               </systemPropertyVariables>
               <properties>
-                <!-- Each class has a project of its own; what disturbs the whole cluster is marked as isolated. -->
+                <!-- Each class has a project of its own; what disturbs the whole cluster is marked as isolated.
+                     Without max-pool-size, JUnit starts another class whenever one waits for a future. -->
                 <configurationParameters>
                   junit.jupiter.execution.parallel.enabled = true
                   junit.jupiter.execution.parallel.mode.default = same_thread
                   junit.jupiter.execution.parallel.mode.classes.default = concurrent
                   junit.jupiter.execution.parallel.config.strategy = fixed
-                  junit.jupiter.execution.parallel.config.fixed.parallelism = 3
+                  junit.jupiter.execution.parallel.config.fixed.parallelism = 4
+                  junit.jupiter.execution.parallel.config.fixed.max-pool-size = 4
                   junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
                   junit.jupiter.execution.timeout.test.method.default = 15 m
                   junit.jupiter.execution.timeout.lifecycle.method.default = 15 m
