@@ -57,6 +57,16 @@ fill_language() { # upper folder, upper folder of a runtime
   if [ -d "$2" ]; then strip_files "$2"; link_programs "$2"; fi
 }
 
+fill_build_tool() ( # upper folder
+  HOME_INSIDE=/opt/$BUILD_TOOL PROGRAMS=("$BUILD_TOOL") KEEP=""
+  conda_install "$BUILD_TOOL" "$1$HOME_INSIDE" "$HOME_INSIDE"
+  cd "$1$HOME_INSIDE"
+  find bin -mindepth 1 ! -name "$BUILD_TOOL" -delete
+  rm -rf include share
+  slim_language
+  link_programs "$1"
+)
+
 # The index that names the images of a layout.
 finish_layout() { # layout, target folder
   local manifests; mapfile -t manifests <"$1/.manifests"
@@ -66,7 +76,7 @@ finish_layout() { # layout, target folder
 }
 
 make_images() { # target folder; the recipe's variables are set
-  local shared work=$IMAGES/.language-$NAME layout upper config labels variable debian compilers language runs
+  local shared work=$IMAGES/.language-$NAME layout upper config labels variable debian compilers language runs builds
   shared=$IMAGES/$(shared_layers) layout=$work/layout upper=$work/upper
   make_work "$work"; layout_begin "$layout"
   ln "$shared"/blobs/sha256/* "$layout/blobs/sha256/"
@@ -76,11 +86,13 @@ make_images() { # target folder; the recipe's variables are set
   if [ -n "$RUNS_ALONE" ]; then runs=$debian
   elif [ -d "$work/runtime" ]; then runs=$debian$'\n'$(layout_layer "$layout" "$work/runtime" gzip)
   else runs=$debian$'\n'$language; fi
+  builds=$debian$'\n'$compilers$'\n'$language
+  if [ -n "$BUILD_TOOL" ]; then fill_build_tool "$work/tool"; builds+=$'\n'$(layout_layer "$layout" "$work/tool" gzip); fi
   config=$(common_config "$USER_ID:$USER_ID")
   for variable in "${ENVIRONMENT[@]}"; do config=${config/\"LANG=/\"$variable\",\"LANG=}; done
   labels=$(lock_lines "$NAME" | awk '$5 == "asked" {print "network.mandala." $1 "=" $2}')$'\n'network.mandala.debian=$(cat "$shared/version")
   layout_image "$layout" "$REGISTRY/mandala/$LANGUAGE:$VERSION" "$config" "$labels" "$runs"
-  layout_image "$layout" "$REGISTRY/mandala/$LANGUAGE:$VERSION-build" "$config" "$labels" "$debian"$'\n'"$compilers"$'\n'"$language"
+  layout_image "$layout" "$REGISTRY/mandala/$LANGUAGE:$VERSION-build" "$config" "$labels" "$builds"
   finish_layout "$layout" "$1"
 }
 

@@ -11,6 +11,7 @@ language_defaults() {
   SPECS=()       # packages of conda-forge: the language, in the version of the image, and others
   OMIT=()        # packages that these ask for and the images do without
   PROGRAMS=()    # those on the path
+  BUILD_TOOL=""  # a program that only the image for builds has; packages/NAME.lock pins it
   ENVIRONMENT=() # variables of the images, as NAME=VALUE
   KEEP=""        # a pattern of libraries that stay although no program of the image needs them
   RUNS_ALONE=""  # set when compiled programs need nothing of the language: plain Debian runs them
@@ -32,7 +33,8 @@ find_language() { # LANGUAGE-VERSION
 
 # A name that changes with what the images depend on.
 language_images() { # after find_language
-  echo "language-$NAME-$({ cat "$HERE"/{language-images,languages,conda}.sh "$HERE/languages/$LANGUAGE.sh"; lock_lines "$NAME"; shared_layers; } | sha256sum | cut -c1-12)"
+  echo "language-$NAME-$({ cat "$HERE"/{language-images,languages,conda}.sh "$HERE/languages/$LANGUAGE.sh"; lock_lines "$NAME"
+    [ -z "$BUILD_TOOL" ] || lock_lines "$BUILD_TOOL"; shared_layers; } | sha256sum | cut -c1-12)"
 }
 
 manifest_of() { # layout, name of an image: the digest of its manifest

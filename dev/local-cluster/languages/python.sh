@@ -4,6 +4,7 @@ TITLE=Python
 VERSIONS=(3.9 3.10 3.11 3.12 3.13 3.14)
 SPECS=(python pip)
 PROGRAMS=(python python3 pip pip3)
+BUILD_TOOL=uv # else each new project downloads it
 KEEP="libpython*" # for programs that have Python in them, such as uWSGI
 ENVIRONMENT=("PIP_CERT=$CERTIFICATES" "REQUESTS_CA_BUNDLE=$CERTIFICATES")
 
