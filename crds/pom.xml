@@ -83,6 +83,8 @@
             <configuration>
               <includes>
                 <include>network/mandala/crds/testing/**</include>
+                <include>junit-platform.properties</include>
+                <include>META-INF/services/**</include>
               </includes>
               <excludes>
                 <exclude>**/*Test.class</exclude>

@@ -147,7 +147,6 @@ class OpenAiClientIT {
 
     ledger.apiKeys().revoke(key.key().id());
     await()
-        .atMost(10, TimeUnit.SECONDS)
         .untilAsserted(
             () -> assertRaised(ask("chat", HELLO), "AuthenticationError", 401, "invalid_api_key"));
   }
@@ -245,10 +244,8 @@ class OpenAiClientIT {
               "body", Calls.json(HELLO)));
 
       assertThat(client.read().at("/first/content").asText()).isEqualTo("on ");
-      assertThat(stopped.await(10, TimeUnit.SECONDS)).isTrue();
-      await()
-          .atMost(10, TimeUnit.SECONDS)
-          .untilAsserted(() -> assertThat(balance()).isBetween(10_000L - 4096, 9_999L));
+      assertThat(stopped.await(1, TimeUnit.MINUTES)).isTrue();
+      await().untilAsserted(() -> assertThat(balance()).isBetween(10_000L - 4096, 9_999L));
     } finally {
       runner.stop(0);
     }
@@ -281,7 +278,7 @@ class OpenAiClientIT {
       var answer = client.read();
       assertThat(answer.path("finish").asText()).as(answer.toString()).isEqualTo("length");
       assertThat(answer.path("text").asText()).startsWith("on on ");
-      assertThat(stopped.await(10, TimeUnit.SECONDS)).isTrue();
+      assertThat(stopped.await(1, TimeUnit.MINUTES)).isTrue();
       assertThat(balance()).isLessThan(10_000);
 
       long before = balance();

@@ -63,9 +63,12 @@ class OperatorProcessIT {
       assertThat(tokenStatus(second, "before")).isEqualTo(200);
       assertThat(tokenStatus(second, "never-was")).isEqualTo(401);
 
+      var leader = leaseHolder();
       first.close();
-      // Well before the Lease of 15 seconds would have ended by itself.
-      await().atMost(Duration.ofSeconds(8)).until(() -> second.metric("mandala_leader") == 1);
+      assertThat(leaseHolder())
+          .as("the Lease is released, not left to expire")
+          .isNotEqualTo(leader);
+      await().atMost(SOON).until(() -> second.metric("mandala_leader") == 1);
 
       create("after");
       awaitReady("after");
@@ -200,6 +203,17 @@ class OperatorProcessIT {
 
     assertThat(starting.join(SOON.plusSeconds(30))).isTrue();
     awaitReady("patient");
+  }
+
+  private String leaseHolder() {
+    return client
+        .leases()
+        .inNamespace("mandala-system")
+        .list()
+        .getItems()
+        .getFirst()
+        .getSpec()
+        .getHolderIdentity();
   }
 
   /** How a replica answers to the credential of project "before", given as that of another. */

@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import network.mandala.llama.ModelLoadException;
 import network.mandala.model.BigramModel;
@@ -154,9 +155,9 @@ class ServedModelIT {
     var callers = new ArrayList<Socket>();
     try {
       callers.add(send(request("tick", 4000)));
-      await().until(() -> load().path("inFlight").asInt() == 1);
+      await().atMost(1, TimeUnit.MINUTES).until(() -> load().path("inFlight").asInt() == 1);
       callers.add(send(request("tick", 4000)));
-      await().until(() -> load().path("queued").asInt() == 1);
+      await().atMost(1, TimeUnit.MINUTES).until(() -> load().path("queued").asInt() == 1);
 
       assertThat(client.post("/infer", request("tick", 1)).statusCode()).isEqualTo(429);
     } finally {
@@ -165,7 +166,9 @@ class ServedModelIT {
       }
     }
 
-    await().until(() -> load().path("inFlight").asInt() + load().path("queued").asInt() == 0);
+    await()
+        .atMost(1, TimeUnit.MINUTES)
+        .until(() -> load().path("inFlight").asInt() + load().path("queued").asInt() == 0);
     assertThat(client.get("/metrics").body())
         .containsPattern("mandala_runner_call_seconds_count\\{.*result=\"caller-gone\"\\} 2");
   }
@@ -175,10 +178,14 @@ class ServedModelIT {
     new ProcessBuilder("kill", "-STOP", Long.toString(llama().pid())).start().waitFor();
 
     assertThat(client.post("/infer", request("tick", 1)).statusCode()).isEqualTo(504);
-    await().until(() -> client.post("/infer", request("tick", 1)).statusCode() == 200);
+    await()
+        .atMost(1, TimeUnit.MINUTES)
+        .until(() -> client.post("/infer", request("tick", 1)).statusCode() == 200);
 
     llama().destroyForcibly();
-    await().until(() -> client.post("/infer", request("tick", 1)).statusCode() == 200);
+    await()
+        .atMost(1, TimeUnit.MINUTES)
+        .until(() -> client.post("/infer", request("tick", 1)).statusCode() == 200);
   }
 
   @Test

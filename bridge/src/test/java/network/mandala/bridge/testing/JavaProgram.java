@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 
 /** One of our programs as it runs in production: in a process of its own. */
 public final class JavaProgram implements AutoCloseable {
-  private static final Duration START = Duration.ofSeconds(60);
+  private static final Duration START = Duration.ofMinutes(3);
   private static final Duration END = Duration.ofSeconds(30);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 

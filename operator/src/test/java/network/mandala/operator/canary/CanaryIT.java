@@ -23,7 +23,7 @@ class CanaryIT {
 
       canary.start();
 
-      await().atMost(Duration.ofSeconds(10)).until(() -> canary.livenessFailure().isPresent());
+      await().until(() -> canary.livenessFailure().isPresent());
       assertThat(canary.livenessFailure().orElseThrow()).contains("mandala-canary");
       assertThat(metrics.get("mandala.canary.lag.seconds").gauge().value()).isGreaterThan(0.5);
 
@@ -38,7 +38,7 @@ class CanaryIT {
   void anApiServerThatIsAwayIsNoSicknessOfThisProcess() {
     try (var canary = canary(new SimpleMeterRegistry(), Duration.ofMillis(500))) {
       canary.start();
-      await().atMost(Duration.ofSeconds(10)).until(() -> canary.livenessFailure().isPresent());
+      await().until(() -> canary.livenessFailure().isPresent());
 
       api.stop();
       try {

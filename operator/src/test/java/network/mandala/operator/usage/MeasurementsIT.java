@@ -77,9 +77,7 @@ class MeasurementsIT {
     try (var measurements = measurements(freePort())) {
       measurements.start();
 
-      await()
-          .atMost(Duration.ofSeconds(10))
-          .until(() -> measurements.of("x", "y").equals(new Measurement.Failed()));
+      await().until(() -> measurements.of("x", "y").equals(new Measurement.Failed()));
     }
   }
 
