@@ -94,11 +94,13 @@ public final class InstallCommand implements Runnable {
         console.answer(yaml::strip, plan);
         return;
       }
-      InstallPlan.requirePassed(List.of(new NetworkPolicyCheck(client).run(test)));
+      var pulls = new PullWatch(client, console::progress);
+      pulls.during(
+          () -> InstallPlan.requirePassed(List.of(new NetworkPolicyCheck(client).run(test))));
       console.progress("NetworkPolicies are enforced");
       imageOptions.deliver(images);
       keep(plan, file);
-      helm.install(access, client, values);
+      pulls.during(() -> helm.install(access, client, values));
       finish(client, home, images, console);
     } catch (IOException e) {
       throw new Failure("cannot keep the values in %s: %s".formatted(saved, Failure.words(e)), e);
