@@ -16,6 +16,19 @@ if is_of_earlier_release; then # it has what it was made with; only our own imag
   exit 0
 fi
 
+add_metrics() {
+  "$HERE/programs.sh" prometheus metrics-server
+  add_images prometheus metrics-server
+  apply_addons prometheus metrics-server
+}
+
+if is_server; then # it pulls the other images
+  # shellcheck source=server-cluster.sh
+  . "$HERE/server-cluster.sh"
+  with_progress "adding metrics to the cluster" add_metrics
+  exit 0
+fi
+
 # Changes with everything that decides what is added.
 made_of() { find "$HERE" -path '*/src' -prune -o -path '*/target' -prune -o -type f -print0 | LC_ALL=C sort -z | xargs -0 cat | sha256sum | cut -c1-12; }
 
@@ -25,12 +38,6 @@ has_files() { # of all images that the facts name
 }
 
 if [ "$(cat "$STATE/complete" 2>/dev/null)" = "$(made_of)" ] && has_files; then exit 0; fi
-
-add_metrics() {
-  "$HERE/programs.sh" prometheus metrics-server
-  add_images prometheus metrics-server
-  apply_addons prometheus metrics-server
-}
 
 begin "$HERE/programs.sh" prometheus metrics-server
 # The order is that in which people ask for them.

@@ -1,4 +1,4 @@
-# The network of the cluster: one namespace, one cable to the host, one route, three rules. Sourced, not run.
+# The network of the cluster: one namespace, one cable to the host, one route, a few rules. Sourced, not run.
 # Everything else that Kubernetes does to a network happens inside that namespace, so the host keeps its own.
 # shellcheck shell=bash
 RULE_MARK=mandala-local-cluster
@@ -49,11 +49,33 @@ network_up() {
   ip route replace "$SERVICE_CIDR" via "$NODE_IP" # so that the host reaches services, such as the registry, by their address
   sysctl -qw net.ipv4.ip_forward=1
   in_netns sysctl -qw net.ipv4.ip_forward=1
+  rules_up
+}
+
+rules_up() {
   rules_down
   rule nat -A POSTROUTING -s "$LINK_CIDR" ! -o "$HOST_LINK" -j MASQUERADE
   rule filter -I FORWARD -i "$HOST_LINK" -j ACCEPT # a host with Docker or a firewall drops what it forwards
-  rule filter -I FORWARD -o "$HOST_LINK" -j ACCEPT
+  if is_server; then server_rules; else rule filter -I FORWARD -o "$HOST_LINK" -j ACCEPT; fi
 }
+
+# Ports 80 and 443 lead to Traefik, by address translation so that it sees who calls. Nothing else gets in, and pods reach no other port
+# of this machine but DNS.
+server_rules() {
+  local ports chain protocol
+  for ports in 80:8080 443:8443; do
+    for chain in PREROUTING OUTPUT; do
+      rule nat -A $chain ! -d 127.0.0.0/8 -p tcp --dport "${ports%:*}" -m addrtype --dst-type LOCAL -j DNAT --to-destination "$NODE_IP:${ports#*:}"
+    done
+  done
+  rule nat -A POSTROUTING -s "$LINK_CIDR" -o "$HOST_LINK" -m conntrack --ctstate DNAT -j MASQUERADE # a pod calls a public URL
+  rule filter -I FORWARD -o "$HOST_LINK" -j DROP
+  rule filter -I FORWARD -o "$HOST_LINK" -m conntrack --ctstate DNAT,ESTABLISHED,RELATED -j ACCEPT
+  rule filter -I INPUT -i "$HOST_LINK" -m conntrack --ctstate NEW -j REJECT
+  for protocol in udp tcp; do rule filter -I INPUT -i "$HOST_LINK" -p $protocol --dport 53 -j ACCEPT; done
+}
+
+has_rules() { [[ $(iptables -w -t nat -S) == *$RULE_MARK* && $(iptables -w -S) == *$RULE_MARK* ]]; }
 
 rules_down() {
   local table line

@@ -13,8 +13,9 @@ check_space() {
   need_free_space "$STATE" 4 "for the images and volumes of the cluster"
 }
 
-port_holder() { # port: prints "NAME (pid N)" when somebody listens on it where a browser would look
-  ss -Hltnp "sport = :$1" | awk '$4 ~ /^(127\.0\.0\.1|0\.0\.0\.0|\*|\[::\]|\[::1\]|\[::ffff:127\.0\.0\.1\]):/' |
+port_holder() { # port [, pattern of addresses]: prints "NAME (pid N)" when somebody listens there; by default where a browser would look
+  local local_addresses='^(127\.0\.0\.1|0\.0\.0\.0|\*|\[::\]|\[::1\]|\[::ffff:127\.0\.0\.1\]):'
+  ss -Hltnp "sport = :$1" | AT=${2:-$local_addresses} awk '$4 ~ ENVIRON["AT"]' |
     sed -n 's/.*users:((\("[^"]*"\),pid=\([0-9]*\).*/\1 (pid \2)/p; t; s/.*/a process that ss cannot name/p' | head -1 | tr -d '"'
 }
 
@@ -24,10 +25,10 @@ check_port() { # port, variable that changes it
 }
 
 # Another Kubernetes or a private network may have the addresses already: its traffic would end up in our node.
-check_addresses() {
+check_addresses() { # what to do instead
   local range route
   for range in "$LINK_CIDR" "$POD_CIDR" "$SERVICE_CIDR"; do
     route=$({ ip route show root "$range"; ip route show match "$range"; } | grep -v "^default\|$HOST_LINK\|^0.0.0.0/0" | head -1 || true)
-    [ -z "$route" ] || die "this machine uses addresses of $range already ($route), which the local cluster needs: name a cluster of your own with --context"
+    [ -z "$route" ] || die "this machine uses addresses of $range already ($route), which the local cluster needs: $1"
   done
 }

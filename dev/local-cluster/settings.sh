@@ -30,4 +30,18 @@ LOCK=/run/mandala-cluster.lock
 is_of_earlier_release() { [ -d "$STATE/cilium" ]; }
 if is_of_earlier_release; then BIN=$CACHE/programs/bin; fi
 
+# "mandala server up" writes this file. The cluster then holds a provider's tenants, and only server.sh may start or delete it.
+SERVER_SETTINGS=$STATE/server.properties
+SERVER_HOME=/var/lib/mandala-server # the package and the downloads
+is_server() { [ -f "$SERVER_SETTINGS" ]; }
+if is_server; then
+  export MANDALA_CACHE=$SERVER_HOME/cache
+  CACHE=$MANDALA_CACHE BIN=$MANDALA_CACHE/bin HTTP_PORT=80 HTTPS_PORT=443 BRIDGE_PORT=7777
+  [ -n "${MANDALA_SERVER:-}" ] || case ${0##*/} in
+    start.sh | stop.sh | complete.sh | test*.sh | provide-test-images.sh | metadata-stand-in.sh)
+      die "this machine is a server, so its cluster is left as it is: use mandala server up, status or down" ;;
+    provide-language.sh) exit 0 ;; # a server pulls the public images
+  esac
+fi
+
 export CONTAINERD_ADDRESS=$CONTAINERD_SOCKET CONTAINERD_NAMESPACE=k8s.io # what ctr talks to

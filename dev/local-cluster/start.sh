@@ -7,6 +7,8 @@ for part in lib settings processes images preflight cgroups network keys control
   # shellcheck source=/dev/null
   . "$HERE/$part.sh"
 done
+# shellcheck source=server-cluster.sh
+if is_server; then . "$HERE/server-cluster.sh"; fi
 
 ended() { local name; for name in "${DAEMONS[@]}"; do pid_of "$name" >/dev/null || printf '%s ' "$name"; done; }
 
@@ -26,6 +28,7 @@ ensure_control_plane() {
   make_cgroups
   ensure node start_node_namespace
   enter_node_namespace
+  if is_server; then prepare_server; fi
   ensure etcd start_etcd
   ensure kube-apiserver start_api_server
   ensure forward-http forward forward-http "$HTTP_PORT" "$NODE_IP:8080"
@@ -84,7 +87,7 @@ if is_of_earlier_release; then
 fi
 export PATH=$BIN:$PATH:/usr/sbin:/sbin KUBECONFIG=$KUBECONFIG_FILE
 if runs; then say "the cluster runs already"; exit 0; fi
-check_space
+is_server || check_space # a server must start on a disk that has filled up
 "$HERE/packages.sh"
 if is_of_earlier_release; then check_earlier_programs; else
   begin "$HERE/programs.sh" node
@@ -96,7 +99,7 @@ if pid_of node >/dev/null; then
   say "starting what has ended: $(ended)"
 else
   if something_is_left; then say "tidying up what an earlier cluster left"; clean_up; mkdir -p "$RUN"; fi
-  check_addresses
+  check_addresses "name a cluster of your own with --context"
 fi
 pid_of forward-http >/dev/null || check_port "$HTTP_PORT" MANDALA_HTTP_PORT
 pid_of forward-https >/dev/null || check_port "$HTTPS_PORT" MANDALA_HTTPS_PORT
@@ -109,7 +112,7 @@ if ! is_of_earlier_release; then
   "$HERE/service-images.sh" mysql
   mapfile -t files < <(first_images)
   "$HERE/import-images.sh" "${files[@]}"
-  [ -f "$STATE/facts.properties" ] || write_facts "${files[@]}"
+  if is_server || [ ! -f "$STATE/facts.properties" ]; then write_facts "${files[@]}"; fi
 fi
 unfinished=""
 say "the cluster runs; its kubeconfig is $KUBECONFIG_FILE"

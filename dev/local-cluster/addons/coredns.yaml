@@ -31,13 +31,13 @@ data:
       forward . /etc/resolv.conf
       cache 30
     }
-    # Names that exist nowhere else (RFC 6761): those of a name server that a test starts at this address.
-    test:53 {
-      errors
-      forward . 10.43.0.30 {
-        max_fails 0
-      }
-    }
+    # Names that exist nowhere else (RFC 6761): those of a name server that a test starts at this address. # development
+    test:53 { # development
+      errors # development
+      forward . 10.43.0.30 { # development
+        max_fails 0 # development
+      } # development
+    } # development
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -72,8 +72,10 @@ spec:
         args:
         - --config.file=/etc/prometheus/prometheus.yml
         - --storage.tsdb.path=/data
-        - --storage.tsdb.retention.time=12h
-        - --storage.tsdb.retention.size=512MB
+        - --storage.tsdb.retention.time=12h # development
+        - --storage.tsdb.retention.size=512MB # development
+        #server - --storage.tsdb.retention.time=3d # longer than billing waits for usage
+        #server - --storage.tsdb.retention.size=4GB
         - --web.listen-address=:9090
         ports: [{containerPort: 9090}]
         readinessProbe: {httpGet: {path: /-/ready, port: 9090}, periodSeconds: 2, timeoutSeconds: 10}

@@ -1,4 +1,4 @@
-# The way in: Ingress and Gateway API on ports 8080 and 8443 of the node.
+# The way in: Ingress and Gateway API on ports 8080 and 8443 of the node. server-cluster.sh reads the marks in comments.
 apiVersion: v1
 kind: ServiceAccount
 metadata: {name: traefik, namespace: kube-system}
@@ -50,12 +50,27 @@ spec:
         - --providers.providersThrottleDuration=250ms # a new route works at once, not after two seconds
         - --providers.kubernetesIngress=true
         - --providers.kubernetesIngress.allowEmptyServices=true # 503 while no pod is ready, and not 404
-        - --providers.kubernetesIngress.ingressEndpoint.ip=127.0.0.1
+        - --providers.kubernetesIngress.ingressEndpoint.ip=127.0.0.1 # development
+        #server - --providers.kubernetesIngress.ingressEndpoint.ip=@ADDRESS@
         - --providers.kubernetesGateway=true
         - --providers.kubernetesGateway.statusAddress.ip=127.0.0.1
         - --ping=true
         - --global.checkNewVersion=false
         - --global.sendAnonymousUsage=false
+        #server - --entryPoints.web.http.redirections.entryPoint.to=:443
+        #server - --entryPoints.web.allowACMEByPass=true # the operator answers the challenges of custom domains
+        #server - --entryPoints.websecure.transport.respondingTimeouts.readTimeout=15m # for uploads
+        #server - --certificatesResolvers.acme.acme.caServer=@ACME_DIRECTORY@
+        #server - --certificatesResolvers.acme.acme.email=@EMAIL@
+        #server - --certificatesResolvers.acme.acme.storage=/acme/acme.json
+        #server - --certificatesResolvers.acme.acme.keyType=EC256
+        #server - --certificatesResolvers.acme.acme.tlsChallenge=true
+        #server - --log.noColor=true
+        #server env: [{name: SSL_CERT_FILE, value: /acme/roots.pem}]
         readinessProbe: {httpGet: {path: /ping, port: 9110, host: 127.0.0.1}, periodSeconds: 1, timeoutSeconds: 10}
-        volumeMounts: [{name: tmp, mountPath: /tmp}]
-      volumes: [{name: tmp, emptyDir: {}}]
+        volumeMounts:
+        - {name: tmp, mountPath: /tmp}
+        #server - {name: acme, mountPath: /acme}
+      volumes:
+      - {name: tmp, emptyDir: {}}
+      #server - {name: acme, hostPath: {path: "@STATE@/acme", type: Directory}}

@@ -39,6 +39,7 @@ import network.mandala.cli.remote.LoginCommand;
 import network.mandala.cli.remote.LogoutCommand;
 import network.mandala.cli.rotation.RotateCommand;
 import network.mandala.cli.runner.RunnerCommand;
+import network.mandala.cli.server.ServerCommand;
 import network.mandala.cli.spore.SporeCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -77,6 +78,7 @@ public final class Main {
           RotateCommand.class,
           NodeCommand.class,
           InstallCommand.class,
+          ServerCommand.class,
           QuoteCommand.class,
           OfferCommand.class,
           ProvidersCommand.class,

@@ -21,7 +21,9 @@ public final class HelpLayout {
           new Group("Models", List.of("infer", "runner", "model", "job", "key")),
           new Group("Open network", List.of("offer", "providers", "payer-key")),
           new Group("Account", List.of("login", "logout", "whoami")),
-          new Group("Provider", List.of("install", "ledger", "image", "backup", "rotate", "node")),
+          new Group(
+              "Provider",
+              List.of("install", "server", "ledger", "image", "backup", "rotate", "node")),
           new Group("Local cluster", List.of("up", "down", "status", "env")),
           new Group("Signed protocols", List.of("spore", "signing-key", "receipt")));
 

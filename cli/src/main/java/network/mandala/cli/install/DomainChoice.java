@@ -9,13 +9,13 @@ import network.mandala.cli.console.Failure;
  *
  * @param user answers a prompt; null at the end of input, or if there is no terminal
  */
-record DomainChoice(UnaryOperator<String> user) {
+public record DomainChoice(UnaryOperator<String> user) {
   private static final String PROMPT = "Domain for agents, such as agents.example.com: ";
   private static final String LABEL = "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?";
   private static final int MAX_LENGTH = 253;
   private static final int ATTEMPTS = 3;
 
-  static DomainChoice onTerminal() {
+  public static DomainChoice onTerminal() {
     var terminal = System.console();
     return new DomainChoice(
         prompt ->
@@ -26,7 +26,7 @@ record DomainChoice(UnaryOperator<String> user) {
    * @param option null if it was not given
    * @param inValues empty if no file has one
    */
-  String choose(String option, String inValues) {
+  public String choose(String option, String inValues) {
     var name = option != null ? normalized(option) : inValues.isEmpty() ? ask() : inValues;
     if (!isDomain(name)) {
       throw new Failure(problem(name) + ": pass one like --domain agents.example.com");

@@ -24,7 +24,10 @@ enum InstallScope {
   ALL(
       List.of("operator", "builder", "activator", "billing", "bridge", "gateway", "runner"),
       List.of("debian:1", "node:1", "python:1", "jre:1", "nginx:1"),
-      Map.of());
+      Map.of()),
+
+  /** A server makes only the images that Mandala needs to start, and pulls public ones. */
+  SERVER(ALL.images, List.of("debian:1", "node:1", "mysql:9"), Map.of());
 
   private final List<String> images;
   private final List<String> baseImages;
@@ -44,10 +47,10 @@ enum InstallScope {
   /** The same with those that only some values need: the market's takes minutes to compile. */
   List<String> images(ChartValues given) {
     var needed = new ArrayList<>(images);
-    if (this == ALL && given.at("network.enabled").asBoolean(false)) {
+    if (this != FIRST_AGENT && given.at("network.enabled").asBoolean(false)) {
       needed.add("market");
     }
-    if (this == ALL && !given.text("backup.schedule").isEmpty()) {
+    if (this != FIRST_AGENT && !given.text("backup.schedule").isEmpty()) {
       needed.add("backup");
     }
     return needed;

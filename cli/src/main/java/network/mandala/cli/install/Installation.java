@@ -24,6 +24,9 @@ import network.mandala.cluster.ClusterSelection;
  * is done already.
  */
 public final class Installation {
+  /** For rendering the chart before the server's cluster exists. */
+  private static final String SERVER_KUBERNETES = "v1.34.0";
+
   private final Checkout checkout;
   private final Console console;
   private final ProgramRunner runner;
@@ -87,20 +90,64 @@ public final class Installation {
     var caller = Map.of(OwnKey.npub(console), Demo.PROJECT);
     var helm = new HelmRelease(checkout, runner);
     try (var release = helm.values(cluster, parts, List.of(own), caller, values)) {
-      if (helm.isCurrent(client, release)) {
-        return;
+      if (!helm.isCurrent(client, release)) {
+        deliver(cluster, client, parts, own, release);
+        new Demo(checkout, console)
+            .createPostpaidProject(client, ChartValues.load(release.files()));
       }
-      cluster.importImages(
-          Stream.concat(cluster.baseImages().stream(), own.archives().stream()).toList(),
-          console::progressOfScript);
-      // Who runs already hears of new images when they are there: a Runner would say that its own
-      // is missing.
-      boolean isFilled = hasRegistry(client) && tryToFillRegistry(cluster, client, parts, own);
-      helm.install(cluster, client, release);
-      if (!isFilled) {
-        fillRegistry(cluster, client, parts, own);
-      }
-      new Demo(checkout, console).createPostpaidProject(client, ChartValues.load(release.files()));
+    }
+  }
+
+  /** Fails if the chart rejects the values of a server. Asks no cluster and changes nothing. */
+  public void checkOnServer(ChartValues values) {
+    try (var release = serverValues(values, serverImages(values))) {
+      new RequiredValues(checkout, runner).check("this server", SERVER_KUBERNETES, release.files());
+    }
+  }
+
+  /** Installs or upgrades with these values and the package's images, and none for development. */
+  public void installOnServer(Cluster cluster, ChartValues values) {
+    var own = serverImages(values);
+    try (var client = client(cluster);
+        var release = serverValues(values, own)) {
+      deliver(cluster, client, InstallScope.SERVER, own, release);
+    } catch (ClusterException e) {
+      throw new Failure(e.getMessage(), e);
+    }
+  }
+
+  private OwnImages serverImages(ChartValues values) {
+    return OwnImages.build(checkout, runner, InstallScope.SERVER.images(values));
+  }
+
+  private static ReleaseValues serverValues(ChartValues values, OwnImages own) {
+    return new ReleaseValues()
+        .add("images.yaml", Map.of("images", own.values()))
+        .add("values.yaml", values.asMap());
+  }
+
+  /** The state of the cluster and of each part of Mandala. */
+  public static List<StatusLine> status(Cluster cluster) {
+    try (var client = client(cluster)) {
+      return new ClusterCheck(cluster, client).look();
+    }
+  }
+
+  private void deliver(
+      Cluster cluster,
+      KubernetesClient client,
+      InstallScope parts,
+      OwnImages own,
+      ReleaseValues release) {
+    cluster.importImages(
+        Stream.concat(cluster.baseImages().stream(), own.archives().stream()).toList(),
+        console::progressOfScript);
+    // Who runs already hears of new images when they are there: a Runner would say that its own
+    // is missing.
+    boolean isFilled = hasRegistry(client) && tryToFillRegistry(cluster, client, parts, own);
+    new HelmRelease(checkout, runner).install(cluster, client, release);
+    if (!isFilled) {
+      fillRegistry(cluster, client, parts, own);
     }
   }
 
@@ -134,7 +181,8 @@ public final class Installation {
     return registry.get() != null && registry.isReady();
   }
 
-  static KubernetesClient client(Cluster cluster) {
+  /** With an administrator's rights. The caller closes it. */
+  public static KubernetesClient client(Cluster cluster) {
     return new KubernetesClientBuilder()
         .withConfig(Config.fromKubeconfig(cluster.kubeconfig().toFile()))
         .build();

@@ -39,12 +39,10 @@ public final class StatusCommand implements Callable<Integer> {
     if (running.isEmpty()) {
       return List.of(StatusLine.unhealthy("cluster", "none runs here", "mandala up"));
     }
-    try (var client = Installation.client(running.get())) {
-      return new ClusterCheck(running.get(), client).look();
-    }
+    return Installation.status(running.get());
   }
 
-  static String table(List<StatusLine> parts) {
+  public static String table(List<StatusLine> parts) {
     var table = new Table("PART", "HEALTHY", "STATE", "WHAT TO DO");
     for (StatusLine part : parts) {
       table.row(part.name(), part.healthy() ? "yes" : "no", part.state(), part.advice());

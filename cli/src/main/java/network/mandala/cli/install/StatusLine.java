@@ -8,12 +8,12 @@ import com.fasterxml.jackson.annotation.JsonInclude;
  * @param advice what to do; null when it is healthy
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-record StatusLine(String name, boolean healthy, String state, String advice) {
-  static StatusLine healthy(String name, String state) {
+public record StatusLine(String name, boolean healthy, String state, String advice) {
+  public static StatusLine healthy(String name, String state) {
     return new StatusLine(name, true, state, null);
   }
 
-  static StatusLine unhealthy(String name, String state, String advice) {
+  public static StatusLine unhealthy(String name, String state, String advice) {
     return new StatusLine(name, false, state, advice);
   }
 }

@@ -1,0 +1,44 @@
+# How the cluster of a server differs from a developer's. Sourced last, since it replaces functions of the other parts; not run.
+# shellcheck shell=bash
+
+server_setting() { sed -n "s/^$1=//p" "$SERVER_SETTINGS"; }
+
+start_etcd() { # with fsync, for power cuts
+  launch etcd "${IN_NODE[@]}" "$BIN/etcd" --data-dir "$STATE/etcd" --log-level warn \
+    --listen-client-urls http://127.0.0.1:2379 --advertise-client-urls http://127.0.0.1:2379 --listen-peer-urls http://127.0.0.1:2380
+}
+
+# Without the lines that end in "# development", and with those that begin with "#server". The command line has checked the settings' characters.
+addon() {
+  sed -e '/# development$/d; s/^\( *\)#server /\1/' -e "s|@STATE@|$STATE|g; s|@REGISTRY@|$REGISTRY|g; s|@ADDRESS@|$(server_setting address)|" \
+    -e "s|@ACME_DIRECTORY@|$(server_setting acme.directory)|; s|@EMAIL@|$(server_setting email)|" "$HERE/addons/$1.yaml"
+}
+
+# Traefik keeps its account and certificates here. It would go on serving those of another authority, such as a staging one.
+prepare_certificates() {
+  local folder=$STATE/acme roots=$STATE/acme-ca.pem
+  install -d -m 700 -o 65532 -g 65532 "$folder"
+  [ "$(cat "$STATE/acme-directory" 2>/dev/null)" = "$(server_setting acme.directory)" ] || rm -f "$folder/acme.json"
+  server_setting acme.directory >"$STATE/acme-directory"
+  [ -s "$roots" ] || roots=/etc/ssl/certs/ca-certificates.crt
+  install -m 644 "$roots" "$folder/roots.pem"
+}
+
+# containerd pulls images from inside the node, where a resolver on the host's loopback address does not answer. systemd-resolved replaces
+# its file now and then, which would undo a mount on the file: so its folder is covered.
+give_node_name_servers() {
+  local file; file=$(readlink -f /etc/resolv.conf)
+  grep -qE '^nameserver\s+(127\.|::1)' "$file" 2>/dev/null && [ ! -d "$RUN/resolver" ] || return 0
+  mkdir "$RUN/resolver"
+  name_servers >"$RUN/resolver/${file##*/}"
+  case $file in
+    /run/*/*) "${IN_NODE[@]}" mount --bind "$RUN/resolver" "${file%/*}" ;;
+    *) "${IN_NODE[@]}" mount --bind "$RUN/resolver/${file##*/}" "$file" ;;
+  esac
+}
+
+prepare_server() {
+  install -d -m 700 "$STATE/volumes" # each volume is open to all, for its pod's user
+  prepare_certificates
+  give_node_name_servers
+}
