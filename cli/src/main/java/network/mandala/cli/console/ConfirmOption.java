@@ -12,10 +12,21 @@ public final class ConfirmOption {
 
   /** Fails unless the user agrees. */
   public void require(String question) {
-    var terminal = System.console();
-    if (terminal != null && terminal.isTerminal()) {
-      require(question, prompt -> terminal.readLine("%s", prompt));
+    if (hasTerminal()) {
+      require(question, prompt -> System.console().readLine("%s", prompt));
     }
+  }
+
+  /** For what cannot be undone: without a terminal, {@code --yes} is needed. */
+  public void requireExplicit(String loss) {
+    if (!yes && !hasTerminal()) {
+      throw new Failure("this deletes " + loss + ": confirm it with --yes");
+    }
+    require("Delete " + loss + "?");
+  }
+
+  private static boolean hasTerminal() {
+    return System.console() != null && System.console().isTerminal();
   }
 
   /** {@code user} answers null at the end of input. */

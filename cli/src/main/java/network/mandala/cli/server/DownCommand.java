@@ -2,12 +2,9 @@ package network.mandala.cli.server;
 
 import java.util.Map;
 import network.mandala.cli.console.ConfirmOption;
-import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** Removes the server with all its data. */
 @Command(
@@ -18,7 +15,6 @@ import picocli.CommandLine.Spec;
 final class DownCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private ConfirmOption confirm;
-  @Spec private CommandSpec spec;
 
   @Override
   public void run() {
@@ -29,19 +25,11 @@ final class DownCommand implements Runnable {
       console.answer(() -> "this machine is no server", Map.of("removed", false));
       return;
     }
-    var loss =
-        settings.get().domain() + " with all agents, balances and the key that holds your money";
-    if (!hasTerminal() && !spec.commandLine().getParseResult().hasMatchedOption("--yes")) {
-      throw new Failure("this deletes " + loss + ": confirm it with --yes");
-    }
-    confirm.require("Delete " + loss + "?");
+    confirm.requireExplicit(
+        settings.get().domain() + " with all agents, balances and the key that holds your money");
     server.remove();
     console.answer(
         () -> "The server is removed. Your values stay in " + Server.VALUES + ".",
         Map.of("removed", true));
-  }
-
-  private static boolean hasTerminal() {
-    return System.console() != null && System.console().isTerminal();
   }
 }
