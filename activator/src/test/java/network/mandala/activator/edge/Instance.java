@@ -14,6 +14,7 @@ import network.mandala.activator.http.HttpHead;
 final class Instance implements AutoCloseable {
 
   private final ServerSocket server;
+  private final Thread acceptor;
   private final List<HttpHead> asked = new CopyOnWriteArrayList<>();
 
   /** After the head of the request was read; the connection is closed afterwards. */
@@ -27,7 +28,7 @@ final class Instance implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    Thread.ofVirtual().start(() -> accept(behaviour));
+    acceptor = Thread.ofVirtual().start(() -> accept(behaviour));
   }
 
   /** One that gives the same answer to everybody. */
@@ -81,8 +82,12 @@ final class Instance implements AutoCloseable {
   public void close() {
     try {
       server.close();
+      // The port stays open until the thread has left accept().
+      acceptor.join();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 }
