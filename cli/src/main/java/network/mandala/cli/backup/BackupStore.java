@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.mandala.cli.console.Failure;
+import network.mandala.registry.artifact.Folders;
 
 /**
  * The scheduled backups on a volume, locked for one writer. A folder has a backup's name only from
@@ -66,7 +67,7 @@ final class BackupStore implements AutoCloseable {
 
   /** Returns once the backup is verified and on the disk. A failure leaves nothing behind. */
   BackupManifest add(String name, Content content) throws IOException, InterruptedException {
-    deleteTree(partial);
+    Folders.delete(partial);
     try {
       var folder = BackupFolder.create(partial);
       content.writeTo(folder);
@@ -78,7 +79,7 @@ final class BackupStore implements AutoCloseable {
       flush(root);
       return manifest;
     } finally {
-      deleteTree(partial);
+      Folders.delete(partial);
     }
   }
 
@@ -107,7 +108,7 @@ final class BackupStore implements AutoCloseable {
     }
     for (var name : expired) {
       Files.move(root.resolve(name), partial, StandardCopyOption.ATOMIC_MOVE);
-      deleteTree(partial);
+      Folders.delete(partial);
     }
     return expired;
   }
@@ -131,18 +132,9 @@ final class BackupStore implements AutoCloseable {
     }
   }
 
-  private static void deleteTree(Path folder) throws IOException {
-    if (Files.exists(folder)) {
-      for (var file : tree(folder)) {
-        Files.delete(file);
-      }
-    }
-  }
-
-  /** Each folder comes after its content. */
   private static List<Path> tree(Path folder) throws IOException {
     try (var files = Files.walk(folder)) {
-      return files.sorted(Comparator.reverseOrder()).toList();
+      return files.toList();
     }
   }
 }
