@@ -10,6 +10,9 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import network.mandala.http.Json;
 import network.mandala.registry.Digest;
 import network.mandala.source.Language;
@@ -44,10 +47,13 @@ sealed interface DependencyInstall {
     };
   }
 
-  /** As dependencies-node.sh of the operator installs. */
+  /** As the operator's steps.sh installs. */
   final class Npm {
     private static final int MOST_BYTES = 32 * 1024 * 1024;
     private static final String MANIFEST = "package.json";
+    private static final String SETTINGS = ".npmrc";
+    private static final Pattern IGNORE_SCRIPTS =
+        Pattern.compile("(?m)^[\\h\\uFEFF]*+ignore-scripts\\h*+=\\h*+([^\\s;#]*)");
 
     /** npm reads the first that is there. */
     private static final List<String> LOCKS = List.of("npm-shrinkwrap.json", "package-lock.json");
@@ -81,43 +87,62 @@ sealed interface DependencyInstall {
         return new Nothing();
       }
       var lock = LOCKS.stream().filter(name -> isThere(program.resolve(name))).findFirst();
-      boolean runsNothing =
-          SCRIPTS.stream().noneMatch(name -> hasText(manifest.path("scripts"), name))
-              && !isThere(program.resolve("binding.gyp"));
-      return runsNothing
-              && manifest.path("workspaces").isEmpty()
-              && lock.isPresent()
-              && isWhole(json(program.resolve(lock.get())))
+      if (lock.isEmpty() || !manifest.path("workspaces").isEmpty()) {
+        return new Open();
+      }
+      var locked = json(program.resolve(lock.get()));
+      return isWhole(locked) && (ignoresScripts(program) || !hasScripts(program, manifest, locked))
           ? locked(program)
           : new Open();
     }
 
-    /** Whether every package is named by its checksum, lies in the registry and runs no script. */
+    /** Whether every package is named by its checksum and lies in the registry. */
     private static boolean isWhole(JsonNode lock) {
-      var packages = lock.path("packages");
       return lock.path("lockfileVersion").asInt() >= 2
-          && packages.isObject()
-          && packages
-              .propertyStream()
-              .filter(entry -> !entry.getKey().isEmpty())
-              .allMatch(entry -> isWhole(entry.getKey(), entry.getValue()));
+          && lock.path("packages").isObject()
+          && installed(lock).allMatch(entry -> isWhole(entry.getKey(), entry.getValue()));
     }
 
     private static boolean isWhole(String path, JsonNode locked) {
-      if (locked.path("dev").asBoolean() && !locked.path("link").asBoolean()) {
-        return true; // not installed
-      }
       return path.startsWith("node_modules/")
           && !locked.path("link").asBoolean()
-          && !locked.path("hasInstallScript").asBoolean()
           && !locked.path("resolved").asText("").startsWith("file:")
           && (locked.path("inBundle").asBoolean()
               || locked.path("integrity").asText("").startsWith("sha"));
     }
 
+    private static Stream<Map.Entry<String, JsonNode>> installed(JsonNode lock) {
+      return lock.path("packages")
+          .propertyStream()
+          .filter(entry -> !entry.getKey().isEmpty())
+          .filter(
+              entry ->
+                  !entry.getValue().path("dev").asBoolean()
+                      || entry.getValue().path("link").asBoolean());
+    }
+
+    private static boolean hasScripts(Path program, JsonNode manifest, JsonNode lock) {
+      return SCRIPTS.stream().anyMatch(name -> hasText(manifest.path("scripts"), name))
+          || isThere(program.resolve("binding.gyp"))
+          || installed(lock)
+              .anyMatch(entry -> entry.getValue().path("hasInstallScript").asBoolean());
+    }
+
+    /** Of several such lines the last one counts, as it does for npm. */
+    private static boolean ignoresScripts(Path program) throws IOException {
+      Path file = program.resolve(SETTINGS);
+      return isReadable(file)
+          && IGNORE_SCRIPTS
+              .matcher(new String(Files.readAllBytes(file), StandardCharsets.UTF_8))
+              .results()
+              .reduce((_, last) -> last)
+              .filter(line -> line.group(1).equals("true"))
+              .isPresent();
+    }
+
     private static DependencyInstall locked(Path program) throws IOException {
       var hash = Digest.sha256();
-      for (String name : List.of(MANIFEST, LOCKS.get(0), LOCKS.get(1), ".npmrc")) {
+      for (String name : List.of(MANIFEST, LOCKS.get(0), LOCKS.get(1), SETTINGS)) {
         Path file = program.resolve(name);
         if (!isThere(file)) {
           add(hash, new byte[0]);

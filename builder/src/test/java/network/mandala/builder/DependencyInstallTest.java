@@ -146,6 +146,45 @@ class DependencyInstallTest {
         .isInstanceOf(DependencyInstall.Locked.class);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ignore-scripts=true",
+        "\uFEFFignore-scripts = true ; safer\r\nfund=false\r\n",
+        "ignore-scripts=false\nignore-scripts=true\n"
+      })
+  void scriptsThatNpmIsToldToIgnoreDoNotCount(String settings) throws IOException {
+    writeWithScripts(settings);
+
+    assertThat(DependencyInstall.of(Language.NODE, folder))
+        .isInstanceOf(DependencyInstall.Locked.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"", "# ignore-scripts=true", "ignore-scripts=true\nignore-scripts=false\n"})
+  void scriptsCountWithOtherSettings(String settings) throws IOException {
+    writeWithScripts(settings);
+
+    assertThat(DependencyInstall.of(Language.NODE, folder)).isEqualTo(new DependencyInstall.Open());
+  }
+
+  @Test
+  void aBuildRunsEvenIfScriptsAreIgnored() throws IOException {
+    writeWithScripts("ignore-scripts=true");
+    write("package.json", "{'dependencies':{'ms':'2'},'scripts':{'build':'tsc'}}");
+
+    assertThat(DependencyInstall.of(Language.NODE, folder)).isEqualTo(new DependencyInstall.Open());
+  }
+
+  private void writeWithScripts(String settings) throws IOException {
+    write(".npmrc", settings);
+    write("package.json", "{'dependencies':{'ms':'2'},'scripts':{'prepare':'husky'}}");
+    write(
+        "package-lock.json",
+        "{'lockfileVersion':3,'packages':{'node_modules/ms':{'integrity':'sha512-a','hasInstallScript':true}}}");
+  }
+
   /** What a script may do, or what may be another thing the next time. */
   @ParameterizedTest
   @ValueSource(

@@ -24,6 +24,7 @@ enum Template {
       "openclaw",
       "OpenClaw: an assistant that you reach in a browser, in Telegram or in Discord",
       List.of(),
+      ".npmrc",
       "agent-manifest.json",
       "configure.js",
       "package-lock.json",
