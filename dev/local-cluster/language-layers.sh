@@ -2,9 +2,10 @@
 # debian.sh, not run.
 # shellcheck shell=bash
 
-# What packages compile with when they come as source, and the libraries that most of them ask for. node-gyp is written in Python.
-COMPILERS=(gcc g++ make cmake pkg-config patch git curl unzip xz-utils python3 libpq-dev libmariadb-dev libsqlite3-dev libjpeg-dev libpng-dev
-  libcairo2-dev zlib1g-dev libssl-dev libxml2-dev libxslt1-dev libffi-dev libyaml-dev)
+# What packages compile with when they come as source, and the libraries that most of them ask for. node-gyp is written in Python; its older
+# versions import distutils, which setuptools supplies.
+COMPILERS=(gcc g++ make cmake pkg-config patch git curl unzip xz-utils python3 python3-setuptools libpq-dev libmariadb-dev libsqlite3-dev libjpeg-dev
+  libpng-dev libcairo2-dev zlib1g-dev libssl-dev libxml2-dev libxslt1-dev libffi-dev libyaml-dev)
 
 # A name that changes with what the layers depend on.
 shared_layers() { echo "language-layers-$({ cat "$HERE"/{language-layers,debian,images}.sh "$HERE/collect-libraries"; debian_image; } | sha256sum | cut -c1-12)"; }

@@ -9,7 +9,7 @@ metadata:
     mandala.network/agent: "hello"
     mandala.network/project: "demo"
     mandala.network/component: "build"
-  name: "hello-build-28dd55b21f14"
+  name: "hello-build-28dd55b21f16"
   namespace: "mandala-project-demo"
 data:
   host: "cmVnaXN0cnkuZXhhbXBsZS5vcmc="
@@ -25,7 +25,7 @@ metadata:
     mandala.network/agent: "hello"
     mandala.network/project: "demo"
     mandala.network/component: "build"
-  name: "hello-build-28dd55b21f14"
+  name: "hello-build-28dd55b21f16"
   namespace: "mandala-project-demo"
 spec:
   backoffLimit: 4
@@ -77,7 +77,7 @@ spec:
         - name: "MANDALA_SOURCE"
           value: "registry.example.org/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
         - name: "MANDALA_TARGET_IMAGE"
-          value: "registry.example.org/demo/hello:28dd55b29927e4871f1473b978634fd1"
+          value: "registry.example.org/demo/hello:28dd55b29927e4871f1612889f1ed4e7"
         - name: "MANDALA_WEB_SERVER_IMAGE"
           value: "registry/nginx:1"
         - name: "SSL_CERT_FILE"
@@ -131,7 +131,7 @@ spec:
         - name: "MANDALA_ENTRY"
           value: "src/main.js"
         - name: "MANDALA_INSTALLER"
-          value: "a34c09cf2b81c240"
+          value: "a5eedf24e4e97d98"
         - name: "MANDALA_MAX_SOURCE_BYTES"
           value: "268435456"
         - name: "MANDALA_MAX_SOURCE_FILES"
@@ -143,7 +143,7 @@ spec:
         - name: "MANDALA_SOURCE"
           value: "registry.example.org/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
         - name: "MANDALA_TARGET_IMAGE"
-          value: "registry.example.org/demo/hello:28dd55b29927e4871f1473b978634fd1"
+          value: "registry.example.org/demo/hello:28dd55b29927e4871f1612889f1ed4e7"
         - name: "MANDALA_WEB_SERVER_IMAGE"
           value: "registry/nginx:1"
         - name: "SSL_CERT_FILE"
@@ -241,6 +241,10 @@ spec:
             NEXT_TELEMETRY_DISABLED=1 ASTRO_TELEMETRY_DISABLED=1 NUXT_TELEMETRY_DISABLED=1 GCP_BUILDPACKS=1
           # What a lock file names by its checksum needs no question to the registry when it is in the cache.
           if [ -f package-lock.json ] || [ -f npm-shrinkwrap.json ]; then export npm_config_prefer_offline=true; fi
+          # node-gyp downloads the headers of Node.js unless it is told of the image's. Packages such as sqlite3 bring an old one, which knows only this name.
+          if node=$(command -v node) && prefix=$(readlink -f "$node") && [ -f "${prefix%/bin/*}/include/node/node.h" ]; then
+            export npm_config_nodedir="${npm_config_nodedir:-${prefix%/bin/*}}"
+          fi
           # Programs with a setting of their own for the certificates that they trust.
           if [ -n "${SSL_CERT_FILE:-}" ]; then export CARGO_HTTP_CAINFO="$SSL_CERT_FILE" GIT_SSL_CAINFO="$SSL_CERT_FILE"; fi
           # Java reads no certificates in PEM: the first container has left them in its own format.
@@ -427,7 +431,7 @@ spec:
         - name: "MANDALA_ENTRY"
           value: "src/main.js"
         - name: "MANDALA_INSTALLER"
-          value: "a34c09cf2b81c240"
+          value: "a5eedf24e4e97d98"
         - name: "MANDALA_MAX_SOURCE_BYTES"
           value: "268435456"
         - name: "MANDALA_MAX_SOURCE_FILES"
@@ -439,7 +443,7 @@ spec:
         - name: "MANDALA_SOURCE"
           value: "registry.example.org/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
         - name: "MANDALA_TARGET_IMAGE"
-          value: "registry.example.org/demo/hello:28dd55b29927e4871f1473b978634fd1"
+          value: "registry.example.org/demo/hello:28dd55b29927e4871f1612889f1ed4e7"
         - name: "MANDALA_WEB_SERVER_IMAGE"
           value: "registry/nginx:1"
         - name: "SSL_CERT_FILE"
@@ -494,7 +498,7 @@ spec:
       - name: "grant"
         secret:
           defaultMode: 288
-          secretName: "hello-build-28dd55b21f14"
+          secretName: "hello-build-28dd55b21f16"
       - configMap:
           name: "mandala-trust"
           optional: true

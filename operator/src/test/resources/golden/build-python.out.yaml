@@ -9,7 +9,7 @@ metadata:
     mandala.network/agent: "hello"
     mandala.network/project: "demo"
     mandala.network/component: "build"
-  name: "hello-build-a0ea8d179253"
+  name: "hello-build-a0ea8d173ece"
   namespace: "mandala-project-demo"
 data:
   host: "cmVnaXN0cnkuZXhhbXBsZS5vcmc="
@@ -25,7 +25,7 @@ metadata:
     mandala.network/agent: "hello"
     mandala.network/project: "demo"
     mandala.network/component: "build"
-  name: "hello-build-a0ea8d179253"
+  name: "hello-build-a0ea8d173ece"
   namespace: "mandala-project-demo"
 spec:
   backoffLimit: 4
@@ -73,7 +73,7 @@ spec:
         - name: "MANDALA_SOURCE"
           value: "registry.example.org/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
         - name: "MANDALA_TARGET_IMAGE"
-          value: "registry.example.org/demo/hello:a0ea8d1784485656925322d74e91d202"
+          value: "registry.example.org/demo/hello:a0ea8d17844856563ece31565e0c437a"
         - name: "MANDALA_WEB_SERVER_IMAGE"
           value: "registry/nginx:1"
         image: "registry/builder:1"
@@ -118,7 +118,7 @@ spec:
         - name: "MANDALA_CACHE_BYTES"
           value: "536870912"
         - name: "MANDALA_INSTALLER"
-          value: "40db6d932ea103eb"
+          value: "9295bf74880bcfb1"
         - name: "MANDALA_MAX_SOURCE_BYTES"
           value: "268435456"
         - name: "MANDALA_MAX_SOURCE_FILES"
@@ -130,7 +130,7 @@ spec:
         - name: "MANDALA_SOURCE"
           value: "registry.example.org/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
         - name: "MANDALA_TARGET_IMAGE"
-          value: "registry.example.org/demo/hello:a0ea8d1784485656925322d74e91d202"
+          value: "registry.example.org/demo/hello:a0ea8d17844856563ece31565e0c437a"
         - name: "MANDALA_WEB_SERVER_IMAGE"
           value: "registry/nginx:1"
         image: "registry/builder:1"
@@ -223,6 +223,10 @@ spec:
             NEXT_TELEMETRY_DISABLED=1 ASTRO_TELEMETRY_DISABLED=1 NUXT_TELEMETRY_DISABLED=1 GCP_BUILDPACKS=1
           # What a lock file names by its checksum needs no question to the registry when it is in the cache.
           if [ -f package-lock.json ] || [ -f npm-shrinkwrap.json ]; then export npm_config_prefer_offline=true; fi
+          # node-gyp downloads the headers of Node.js unless it is told of the image's. Packages such as sqlite3 bring an old one, which knows only this name.
+          if node=$(command -v node) && prefix=$(readlink -f "$node") && [ -f "${prefix%/bin/*}/include/node/node.h" ]; then
+            export npm_config_nodedir="${npm_config_nodedir:-${prefix%/bin/*}}"
+          fi
           # Programs with a setting of their own for the certificates that they trust.
           if [ -n "${SSL_CERT_FILE:-}" ]; then export CARGO_HTTP_CAINFO="$SSL_CERT_FILE" GIT_SSL_CAINFO="$SSL_CERT_FILE"; fi
           # Java reads no certificates in PEM: the first container has left them in its own format.
@@ -390,7 +394,7 @@ spec:
         - name: "MANDALA_CACHE_BYTES"
           value: "536870912"
         - name: "MANDALA_INSTALLER"
-          value: "40db6d932ea103eb"
+          value: "9295bf74880bcfb1"
         - name: "MANDALA_MAX_SOURCE_BYTES"
           value: "268435456"
         - name: "MANDALA_MAX_SOURCE_FILES"
@@ -402,7 +406,7 @@ spec:
         - name: "MANDALA_SOURCE"
           value: "registry.example.org/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
         - name: "MANDALA_TARGET_IMAGE"
-          value: "registry.example.org/demo/hello:a0ea8d1784485656925322d74e91d202"
+          value: "registry.example.org/demo/hello:a0ea8d17844856563ece31565e0c437a"
         - name: "MANDALA_WEB_SERVER_IMAGE"
           value: "registry/nginx:1"
         image: "registry/builder:1"
@@ -452,7 +456,7 @@ spec:
       - name: "grant"
         secret:
           defaultMode: 288
-          secretName: "hello-build-a0ea8d179253"
+          secretName: "hello-build-a0ea8d173ece"
       - emptyDir:
           sizeLimit: "1Mi"
         name: "result"

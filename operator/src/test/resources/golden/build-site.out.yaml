@@ -9,7 +9,7 @@ metadata:
     mandala.network/agent: "hello"
     mandala.network/project: "demo"
     mandala.network/component: "build"
-  name: "hello-build-786c7dd73c5b"
+  name: "hello-build-786c7dd7bb54"
   namespace: "mandala-project-demo"
 data:
   host: "cmVnaXN0cnkuZXhhbXBsZS5vcmc="
@@ -25,7 +25,7 @@ metadata:
     mandala.network/agent: "hello"
     mandala.network/project: "demo"
     mandala.network/component: "build"
-  name: "hello-build-786c7dd73c5b"
+  name: "hello-build-786c7dd7bb54"
   namespace: "mandala-project-demo"
 spec:
   backoffLimit: 4
@@ -73,7 +73,7 @@ spec:
         - name: "MANDALA_SOURCE"
           value: "registry.example.org/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
         - name: "MANDALA_TARGET_IMAGE"
-          value: "registry.example.org/demo/hello:786c7dd7b5142e7d3c5b2652cd03f6e1"
+          value: "registry.example.org/demo/hello:786c7dd7b5142e7dbb5424cbc3f9c153"
         - name: "MANDALA_WEB_SERVER_IMAGE"
           value: "registry/nginx:1"
         image: "registry/builder:1"
@@ -118,7 +118,7 @@ spec:
         - name: "MANDALA_CACHE_BYTES"
           value: "536870912"
         - name: "MANDALA_INSTALLER"
-          value: "a34c09cf2b81c240"
+          value: "a5eedf24e4e97d98"
         - name: "MANDALA_MAX_SOURCE_BYTES"
           value: "268435456"
         - name: "MANDALA_MAX_SOURCE_FILES"
@@ -132,11 +132,11 @@ spec:
         - name: "MANDALA_SITE_DIRECTORY"
           value: "web/dist"
         - name: "MANDALA_SITE_TARGET_IMAGE"
-          value: "registry.example.org/demo/hello/frontend:786c7dd7b5142e7d3c5b2652cd03f6e1"
+          value: "registry.example.org/demo/hello/frontend:786c7dd7b5142e7dbb5424cbc3f9c153"
         - name: "MANDALA_SOURCE"
           value: "registry.example.org/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
         - name: "MANDALA_TARGET_IMAGE"
-          value: "registry.example.org/demo/hello:786c7dd7b5142e7d3c5b2652cd03f6e1"
+          value: "registry.example.org/demo/hello:786c7dd7b5142e7dbb5424cbc3f9c153"
         - name: "MANDALA_WEB_SERVER_IMAGE"
           value: "registry/nginx:1"
         image: "registry/builder:1"
@@ -190,7 +190,7 @@ spec:
         - name: "MANDALA_SOURCE"
           value: "registry.example.org/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
         - name: "MANDALA_TARGET_IMAGE"
-          value: "registry.example.org/demo/hello/frontend:786c7dd7b5142e7d3c5b2652cd03f6e1"
+          value: "registry.example.org/demo/hello/frontend:786c7dd7b5142e7dbb5424cbc3f9c153"
         - name: "MANDALA_WEB_SERVER_IMAGE"
           value: "registry/nginx:1"
         image: "registry/builder:1"
@@ -284,6 +284,10 @@ spec:
             NEXT_TELEMETRY_DISABLED=1 ASTRO_TELEMETRY_DISABLED=1 NUXT_TELEMETRY_DISABLED=1 GCP_BUILDPACKS=1
           # What a lock file names by its checksum needs no question to the registry when it is in the cache.
           if [ -f package-lock.json ] || [ -f npm-shrinkwrap.json ]; then export npm_config_prefer_offline=true; fi
+          # node-gyp downloads the headers of Node.js unless it is told of the image's. Packages such as sqlite3 bring an old one, which knows only this name.
+          if node=$(command -v node) && prefix=$(readlink -f "$node") && [ -f "${prefix%/bin/*}/include/node/node.h" ]; then
+            export npm_config_nodedir="${npm_config_nodedir:-${prefix%/bin/*}}"
+          fi
           # Programs with a setting of their own for the certificates that they trust.
           if [ -n "${SSL_CERT_FILE:-}" ]; then export CARGO_HTTP_CAINFO="$SSL_CERT_FILE" GIT_SSL_CAINFO="$SSL_CERT_FILE"; fi
           # Java reads no certificates in PEM: the first container has left them in its own format.
@@ -453,7 +457,7 @@ spec:
         - name: "MANDALA_CACHE_BYTES"
           value: "536870912"
         - name: "MANDALA_INSTALLER"
-          value: "a34c09cf2b81c240"
+          value: "a5eedf24e4e97d98"
         - name: "MANDALA_MAX_SOURCE_BYTES"
           value: "268435456"
         - name: "MANDALA_MAX_SOURCE_FILES"
@@ -465,7 +469,7 @@ spec:
         - name: "MANDALA_SOURCE"
           value: "registry.example.org/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
         - name: "MANDALA_TARGET_IMAGE"
-          value: "registry.example.org/demo/hello:786c7dd7b5142e7d3c5b2652cd03f6e1"
+          value: "registry.example.org/demo/hello:786c7dd7b5142e7dbb5424cbc3f9c153"
         - name: "MANDALA_WEB_SERVER_IMAGE"
           value: "registry/nginx:1"
         image: "registry/builder:1"
@@ -515,7 +519,7 @@ spec:
       - name: "grant"
         secret:
           defaultMode: 288
-          secretName: "hello-build-786c7dd73c5b"
+          secretName: "hello-build-786c7dd7bb54"
       - emptyDir:
           sizeLimit: "1Mi"
         name: "result"

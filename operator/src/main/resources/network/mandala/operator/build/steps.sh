@@ -55,6 +55,10 @@ export npm_config_cache="$work/cache/npm" npm_config_audit=false npm_config_fund
   NEXT_TELEMETRY_DISABLED=1 ASTRO_TELEMETRY_DISABLED=1 NUXT_TELEMETRY_DISABLED=1 GCP_BUILDPACKS=1
 # What a lock file names by its checksum needs no question to the registry when it is in the cache.
 if [ -f package-lock.json ] || [ -f npm-shrinkwrap.json ]; then export npm_config_prefer_offline=true; fi
+# node-gyp downloads the headers of Node.js unless it is told of the image's. Packages such as sqlite3 bring an old one, which knows only this name.
+if node=$(command -v node) && prefix=$(readlink -f "$node") && [ -f "${prefix%/bin/*}/include/node/node.h" ]; then
+  export npm_config_nodedir="${npm_config_nodedir:-${prefix%/bin/*}}"
+fi
 # Programs with a setting of their own for the certificates that they trust.
 if [ -n "${SSL_CERT_FILE:-}" ]; then export CARGO_HTTP_CAINFO="$SSL_CERT_FILE" GIT_SSL_CAINFO="$SSL_CERT_FILE"; fi
 # Java reads no certificates in PEM: the first container has left them in its own format.

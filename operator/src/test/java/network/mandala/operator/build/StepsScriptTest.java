@@ -49,6 +49,22 @@ class StepsScriptTest {
   }
 
   @Test
+  void nativeModulesAreCompiledWithTheHeadersOfTheImage() throws Exception {
+    var prefix = folder.toRealPath().resolve("node");
+    Files.createFile(Files.createDirectories(prefix.resolve("include/node")).resolve("node.h"));
+    program("node", "true");
+    var link = folder.resolve("programs/node");
+    var real = Files.move(link, Files.createDirectories(prefix.resolve("bin")).resolve("node"));
+    Files.createSymbolicLink(link, real);
+    steps("step install x 'echo \"headers in $npm_config_nodedir.\"'\n");
+
+    assertThat(run("node", Map.of("npm_config_nodedir", "")).output())
+        .contains("headers in " + prefix + ".");
+    assertThat(run("node", Map.of("npm_config_nodedir", "/own")).output())
+        .contains("headers in /own.");
+  }
+
+  @Test
   void nothingIsDoneForAnImageThatIsThere() throws Exception {
     steps("step install x 'echo started'\n");
     Files.writeString(result.resolve("image"), "{}");
