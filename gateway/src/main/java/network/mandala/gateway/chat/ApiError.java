@@ -135,7 +135,12 @@ public final class ApiError extends RuntimeException {
       case "model-not-found" -> noSuchModel(model, "GET /v1/models lists the available models.");
       case "payment-required" -> insufficientFunds(String.join("; ", refused.details()));
       case "capacity-exhausted", "offload-unavailable" ->
-          new ApiError(503, SERVER, "overloaded", null, "the model is at capacity; try again later")
+          new ApiError(
+                  503,
+                  SERVER,
+                  "overloaded",
+                  null,
+                  "the model is at capacity or restarting; try again later")
               .retryAfter(Duration.ofSeconds(1));
       case "context-window-exceeded" -> tooLong(null, String.join("; ", refused.details()));
       case "runner-refused" ->

@@ -170,6 +170,12 @@ public final class ClusterPools implements Pools {
     return choose(modelId, project).map(Pool::model);
   }
 
+  /** Also while its pods restart: clients retry an unavailable model, but not an unknown one. */
+  @Override
+  public Optional<ServedModel> findDeclared(String modelId, Optional<String> project) {
+    return find(modelId, project);
+  }
+
   private Optional<Pool> choose(String modelId, Optional<String> project) {
     Collection<Pool> ofModel =
         pools.values().stream().filter(pool -> pool.model().id().equals(modelId)).toList();

@@ -116,11 +116,9 @@ public final class OpenAi {
     return ask(key, CallReader.parse(endpoint, request.body()));
   }
 
-  /** Only announced models count, because a runner may accept any name. */
   private ServedModel model(String id, Optional<String> project) {
-    return pools.models(project).stream()
-        .filter(model -> model.id().equals(id))
-        .findFirst()
+    return pools
+        .findDeclared(id, project)
         .orElseThrow(() -> ApiError.noSuchModel(id, Models.offer(pools.models(project))));
   }
 

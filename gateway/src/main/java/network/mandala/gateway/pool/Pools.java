@@ -13,6 +13,11 @@ public interface Pools extends AutoCloseable {
 
   Optional<ServedModel> find(String modelId, Optional<String> project);
 
+  /** Unlike {@link #find}, not just any name that a runner may accept. */
+  default Optional<ServedModel> findDeclared(String modelId, Optional<String> project) {
+    return models(project).stream().filter(model -> model.id().equals(modelId)).findFirst();
+  }
+
   /**
    * Takes a slot, waiting at most for the model's timeout. Close it when the call ends.
    *

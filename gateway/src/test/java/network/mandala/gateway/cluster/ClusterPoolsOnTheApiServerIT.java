@@ -81,6 +81,8 @@ class ClusterPoolsOnTheApiServerIT {
         .update();
     await().atMost(SOON).until(() -> !announces(NOBODY));
     assertThat(pools.find(model, NOBODY)).isPresent();
+    assertThat(pools.findDeclared(model, NOBODY)).as("callers are told to retry").isPresent();
+    assertThat(pools.findDeclared("another", NOBODY)).isEmpty();
 
     api.client().resource(runner).delete();
     await().atMost(SOON).until(() -> pools.find(model, NOBODY).isEmpty());
