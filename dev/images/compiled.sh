@@ -10,6 +10,7 @@ PROCESS_MODULES=("${PROCESSES[@]/#images/dev/images}" webhook "${LIBRARIES[@]}")
 
 MAIN=network.mandala.suite.CheckoutMain
 JAVA_FLAGS=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dmandala.home="$REPOSITORY" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
+JAVA_FLAGS+=(-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching) # the cache may move to another processor: see JvmFlags
 
 sources_hash() { # modules
   (cd "$REPOSITORY" && { find "${@/%//src/main}" -type f -print0 | LC_ALL=C sort -z; printf '%s\0' pom.xml "${@/%//pom.xml}"; } |

@@ -22,6 +22,9 @@ public final class JvmFlags {
           // node share them. Elsewhere it would be rewritten, into 25 MB of each process's own.
           "-XX:+UnlockDiagnosticVMOptions",
           "-XX:ArchiveRelocationMode=0",
+          // Cached adapters are machine code for the processor that built the image. On another
+          // one, they can crash the JVM (JDK-8388703).
+          "-XX:-AOTAdapterCaching",
           // The curve of signatures is a library in C.
           "--enable-native-access=ALL-UNNAMED",
           // Guava asks for memory in a way that the JDK warns about.
