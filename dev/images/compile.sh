@@ -68,7 +68,7 @@ keep() { # module, folder
 # A run that is allowed to fail: it only shows the JVM which classes a command needs, so that later starts find them prepared.
 prepare_cli() { # folder
   "$JDK/bin/java" "${JAVA_FLAGS[@]}" -XX:AOTCacheOutput="$1/prepared.aot" -cp "$(cat "$1/cli.classpath")" "$MAIN" \
-    agent list --kubeconfig "$REPOSITORY/cli/src/main/resources/network/mandala/cli/nowhere.kubeconfig" || true
+    agent push "$REPOSITORY/examples/hello-node" --project nobody --kubeconfig "$REPOSITORY/cli/src/main/resources/network/mandala/cli/nowhere.kubeconfig" || true
 }
 
 compile() { # modules

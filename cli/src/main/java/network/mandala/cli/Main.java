@@ -89,7 +89,18 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] arguments) {
-    System.exit(commandLine(arguments).execute(arguments));
+    exit(commandLine(arguments).execute(arguments));
+  }
+
+  /**
+   * An exiting JVM waits 0.3 s for threads in system calls. A closed Kubernetes client leaves one
+   * there, and offers no way to end it.
+   */
+  public static void exit(int code) {
+    Thread.getAllStackTraces().keySet().stream()
+        .filter(thread -> thread.getName().endsWith("-SelectorManager"))
+        .forEach(Thread::interrupt);
+    System.exit(code);
   }
 
   public static CommandLine commandLine(String... arguments) {

@@ -12,7 +12,7 @@ public final class CheckoutMain {
   private CheckoutMain() {}
 
   public static void main(String[] arguments) {
-    System.exit(commandLine(arguments).execute(arguments));
+    Main.exit(commandLine(arguments).execute(arguments));
   }
 
   public static CommandLine commandLine(String... arguments) {
