@@ -55,6 +55,8 @@ class FrontendIT {
   void filesAreServedAsBrowsersLikeThem() throws Exception {
     assertThat(get("/users/7").body()).isEqualTo("<h1>first</h1>");
     assertThat(get("/gone.js").statusCode()).isEqualTo(404);
+    assertThat(send("/assets/gone.js", "Accept", "text/html,*/*;q=0.8").statusCode())
+        .isEqualTo(404);
     assertThat(send("/users/j.smith", "Accept", "text/html,*/*;q=0.8").body())
         .isEqualTo("<h1>first</h1>");
     assertThat(get("/.notes").statusCode()).isEqualTo(404);
