@@ -51,7 +51,13 @@ function provider(found) {
     apiKey: "${OPENAI_API_KEY}",
     api: "openai-completions",
     timeoutSeconds: 600,
-    models: found.map(({ id, context_window: contextWindow }) => ({ id, name: id, input: ["text"], contextWindow })),
+    models: found.map(({ id, context_window: contextWindow }) => ({
+      id,
+      name: id,
+      input: ["text"],
+      contextWindow,
+      compat: { supportsUsageInStreaming: true },
+    })),
   };
 }
 
