@@ -96,6 +96,7 @@ pack_command_line() {
 pack_everything() {
   add_sources
   add_images "$images"
+  "$HERE/list-components.sh" "$stage/images" "$JDK" "$stage"/tools/{p2p,helm} >"$out/mandala-$version-system.cdx.json"
   pack "$stage/charts/mandala" mandala | gzip -n >"$out/mandala-chart-$version.tgz"
   pack "$stage" "mandala-$version" >"$out/mandala-$version-linux-x64.tar" # most of it is compressed already
 }
