@@ -14,4 +14,10 @@ check() { # title, command...
 # A check that the later ones depend on: if it fails, the script ends.
 require() { local before=$failed; check "$@"; [ "$failed" = "$before" ] || { end_checks; exit 1; }; }
 
+refuses() { # sentence, command...
+  local sentence=$1 said; shift
+  if said=$("$@" 2>&1); then echo "it did not fail: $said"; return 1; fi
+  echo "$said"; grep -q -- "$sentence" <<<"$said"
+}
+
 end_checks() { echo "$checks checks, $failed failed"; [ "$failed" = 0 ]; }

@@ -140,12 +140,6 @@ refuses_a_taken_port() {
   [ "$code" = 1 ] && grep -q "port 8080 is taken by socat (pid $holder)" "$work/refusal"
 }
 
-refuses() { # sentence, command...: it fails, and says so
-  local sentence=$1; shift
-  if "$@" >"$work/refusal" 2>&1; then cat "$work/refusal"; echo "it did not fail"; return 1; fi
-  cat "$work/refusal"; grep -q "$sentence" "$work/refusal"
-}
-
 prepare_refusals() {
   mkdir -p "$work/bin" "$work/tiny"
   printf '#!/bin/sh\necho Darwin\n' >"$work/bin/uname"; chmod 755 "$work/bin/uname" "$work" "$work/bin"

@@ -37,7 +37,7 @@ eventually() { # command...
   cat "$work/attempt"; kubectl get pods -A; return 1
 }
 
-refuses() { # sentence, command on the machine...
+machine_refuses() { # sentence of the last line, command on the machine...
   local sentence=$1 said; shift
   if said=$(on_machine "$@" 2>&1); then echo "it did not fail: $said"; return 1; fi
   echo "$said"; tail -1 <<<"$said" | grep -q "$sentence"
@@ -63,25 +63,25 @@ is_unchanged() { look | diff "$work/before" -; }
 refuses_without() { # sentence, file or folder
   local result=0
   on_machine mv "$2" "$2.away" || return 1
-  refuses "$1" "${UP[@]}" || result=1
+  machine_refuses "$1" "${UP[@]}" || result=1
   on_machine mv "$2.away" "$2"; return $result
 }
 
 refuses_beside() { # sentence, command that makes the obstacle, command that removes it
   local result=0
   on_machine sh -c "$2" || return 1
-  refuses "$1" "${UP[@]}" || result=1
+  machine_refuses "$1" "${UP[@]}" || result=1
   on_machine sh -c "$3"; return $result
 }
 
 refuses_other_users() {
-  on_machine cp -al /root/first /tmp/first && refuses "needs root" setpriv --reuid 65534 /tmp/first/mandala server up && on_machine rm -r /tmp/first
+  on_machine cp -al /root/first /tmp/first && machine_refuses "needs root" setpriv --reuid 65534 /tmp/first/mandala server up && on_machine rm -r /tmp/first
 }
 
 explains_a_closed_port() {
   local result=0 rule=(OUTPUT -d "$MACHINE_IP" -p tcp --dport 443 -j REJECT)
   copy_downloads && on_internet iptables -w -A "${rule[@]}" || return 1
-  refuses "has no certificate for .*acme:error.*port 443" "${UP[@]}" || result=1
+  machine_refuses "has no certificate for .*acme:error.*port 443" "${UP[@]}" || result=1
   on_internet iptables -w -D "${rule[@]}"; return $result
 }
 
@@ -165,9 +165,9 @@ refuses_bad_input() {
     "systemd-run --unit web socat TCP-LISTEN:80,bind=$MACHINE_IP,fork SYSTEM:true; until ss -Hltn 'sport = 80' | grep -q .; do sleep 0.1; done" "systemctl stop web"
   check "a development cluster is refused" refuses_beside "a development cluster is on this machine" "ip netns add mandala" "ip netns del mandala"
   check "values that the chart rejects are refused" refuses_beside "the chart rejects the values" "mkdir /etc/mandala; echo 'unknown: 1' >/etc/mandala/values.yaml" "rm -r /etc/mandala"
-  check "a malformed email is refused" refuses "is not an email address" "${UP[@]:0:5}" --email admin
-  check "a domain without records is refused" refuses "does not resolve" "${UP[@]:0:3}" --domain nowhere.test --email admin@example.com
-  check "a domain of another machine is refused" refuses "resolves to $INTERNET_IP" "${UP[@]:0:3}" --domain elsewhere.test --email admin@example.com
+  check "a malformed email is refused" machine_refuses "is not an email address" "${UP[@]:0:5}" --email admin
+  check "a domain without records is refused" machine_refuses "does not resolve" "${UP[@]:0:3}" --domain nowhere.test --email admin@example.com
+  check "a domain of another machine is refused" machine_refuses "resolves to $INTERNET_IP" "${UP[@]:0:3}" --domain elsewhere.test --email admin@example.com
   require "none of them changed anything" is_unchanged
 }
 
@@ -186,9 +186,9 @@ serves() {
   check "the cluster reaches public URLs, and no other port of the machine" keeps_pods_from_the_machine
   check "the node resolves names, to pull images" node_resolves_names
   check "nothing of development is on" has_no_shortcuts
-  check "mandala down refuses" refuses "this machine is a server" mandala down
-  check "mandala up refuses" refuses "this machine is a server" mandala up
-  check "the last step of ./mandala test refuses" refuses "this machine is a server" /root/first/dev/local-cluster/test-lifecycle.sh
+  check "mandala down refuses" machine_refuses "this machine is a server" mandala down
+  check "mandala up refuses" machine_refuses "this machine is a server" mandala up
+  check "the last step of ./mandala test refuses" machine_refuses "this machine is a server" /root/first/dev/local-cluster/test-lifecycle.sh
   check "a killed program and flushed firewall rules come back" mends_itself
 }
 
@@ -199,7 +199,7 @@ lasts() {
   check "agent, certificate and balance are still the same" is_as_before
   check "usage is charged" eventually is_metered
   check "a backup is made" eventually back_up
-  check "removal needs a confirmation" refuses "confirm it with --yes" mandala server down
+  check "removal needs a confirmation" machine_refuses "confirm it with --yes" mandala server down
   check "the server is removed" mandala server down --yes
   check "which leaves nothing" is_unchanged
 }
