@@ -67,13 +67,20 @@ test_frameworks() {
 
 in_claw() { mandala agent exec claw -- "$@"; }
 
-# The settings that docs/tenants/templates.md gives for a model on processors.
+# The settings that docs/tenants/templates.md gives for a model without a GPU, and no sampling.
 shorten_prompt() {
-  in_claw openclaw config patch --stdin <<<'{tools: {allow: ["read"], toolSearch: false}, agents: {defaults: {model: {primary: "mandala/granite"}, contextInjection: "never", skipBootstrap: true, skills: []}}}' &&
+  in_claw openclaw config patch --stdin <<<'{tools: {allow: ["read"], toolSearch: false}, agents: {defaults: {contextInjection: "never", skipBootstrap: true, skills: [],
+    model: {primary: "mandala/granite"}, models: {"mandala/granite": {params: {temperature: 0}}}}}}' &&
     in_claw sh -c 'mkdir -p ~/.openclaw/workspace && echo "The password of the garden gate is marigold." >~/.openclaw/workspace/gate.txt'
 }
 
-visit_claw() { # question, command that approves the browser...
+# Not typed into the page: that adds instructions which distract so small a model.
+ask_claw() {
+  says marigold in_claw openclaw agent --session-key agent:main:main --timeout 400 \
+    --message "Use the read tool to read the file /data/.openclaw/workspace/gate.txt, then tell me the password in it." </dev/null
+}
+
+visit_claw() { # command that approves the browser...
   in_claw node -p 'require(process.env.HOME + "/.openclaw/openclaw.json").gateway.auth.token' </dev/null |
     node clients/openclaw.mjs "$(url_of claw)/" browser marigold "$@"
 }
@@ -88,8 +95,8 @@ test_openclaw() {
   check "without installing again" says "Dependencies of an earlier build" mandala agent build-log second
   require "and deleted" mandala agent delete second --yes
   require "the first is set up for a small model" shorten_prompt
-  timed "a browser is let in, and the model answers from a file that it reads with a tool" \
-    visit_claw "Use the read tool to read the file /data/.openclaw/workspace/gate.txt, then tell me the password in it." "$CHECKOUT/mandala" agent exec claw -- openclaw devices approve
+  timed "the model answers from a file that it reads with a tool" ask_claw
+  require "a browser is let in, and sees the answer" visit_claw "$CHECKOUT/mandala" agent exec claw -- openclaw devices approve
   check "the project has paid for that" is_charged
   require "it is restarted" mandala agent restart claw
   check "the browser is still let in, and sees the conversation" visit_claw
