@@ -8,7 +8,6 @@ for part in lib settings checks; do
   . "$CHECKOUT/dev/local-cluster/$part.sh"
 done
 export KUBECONFIG=$KUBECONFIG_FILE MANDALA_PROJECT=agents-$$ CHROMIUM=${CHROMIUM:-/usr/bin/chromium}
-work=$(mktemp -d); cd "$work"
 has_model=""
 
 mandala() { "$CHECKOUT/mandala" "$@"; }
@@ -122,7 +121,8 @@ test_n8n() {
 
 parts=("$@"); [ "$#" -gt 0 ] || parts=(mcp frameworks openclaw n8n)
 for part in "${parts[@]}"; do declare -F "test_$part" >/dev/null || die "there is no part '$part': name mcp, frameworks, openclaw or n8n"; done
-trap 'clean_up >/dev/null 2>&1' EXIT
+work=$(mktemp -d); trap 'clean_up >/dev/null 2>&1' EXIT
+cd "$work"
 require "the clients are installed, and a project is made" prepare
 for part in "${parts[@]}"; do "test_$part"; done
 end_checks
