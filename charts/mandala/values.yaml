@@ -588,7 +588,7 @@ bridge:
     trustedProxies: []
     # Timeout for bodies, except uploads.
     bodyTime: 60s
-    # Time accepting requests during shutdown.
+    # Shutdown accepts requests until none came for this long, up to three times as long.
     drain: 5s
     # Time to finish them afterward.
     grace: 25s
@@ -800,7 +800,7 @@ gateway:
     mostConnections: 4096
     # Keep above the proxy's (Traefik 90s, nginx 60s).
     idleTimeout: 3m
-    # Time accepting requests during shutdown.
+    # Shutdown accepts requests until none came for this long, up to three times as long.
     drain: 5s
     # Time to finish them afterward.
     grace: 25s

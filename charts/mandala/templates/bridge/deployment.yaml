@@ -36,7 +36,7 @@ spec:
       serviceAccountName: mandala-bridge
       automountServiceAccountToken: true
       enableServiceLinks: false
-      # More than bridge.http.drain and grace together, as they are by default.
+      # More than three times bridge.http.drain plus grace, as they are by default.
       terminationGracePeriodSeconds: 45
       {{- include "mandala.pullSecrets" . | nindent 6 }}
       priorityClassName: {{ include "mandala.priorityClass" . }}

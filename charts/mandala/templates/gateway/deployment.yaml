@@ -40,7 +40,7 @@ spec:
       automountServiceAccountToken: false
       {{- end }}
       enableServiceLinks: false
-      # More than gateway.http.drain and grace together, as they are by default.
+      # More than three times gateway.http.drain plus grace, as they are by default.
       terminationGracePeriodSeconds: 45
       {{- include "mandala.pullSecrets" . | nindent 6 }}
       priorityClassName: {{ include "mandala.priorityClass" . }}

@@ -233,7 +233,7 @@ public record BridgeConfig(
         in.duration(
             "http.drain",
             Duration.ofSeconds(5),
-            "how long new requests are accepted after shutdown begins"),
+            "time without requests that shutdown waits for, at most three times as long"),
         in.duration(
             "http.grace",
             Duration.ofSeconds(25),

@@ -269,7 +269,7 @@ public record GatewayConfig(
         in.duration(
             "http.drain",
             Duration.ofSeconds(5),
-            "how long new requests are still accepted during shutdown"),
+            "time without requests that shutdown waits for, at most three times as long"),
         in.duration(
             "http.grace",
             Duration.ofSeconds(25),

@@ -54,7 +54,7 @@ public final class HttpServer implements AutoCloseable {
   private final TrustedProxies proxies;
   private final ReadDeadline deadline;
   private final WebServer server;
-  private volatile boolean draining;
+  private final Drain drain;
 
   /** For a handler that returns its reply. */
   public static HttpServer start(HttpSettings settings, Function<IncomingRequest, Reply> handler) {
@@ -81,6 +81,7 @@ public final class HttpServer implements AutoCloseable {
       WebServerConfig.Builder builder, HttpSettings settings, Consumer<Exchange> handler) {
     this.settings = settings;
     this.handler = handler;
+    drain = new Drain(settings.drain());
     commonHeaders = settings.forBrowsers() ? CORS : List.of();
     proxies = new TrustedProxies(settings.trustedProxies());
     var http1 =
@@ -124,16 +125,21 @@ public final class HttpServer implements AutoCloseable {
     connection.clock().headersReceived();
     commonHeaders.forEach(response::header);
     var exchange = new Exchange(request, response, connection.reader(), settings, proxies);
-    if (draining || request.headers().containsToken(HeaderValues.CONNECTION_CLOSE)) {
-      exchange.closeAfterReply();
-    }
+    drain.requestArrived();
+    // Decided with the reply's headers: closing unannounced loses the client's next request.
+    response.beforeSend(
+        () -> {
+          if (drain.hasBegun() || request.headers().containsToken(HeaderValues.CONNECTION_CLOSE)) {
+            exchange.closeAfterReply();
+          }
+        });
     try {
       handle(exchange);
       exchange.finish();
     } catch (IOException | UncheckedIOException | ServerConnectionException e) {
       throw new CloseConnectionException("the client disconnected", e);
     }
-    if (exchange.isLast() || draining) {
+    if (exchange.isLast()) {
       if (exchange.isStreaming()) {
         // Helidon would send the last chunk only after this method has returned.
         ((RoutingResponse) response).commit();
@@ -179,9 +185,8 @@ public final class HttpServer implements AutoCloseable {
    */
   @Override
   public void close() {
-    draining = true;
     try {
-      Thread.sleep(settings.drain());
+      drain.run();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

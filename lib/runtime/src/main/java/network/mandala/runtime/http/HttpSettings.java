@@ -15,7 +15,7 @@ import java.util.List;
  *     requests into closed connections
  * @param trustedProxies CIDR blocks whose X-Forwarded-For is trusted
  * @param forBrowsers allow any origin (CORS), and queries that browsers send but RFC 3986 forbids
- * @param drain how long new requests are accepted after shutdown begins
+ * @param drain the time without requests that shutdown waits for; see {@link Drain}
  * @param grace how long accepted requests may then take
  */
 public record HttpSettings(
