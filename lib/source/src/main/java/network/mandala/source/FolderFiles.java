@@ -23,6 +23,9 @@ import java.util.TreeSet;
 /** A folder on a disk. Its names are read once, its files when they are asked for. */
 public final class FolderFiles implements SourceFiles {
   private static final long MOST_BYTES = 1 << 20;
+  private static final long MOST_LOCK_FILE_BYTES = 16 << 20;
+  private static final Set<String> LOCK_FILES =
+      Set.of("package-lock.json", "pnpm-lock.yaml", "yarn.lock");
 
   /** What tools make again wherever the program is installed. */
   private static final Set<String> MADE =
@@ -80,7 +83,7 @@ public final class FolderFiles implements SourceFiles {
       Path file = folder.resolve(path).normalize();
       if (!Files.isRegularFile(file)
           || !file.toRealPath().startsWith(folder)
-          || Files.size(file) > MOST_BYTES) {
+          || Files.size(file) > limitBytes(file)) {
         return Optional.empty();
       }
       return decode(Files.readAllBytes(file));
@@ -89,6 +92,10 @@ public final class FolderFiles implements SourceFiles {
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read " + path, e);
     }
+  }
+
+  private static long limitBytes(Path file) {
+    return LOCK_FILES.contains(file.getFileName().toString()) ? MOST_LOCK_FILE_BYTES : MOST_BYTES;
   }
 
   /** Editors of Windows save UTF-16 and put a mark at the beginning. */

@@ -16,7 +16,8 @@ public interface SourceFiles {
 
   /**
    * The text of a file, without a byte order mark and with "\n" as the end of lines, in whatever
-   * encoding an editor saved it. Empty: it is not there, is no text, or is larger than 1 MiB.
+   * encoding an editor saved it. Empty: it is not there, is no text, or is larger than 1 MiB (a
+   * lock file of Node.js: 16 MiB).
    */
   Optional<String> text(String path);
 

@@ -72,12 +72,13 @@ record BuildSteps(
                 .text(".npmrc")
                 .filter(text -> text.contains("engine-strict=true"))
                 .isPresent();
-    String version = NodeVersion.of(project, request).chosen().value();
     return isStrict
         && project
             .json()
             .text("engines", "node")
-            .filter(range -> !NodeVersion.isIn(range, version))
+            .filter(
+                range ->
+                    !NodeVersion.isIn(range, NodeVersion.of(project, request).chosen().value()))
             .isPresent();
   }
 

@@ -45,8 +45,10 @@ record NodeVersion(Found<String> chosen, List<String> notes) {
   private static final Pattern NUMBER = Pattern.compile("(\\d+)(?:\\.(\\d+))?(?:\\.(\\d+))?");
 
   static NodeVersion of(Project project, PlanRequest request) {
+    var engines = DependencyEngines.of(project);
     if (request.version().isPresent()) {
-      return choose(request.version().get());
+      var wish = request.version().get();
+      return choose(wish).raisedFor(engines, wish.value());
     }
     var wishes = wishes(project);
     var unreadable =
@@ -57,9 +59,37 @@ record NodeVersion(Found<String> chosen, List<String> notes) {
                     "%s names no version of Node.js: \"%s\".".formatted(wish.from(), wish.value()))
             .toList();
     if (unreadable.size() < wishes.size()) {
-      return choose(wishes.get(unreadable.size())).with(unreadable);
+      var wish = wishes.get(unreadable.size());
+      return choose(wish).raisedFor(engines, wish.value()).with(unreadable);
     }
-    return new NodeVersion(new Found<>(Language.NODE.usualVersion(), Found.DEFAULT), unreadable);
+    return new NodeVersion(new Found<>(Language.NODE.usualVersion(), Found.DEFAULT), unreadable)
+        .raisedFor(engines, "*");
+  }
+
+  /**
+   * The oldest version within {@code allowed} that is new enough for the dependencies, or else a
+   * note. Upper bounds are ignored: old packages have stale ones.
+   */
+  private NodeVersion raisedFor(List<Found<String>> engines, String allowed) {
+    var newer = SERVED.subList(SERVED.indexOf(chosen.value()) + 1, SERVED.size());
+    var unmet =
+        engines.stream()
+            .filter(range -> !isIn(range.value(), chosen.value()))
+            .filter(range -> newer.stream().anyMatch(major -> isIn(range.value(), major)))
+            .toList();
+    if (unmet.isEmpty()) {
+      return this;
+    }
+    var first = unmet.getFirst();
+    var note =
+        "%s needs Node.js %s, but runs with %s: change the version if it fails."
+            .formatted(first.from(), first.value(), chosen);
+    return newer.stream()
+        .filter(major -> isIn(allowed, major))
+        .filter(major -> unmet.stream().allMatch(range -> isIn(range.value(), major)))
+        .findFirst()
+        .map(major -> new NodeVersion(new Found<>(major, DependencyEngines.LOCK_FILE), notes))
+        .orElseGet(() -> with(List.of(note)));
   }
 
   private NodeVersion with(List<String> more) {

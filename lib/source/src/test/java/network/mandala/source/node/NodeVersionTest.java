@@ -5,6 +5,7 @@ import static network.mandala.source.node.Plans.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import network.mandala.source.BuildPlan;
 import network.mandala.source.Found;
 import network.mandala.source.PlanRefused;
 import network.mandala.source.PlanRequest;
@@ -69,6 +70,57 @@ class NodeVersionTest {
     assertThat(
             plan(engines, "index.js", "", ".tool-versions", asdf, ".nvmrc", "# ours\n25").version())
         .contains(new Found<>("25", ".nvmrc"));
+  }
+
+  @ParameterizedTest(name = "{0} in a folder for {1}")
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "^24;                   '';    24; package-lock.json",
+        ">=24.16.0;             >=18;  24; package-lock.json",
+        "^20.19.0 || >=22.12.0; '';    22; the default",
+        ">=0.10 <=12;           '';    22; the default",
+        "^20;                   '';    22; the default",
+        "nonsense;              '';    22; the default",
+        ">=24;                  >=24;  26; package.json",
+      })
+  void aDependencyRaisesTheVersionAsFarAsItNeeds(
+      String needed, String wish, String major, String from) {
+    var plan = planWithDependency(needed, wish);
+    assertThat(plan.version()).contains(new Found<>(major, from));
+    assertThat(plan.notes()).isEmpty();
+  }
+
+  @Test
+  void aVersionThatIsTooOldForADependencyIsKeptAndTold() {
+    var plan = planWithDependency("^24", "20.x");
+    assertThat(plan.version()).contains(new Found<>("20", "package.json"));
+    assertThat(plan.notes())
+        .containsExactly(
+            "flows needs Node.js ^24, but runs with 20 (package.json): change the version if it"
+                + " fails.");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "<<<<<<< HEAD", "[]", "{\"lockfileVersion\": 1}"})
+  void aLockFileThatSaysNothingLeavesTheDefault(String lock) {
+    var plan = plan("{'dependencies':{'flows':'3'}}", "index.js", "", "package-lock.json", lock);
+    assertThat(plan.version()).contains(new Found<>("22", Found.DEFAULT));
+  }
+
+  private static BuildPlan planWithDependency(String needed, String wish) {
+    var lock =
+        """
+        {"lockfileVersion": 3, "packages": {
+          "node_modules/flows": {"version": "3.1.4", "engines": {"node": "%s"}},
+          "node_modules/indirect": {"version": "1.0.0", "engines": {"node": ">=26"}}}}
+        """;
+    return plan(
+        "{'dependencies':{'flows':'3'},'engines':{'node':'" + wish + "'}}",
+        "index.js",
+        "",
+        "package-lock.json",
+        lock.formatted(needed));
   }
 
   @Test
