@@ -99,7 +99,7 @@ final class ServiceReader {
 
   /** Which image is run: the one given, AGIdentity's, that of a Dockerfile, or the runtime's. */
   private void program(Section agent, String type, String image, Map<String, Object> fields) {
-    var runtime = agent.word("runtime", RUNTIMES).orElse("node");
+    var runtime = agent.word("runtime", RUNTIMES).orElse("");
     var dockerfile = path(agent, "dockerfile").orElse("");
     var context = path(agent, "buildContext").orElse("");
     if (!image.isEmpty()) {
@@ -139,7 +139,9 @@ final class ServiceReader {
       fields.put("runtime", DOCKER);
       dockerfile(agent, dockerfile, context, build);
     } else {
-      fields.put("runtime", runtime);
+      var entry = (String) build.getOrDefault("entry", "");
+      fields.put(
+          "runtime", runtime.isEmpty() ? DefaultRuntime.of(source, context, entry) : runtime);
     }
     if (!build.isEmpty()) {
       fields.put("build", build);
