@@ -47,6 +47,21 @@ final class AgentProgress {
         : progress;
   }
 
+  /** Why an agent is not ready, if only its tenant can mend that. */
+  static Optional<String> whyNotReady(Agent agent) {
+    return Optional.ofNullable(agent)
+        .map(Agent::getStatus)
+        .flatMap(status -> StatusConditions.find(status.conditions(), "Ready"))
+        .flatMap(AgentProgress::problem);
+  }
+
+  private static Optional<String> problem(Condition condition) {
+    return "False".equals(condition.getStatus()) && AgentReason.needsTenant(condition.getReason())
+        ? Optional.of(
+            condition.getReason() + ": " + FieldOptions.named(StatusConditions.describe(condition)))
+        : Optional.empty();
+  }
+
   private static boolean isObserved(Agent agent, long generation) {
     var status = agent.getStatus();
     return status != null
@@ -70,18 +85,9 @@ final class AgentProgress {
     if (built.isPresent() && "Unknown".equals(built.get().getStatus())) {
       return new Progress.Underway(StatusConditions.describe(built.get()));
     }
-    Optional<Condition> stuck =
-        conditions.stream()
-            .filter(
-                condition ->
-                    "False".equals(condition.getStatus())
-                        && AgentReason.needsTenant(condition.getReason()))
-            .findFirst();
+    var stuck = conditions.stream().flatMap(condition -> problem(condition).stream()).findFirst();
     if (stuck.isPresent()) {
-      return new Progress.Stuck(
-          stuck.get().getReason()
-              + ": "
-              + FieldOptions.named(StatusConditions.describe(stuck.get())));
+      return new Progress.Stuck(stuck.get());
     }
     // An agent answers, and so is ready, while its pods are being replaced.
     boolean rollingOut =

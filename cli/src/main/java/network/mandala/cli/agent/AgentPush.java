@@ -96,7 +96,8 @@ public final class AgentPush {
     /** Where nobody has decided it, the packages of a web server do. */
     boolean needsSessionAffinity(SourceFolder source) {
       return wanted.manifest() == null
-          && wanted.run(earlier).equals(RunChoice.NONE)
+          && wanted.run(earlier).schedule() == null
+          && wanted.run(earlier).sessionAffinity() == null
           && (before == null || before.getSpec().scaling().sessionAffinity() == null)
           && !Optional.ofNullable(wanted.program(earlier).ports())
               .or(() -> RequestedAgent.plannedPorts(plan))
@@ -132,7 +133,7 @@ public final class AgentPush {
             : null;
     var spec = wanted.spec(artifact, earlier, planned.plan());
     if (planned.needsSessionAffinity(source)) {
-      new RunChoice(null, true).putInSpec(spec);
+      new RunChoice(null, true, null).putInSpec(spec);
     }
     var writer = new AgentWriter(client, FieldManager.CLI, Namespaces.ofProject(project));
     var stored = writer.storeSecrets(project, wanted.givenSecrets());
@@ -184,7 +185,7 @@ public final class AgentPush {
     var ready =
         new ResourceWaiter(console)
             .follow(resource, agent -> AgentProgress.of(agent, generation), timeout);
-    new UrlProbe(console).probe(ready.getStatus());
+    new UrlProbe(console).probe(ready.getStatus(), resource::get);
     return ready;
   }
 }

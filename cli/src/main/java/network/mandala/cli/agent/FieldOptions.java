@@ -18,7 +18,11 @@ final class FieldOptions {
 
   /** The message with the option behind each field that has one. */
   static String named(String message) {
-    String text = message.replace("set spec.ports to []", "push it with --no-port");
+    String text =
+        message
+            .replace("set spec.ports to []", "push it with --no-port")
+            .replace(
+                "Raise spec.resources.memoryLimit", "Raise spec.resources.memoryLimit (--memory)");
     for (var setting : SETTINGS) {
       text =
           text.replaceAll(

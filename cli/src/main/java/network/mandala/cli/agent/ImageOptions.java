@@ -21,16 +21,10 @@ final class ImageOptions {
       description = "With --image: the folder to keep on a persistent volume.")
   private String volume;
 
-  @Option(
-      names = "--memory",
-      paramLabel = "BYTES",
-      description = "With --image: memory, such as 1Gi (default: at most 512Mi).")
-  private String memory;
-
   boolean isGiven() {
-    if (image == null && (volume != null || memory != null)) {
+    if (image == null && volume != null) {
       throw new Failure(
-          "--volume and --memory need --image: a folder has storage and resources in its agent-manifest.json");
+          "--volume needs --image: a folder has its storage in its agent-manifest.json");
     }
     return image != null;
   }
@@ -70,9 +64,6 @@ final class ImageOptions {
         "it names user %d, ports %s and volumes %s"
             .formatted(settings.user(), settings.ports(), settings.volumes()));
     var manifest = named.manifest(agent, settings, program, before);
-    if (memory != null) {
-      manifest.putObject("resources").put("memory", memory);
-    }
     if (!manifest.has("storage")) {
       console.progress("files are lost at each restart; --volume FOLDER keeps a folder");
     }

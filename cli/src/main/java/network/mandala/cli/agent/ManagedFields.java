@@ -63,7 +63,8 @@ record ManagedFields(
     var all = RunChoice.of(agent.getSpec());
     return new RunChoice(
         ours.containsKey("f:schedule") ? all.schedule() : null,
-        child(ours, "f:scaling").containsKey("f:sessionAffinity") ? all.sessionAffinity() : null);
+        child(ours, "f:scaling").containsKey("f:sessionAffinity") ? all.sessionAffinity() : null,
+        child(ours, "f:resources").containsKey("f:memory") ? all.memory() : null);
   }
 
   /** Without the variables that came from a manifest. */

@@ -27,8 +27,9 @@ record PushFlags(
     unset = Set.copyOf(unset);
   }
 
-  /** The same variables and models for another program. */
+  /** The same variables, models and memory for another program. */
   PushFlags about(ProgramChoice other) {
-    return new PushFlags(other, environment, secrets, unset, models, RunChoice.NONE);
+    return new PushFlags(
+        other, environment, secrets, unset, models, new RunChoice(null, null, run.memory()));
   }
 }

@@ -54,7 +54,7 @@ final class RemoteAgents implements AgentBackend {
       }
       var agent = get(id, item.name());
       if (request.timeout() != null) {
-        new UrlProbe(console).probe(agent.getStatus());
+        new UrlProbe(console).probe(agent.getStatus(), () -> get(id, item.name()));
       }
       pushed.add(agent);
     }

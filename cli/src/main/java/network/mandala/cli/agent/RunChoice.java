@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import network.mandala.crds.agent.AgentSpec;
+import network.mandala.crds.agent.Resources;
 import network.mandala.crds.agent.Schedule;
 import network.mandala.crds.agent.SessionAffinity;
 
@@ -12,15 +13,18 @@ import network.mandala.crds.agent.SessionAffinity;
  * What a person says about how an agent runs. Null: they say nothing.
  *
  * @param schedule its fields; empty: it keeps running
+ * @param memory requested for each pod; it replaces a manifest's limit too
  */
-record RunChoice(Map<String, String> schedule, Boolean sessionAffinity) {
-  static final RunChoice NONE = new RunChoice(null, null);
+record RunChoice(Map<String, String> schedule, Boolean sessionAffinity, String memory) {
+  static final RunChoice NONE = new RunChoice(null, null, null);
 
   static RunChoice of(AgentSpec spec) {
     var affinity = spec.scaling().sessionAffinity();
+    var memory = spec.resources().memory();
     return new RunChoice(
         spec.schedule() == null ? null : fields(spec.schedule()),
-        affinity == null ? null : affinity == SessionAffinity.VISITOR);
+        affinity == null ? null : affinity == SessionAffinity.VISITOR,
+        memory.equals(Resources.standard().memory()) ? null : memory);
   }
 
   static Map<String, String> fields(Schedule schedule) {
@@ -34,14 +38,18 @@ record RunChoice(Map<String, String> schedule, Boolean sessionAffinity) {
   RunChoice or(RunChoice other) {
     return new RunChoice(
         schedule == null ? other.schedule : schedule,
-        sessionAffinity == null ? other.sessionAffinity : sessionAffinity);
+        sessionAffinity == null ? other.sessionAffinity : sessionAffinity,
+        memory == null ? other.memory : memory);
   }
 
   void putInSpec(Map<String, Object> spec) {
-    var scaling = new LinkedHashMap<Object, Object>();
-    if (spec.get("scaling") instanceof Map<?, ?> given) {
-      scaling.putAll(given);
+    if (memory != null) {
+      var resources = copyOf(spec.get("resources"));
+      resources.put("memory", memory);
+      resources.remove("memoryLimit");
+      spec.put("resources", resources);
     }
+    var scaling = copyOf(spec.get("scaling"));
     if (isScheduled()) {
       spec.put("schedule", schedule);
       scaling.replace("max", 1);
@@ -59,7 +67,14 @@ record RunChoice(Map<String, String> schedule, Boolean sessionAffinity) {
     }
   }
 
+  private static Map<Object, Object> copyOf(Object section) {
+    return new LinkedHashMap<>(section instanceof Map<?, ?> given ? given : Map.of());
+  }
+
   void putInManifest(ObjectNode service) {
+    if (memory != null) {
+      service.withObjectProperty("resources").put("memory", memory).remove("memoryLimit");
+    }
     if (isScheduled()) {
       schedule.forEach(service.putObject("schedule")::put);
       service.remove(List.of("healthCheck", "maxPods"));

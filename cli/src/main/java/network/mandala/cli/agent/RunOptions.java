@@ -5,7 +5,7 @@ import network.mandala.cli.console.Failure;
 import network.mandala.crds.agent.Schedule;
 import picocli.CommandLine.Option;
 
-/** Options about when an agent runs and which pod a visitor reaches. */
+/** Options about when an agent runs, its memory, and which pod a visitor reaches. */
 final class RunOptions {
   @Option(
       names = "--schedule",
@@ -29,17 +29,23 @@ final class RunOptions {
           "Send each visitor to the same pod. Default: on if its packages keep sessions in memory.")
   private Boolean sessionAffinity;
 
+  @Option(
+      names = "--memory",
+      paramLabel = "BYTES",
+      description = "Memory of each pod, such as 1Gi (default: at most 512Mi).")
+  private String memory;
+
   RunChoice choice() {
     if (cron == null) {
       if (timeZone != null) {
         throw new Failure("--time-zone needs a schedule: add --schedule CRON");
       }
-      return new RunChoice(noSchedule ? Map.of() : null, sessionAffinity);
+      return new RunChoice(noSchedule ? Map.of() : null, sessionAffinity, memory);
     }
     if (noSchedule) {
       throw new Failure("--schedule and --no-schedule exclude each other: leave one out");
     }
     return new RunChoice(
-        RunChoice.fields(new Schedule(cron.strip(), timeZone, null)), sessionAffinity);
+        RunChoice.fields(new Schedule(cron.strip(), timeZone, null)), sessionAffinity, memory);
   }
 }

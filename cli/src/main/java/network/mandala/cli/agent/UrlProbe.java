@@ -9,14 +9,18 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Supplier;
 import network.mandala.cli.console.Console;
+import network.mandala.cli.console.Failure;
+import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentStatus;
 import network.mandala.http.HttpClients;
 
 /**
  * Probes an Agent's URL until the ingress controller has its route: it learns of a new route a
- * moment after the Agent is ready. Only a courtesy: the Agent is ready anyway, and a caller outside
- * the provider's network may not reach the URL at all.
+ * moment after the Agent is ready. A URL that stays silent is a failure only if the program has
+ * crashed meanwhile: a caller outside the provider's network may not reach it at all.
  */
 final class UrlProbe {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -31,17 +35,21 @@ final class UrlProbe {
     this.console = console;
   }
 
-  /** At the URL of an agent, if it has a port, and at its frontend's if it has one. */
-  void probe(AgentStatus status) {
+  /**
+   * At the URL of an agent, if it has a port, and at its frontend's if it has one.
+   *
+   * @param current reads the agent again
+   */
+  void probe(AgentStatus status, Supplier<Agent> current) {
     if (status.url() != null) {
-      probe(status.url());
+      probe(status.url(), current);
     }
     if (status.frontendUrl() != null) {
-      probe(status.frontendUrl());
+      probe(status.frontendUrl(), current);
     }
   }
 
-  private void probe(String url) {
+  private void probe(String url, Supplier<Agent> current) {
     var uri = URI.create(url);
     var end = Instant.now().plus(TIMEOUT);
     UrlCheckResult last = new UrlCheckResult.Silence("it was not asked");
@@ -55,6 +63,11 @@ final class UrlProbe {
           break;
         }
         Thread.sleep(PAUSE);
+      }
+      var crash =
+          last.isOver() ? Optional.<String>empty() : AgentProgress.whyNotReady(current.get());
+      if (crash.isPresent()) {
+        throw new Failure(crash.get());
       }
       last.advice(url).ifPresent(console::progress);
     } catch (InterruptedException e) {

@@ -56,7 +56,7 @@ class RemoteManifestTest {
   @Test
   void aBotIsSentWithoutAPortAndWithItsSchedule() throws IOException {
     Files.writeString(folder.resolve("package.json"), "{\"dependencies\": {\"telegraf\": \"4\"}}");
-    var run = new RunChoice(Map.of("cron", "@daily"), null);
+    var run = new RunChoice(Map.of("cron", "@daily"), null, null);
 
     var read =
         read(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
+import network.mandala.http.Json;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -23,12 +24,27 @@ class RunOptionsTest {
 
   @Test
   void whatWasSaidStaysUntilItIsTakenBack() {
-    var earlier = choice("--schedule", "@daily", "--session-affinity");
+    var earlier = choice("--schedule", "@daily", "--session-affinity", "--memory", "1Gi");
 
     assertThat(earlier.sessionAffinity()).isTrue();
     assertThat(choice().or(earlier)).isEqualTo(earlier);
     assertThat(choice("--no-schedule", "--no-session-affinity").or(earlier))
-        .isEqualTo(new RunChoice(Map.of(), false));
+        .isEqualTo(new RunChoice(Map.of(), false, "1Gi"));
+  }
+
+  @Test
+  void memoryReplacesTheRequestAndTheLimitOfAManifest() {
+    var resources = "resources: {cpu: 200m, memory: 256Mi, memoryLimit: 1Gi}";
+    var spec = Manifests.read("agent: {}", resources).services().getFirst().fields("a");
+    var manifest = Json.object();
+    manifest.putObject("resources").put("cpu", "200m").put("memoryLimit", "1Gi");
+
+    choice("--memory", "3Gi").putInSpec(spec);
+    choice("--memory", "3Gi").putInManifest(manifest);
+
+    var wanted = Map.of("cpu", "200m", "memory", "3Gi");
+    assertThat(spec).containsEntry("resources", wanted);
+    assertThat(manifest.get("resources")).isEqualTo(Json.PLAIN.valueToTree(wanted));
   }
 
   @Test

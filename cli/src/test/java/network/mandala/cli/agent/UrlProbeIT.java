@@ -1,6 +1,7 @@
 package network.mandala.cli.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
@@ -12,7 +13,9 @@ import java.net.InetSocketAddress;
 import java.time.InstantSource;
 import java.util.Map;
 import network.mandala.cli.console.Console;
+import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.OutputFormat;
+import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentStatus;
 import org.junit.jupiter.api.Test;
 
@@ -37,12 +40,40 @@ class UrlProbeIT {
     server.start();
     var said = new StringWriter();
     try {
-      new UrlProbe(console(said)).probe(status(server.getAddress().getPort()));
+      new UrlProbe(console(said)).probe(status(server.getAddress().getPort()), Agent::new);
     } finally {
       server.stop(0);
     }
 
     assertThat(said.toString()).isEmpty();
+  }
+
+  @Test
+  void aProgramThatCrashesRightAfterItWasReadyFailsThePush() throws IOException {
+    var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          exchange.sendResponseHeaders(BAD_GATEWAY, -1);
+          exchange.close();
+        });
+    server.start();
+    var crashed =
+        new ObjectMapper()
+            .readValue(
+                """
+                {"status": {"conditions": [{"type": "Ready", "status": "False", "reason": "OutOfMemory",
+                  "message": "Raise spec.resources.memoryLimit."}]}}
+                """,
+                Agent.class);
+    var probe = new UrlProbe(console(new StringWriter()));
+    try {
+      assertThatThrownBy(() -> probe.probe(status(server.getAddress().getPort()), () -> crashed))
+          .isInstanceOf(Failure.class)
+          .hasMessage("OutOfMemory: Raise spec.resources.memoryLimit (--memory).");
+    } finally {
+      server.stop(0);
+    }
   }
 
   private static Console console(StringWriter said) {
