@@ -19,9 +19,16 @@ record Installation(PackageManagerChoice chosen, boolean development) {
     return lock.isEmpty() || exact.equals(plain)
         ? Step.install(plain, PackageJson.NAME)
         : Step.install(
-            "%s || { echo \"The installation by %s failed: trying it by package.json alone.\"; %s; }"
-                .formatted(exact, lock, plain),
+            "%s || { %secho \"The installation by %s failed: trying it by package.json alone.\"; %s; }"
+                .formatted(exact, unlessTheLockFits(), lock, plain),
             lock);
+  }
+
+  /** A package that does not compile would fail again, after as many minutes. */
+  private String unlessTheLockFits() {
+    return chosen.manager() == PackageManager.NPM
+        ? exact() + " --dry-run --ignore-scripts >/dev/null 2>&1 && exit 1; "
+        : "";
   }
 
   private String exact() {

@@ -45,6 +45,21 @@ class InstallationTest {
     assertThat(plan.packageManager().map(Found::value)).contains(manager);
   }
 
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({"the lock file is outdated, 1, 0, installed", "a package does not compile, 0, 1, ''"})
+  void npmInstallsAgainOnlyIfTheLockFileIsAtFault(
+      String why, int dryRunExit, int exit, String output) throws Exception {
+    var npm =
+        "npm() { case \"$*\" in *--dry-run*) return %d;; ci*) return 1;; *) echo installed >&2;; esac; }; "
+            .formatted(dryRunExit);
+    var command = steps(plan(BUILT.formatted(""), "package-lock.json", "{}")).getFirst();
+
+    var shell = new ProcessBuilder("sh", "-e", "-c", npm + command).start();
+
+    assertThat(shell.getErrorStream()).hasContent(output);
+    assertThat(shell.waitFor()).isEqualTo(exit);
+  }
+
   @Test
   void aBuildNeedsAllPackagesAndLeavesThoseOfTheProgram() {
     var plan = plan(BUILT.formatted(""), "package-lock.json", "{}");
