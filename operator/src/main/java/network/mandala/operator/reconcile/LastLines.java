@@ -21,6 +21,10 @@ public final class LastLines {
       Pattern.compile(
           "(" + NPM + " )?(Uncaught |Caused by: |Exception in .*)?[\\w.$]*(Error|Exception)\\b.*");
 
+  /** Colors and cursor movements, which would act on the terminal of whoever reads the message. */
+  private static final Pattern TERMINAL_CODE =
+      Pattern.compile("\\e\\[[0-?]*[ -/]*[@-~]|[\\p{Cntrl}&&[^\\t\\r\\n]]");
+
   private LastLines() {}
 
   /** A sentence to append to a message. The log may be null or empty. */
@@ -34,12 +38,17 @@ public final class LastLines {
   /** The end of a log without stack frames, and the line with the error if that comes earlier. */
   public static String excerpt(String log, int maxLines) {
     var lines =
-        log.lines()
+        withoutTerminalCodes(log)
+            .lines()
             .filter(line -> !line.isBlank() && !FRAME.matcher(line).matches())
             .map(line -> FRAME_AND_FIELDS.matcher(line).matches() ? "{" : line)
             .toList();
     var last = lines.subList(Math.max(0, lines.size() - maxLines), lines.size());
     return error(lines, last) + String.join("\n", last).strip();
+  }
+
+  public static String withoutTerminalCodes(String log) {
+    return TERMINAL_CODE.matcher(log).replaceAll("");
   }
 
   /** The line with the error, if it comes before the last lines. */

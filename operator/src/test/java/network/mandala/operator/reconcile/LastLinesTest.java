@@ -8,6 +8,13 @@ import org.junit.jupiter.api.Test;
 
 class LastLinesTest {
   @Test
+  void haveNoColorsOrOtherTerminalCodes() {
+    var log = "\033[2m12:00\033[0m [\033[31;1merror\033[0m]\tno password\007\n\033[2K\n\033cend";
+
+    assertThat(LastLines.excerpt(log, 10)).isEqualTo("12:00 [error]\tno password\ncend");
+  }
+
+  @Test
   void showTheErrorOfNodeWithoutThePlacesBelowIt() {
     var log =
         """

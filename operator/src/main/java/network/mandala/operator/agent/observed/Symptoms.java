@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.regex.Pattern;
+import network.mandala.operator.reconcile.LastLines;
 
 /**
  * Evidence from a pod that runs but is not ready.
@@ -17,7 +18,6 @@ public record Symptoms(
     String podsId, String probeFailure, List<String> lines, Instant lastWritten) {
 
   private static final Pattern LINE = Pattern.compile("(?md)^(\\d{4}-\\S+) (.*)\n");
-  private static final Pattern COLOR = Pattern.compile("\\e\\[[0-9;]*m");
 
   /**
    * @param log with a timestamp before each line; a line that was cut is left out, since a part of
@@ -28,7 +28,7 @@ public record Symptoms(
     return new Symptoms(
         podsId,
         probeFailure,
-        lines.stream().map(line -> COLOR.matcher(line.group(2)).replaceAll("")).toList(),
+        lines.stream().map(line -> LastLines.withoutTerminalCodes(line.group(2))).toList(),
         lines.isEmpty() ? Instant.EPOCH : time(lines.getLast().group(1)));
   }
 
