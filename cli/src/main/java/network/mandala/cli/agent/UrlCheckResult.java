@@ -1,6 +1,9 @@
 package network.mandala.cli.agent;
 
+import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpTimeoutException;
 import java.util.Optional;
 import java.util.Set;
 
@@ -21,6 +24,13 @@ sealed interface UrlCheckResult {
         url.toString().replaceFirst(host, "nobody-is-here" + (dot < 0 ? "" : host.substring(dot))));
   }
 
+  static UrlCheckResult of(IOException failure) {
+    return failure instanceof HttpTimeoutException
+            && !(failure instanceof HttpConnectTimeoutException)
+        ? new Slow()
+        : new Silence(failure.getClass().getSimpleName());
+  }
+
   /** Nothing came back. */
   record Silence(String why) implements UrlCheckResult {
     @Override
@@ -33,6 +43,21 @@ sealed interface UrlCheckResult {
       return Optional.of(
           "The agent is ready, but %s cannot be reached from here (%s). Check its DNS record and the route to the ingress controller."
               .formatted(url, why));
+    }
+  }
+
+  /** The connection was made, and the request timed out. */
+  record Slow() implements UrlCheckResult {
+    @Override
+    public boolean isOver() {
+      return false;
+    }
+
+    @Override
+    public Optional<String> advice(String url) {
+      return Optional.of(
+          "%s accepts connections but has not answered yet: the program may still be starting. Try again in a moment, or read mandala agent logs."
+              .formatted(url));
     }
   }
 

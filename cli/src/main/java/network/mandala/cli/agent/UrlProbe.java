@@ -104,7 +104,7 @@ final class UrlProbe {
             answer.statusCode(), new String(body.readNBytes(LONGEST), UTF_8));
       }
     } catch (IOException e) {
-      return new UrlCheckResult.Silence(e.getClass().getSimpleName());
+      return UrlCheckResult.of(e);
     }
   }
 }

@@ -3,6 +3,8 @@ package network.mandala.cli.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpTimeoutException;
 import network.mandala.cli.agent.UrlCheckResult.Answer;
 import network.mandala.cli.agent.UrlCheckResult.NothingThere;
 import network.mandala.cli.agent.UrlCheckResult.Silence;
@@ -49,5 +51,13 @@ class UrlCheckResultTest {
         .isEqualTo(URI.create("http://nobody-is-here.demo.example.org:8080/"));
     assertThat(UrlCheckResult.stranger(URI.create("https://localhost/")))
         .isEqualTo(URI.create("https://nobody-is-here/"));
+  }
+
+  @Test
+  void onlyAConnectionThatFailsIsBlamedOnTheNetwork() {
+    assertThat(UrlCheckResult.of(new HttpTimeoutException("")).advice(URL).orElseThrow())
+        .contains("may still be starting");
+    assertThat(UrlCheckResult.of(new HttpConnectTimeoutException("")).advice(URL).orElseThrow())
+        .contains("DNS record");
   }
 }
