@@ -14,6 +14,15 @@ check() { # title, command...
 # A check that the later ones depend on: if it fails, the script ends.
 require() { local before=$failed; check "$@"; [ "$failed" = "$before" ] || { end_checks; exit 1; }; }
 
+# Repeats a command until it succeeds. If it never does, prints what it said last.
+within() { # seconds, command...
+  local deadline=$((SECONDS + $1)) said; shift
+  until said=$("$@" 2>&1); do
+    [ "$SECONDS" -lt "$deadline" ] || { echo "$said"; return 1; }
+    sleep 2
+  done
+}
+
 refuses() { # sentence, command...
   local sentence=$1 said; shift
   if said=$("$@" 2>&1); then echo "it did not fail: $said"; return 1; fi

@@ -15,12 +15,11 @@ GO=$(find_go):$PATH
 # Without the cluster, its address would be looked for in the machine's network.
 kubectl() { pid_of kube-apiserver >/dev/null && "$BIN/kubectl" "$@"; }
 
-mandala() { JAVA_HOME=/nonexistent "$WORK/package/mandala" "$@"; }
+packaged_mandala() { JAVA_HOME=/nonexistent "$WORK/package/mandala" "$@"; }
 
-eventually() { # command...
-  for _ in {1..120}; do "$@" >"$WORK/attempt" 2>&1 && return 0; sleep 2; done
-  cat "$WORK/attempt"; kubectl get agents,spores,runners -A -o wide; return 1
-}
+mandala() { packaged_mandala "$@"; }
+
+eventually() { within 240 "$@" || { kubectl get agents,spores,runners -A -o wide; return 1; }; }
 
 answers() { # host and path, expected text
   curl -sS --fail --max-time 10 "http://${1%%/*}:$HTTP_PORT/${1#*/}" | grep -F "$2"

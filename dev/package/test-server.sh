@@ -31,11 +31,7 @@ tenant() {
 
 visit() { on_internet curl -sS --max-time 10 --noproxy '*' --cacert "$work/roots.pem" --connect-to "::$MACHINE_IP:" "$@"; }
 
-eventually() { # command...
-  local deadline=$((SECONDS + 420))
-  while [ "$SECONDS" -lt "$deadline" ]; do "$@" >"$work/attempt" 2>&1 && return 0; sleep 2; done
-  cat "$work/attempt"; kubectl get pods -A; return 1
-}
+eventually() { within 420 "$@" || { kubectl get pods -A; return 1; }; }
 
 machine_refuses() { # sentence of the last line, command on the machine...
   local sentence=$1 said; shift

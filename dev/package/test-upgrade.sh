@@ -10,7 +10,7 @@ PAYER_KEY=$(openssl rand -hex 32)
 # The shared steps call "mandala", so this decides whose command line they use.
 release=earlier
 mandala() {
-  if [ "$release" = earlier ]; then MANDALA_CACHE=$WORK/cache "$WORK/earlier/mandala" "$@"; else JAVA_HOME=/nonexistent "$WORK/package/mandala" "$@"; fi
+  if [ "$release" = earlier ]; then MANDALA_CACHE=$WORK/cache "$WORK/earlier/mandala" "$@"; else packaged_mandala "$@"; fi
 }
 
 helm() { "$WORK/package/tools/helm" --namespace "$NAMESPACE" "$@"; }
@@ -34,7 +34,7 @@ install_earlier_release() {
 }
 
 serve_model() {
-  "$WORK/package/mandala" node test-model tiny.gguf && mandala project create models &&
+  packaged_mandala node test-model tiny.gguf && mandala project create models &&
     mandala runner create tiny --project models --model-id tiny --model tiny.gguf --cpu 100m --memory 512Mi --price-in 100 --price-out 500
 }
 

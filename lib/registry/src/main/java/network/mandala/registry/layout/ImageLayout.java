@@ -12,6 +12,7 @@ import java.security.DigestInputStream;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -61,6 +62,12 @@ public final class ImageLayout {
   /** The descriptor of each image. */
   public Map<Reference, JsonNode> images() {
     return Collections.unmodifiableMap(images);
+  }
+
+  /** The layer files of an image for one platform, from the bottom. */
+  public List<Path> layers(Reference image) throws IOException {
+    var manifest = Json.PLAIN.readTree(file(Descriptors.digest(images.get(image))).toFile());
+    return manifest.path("layers").valueStream().map(Descriptors::digest).map(this::file).toList();
   }
 
   /**

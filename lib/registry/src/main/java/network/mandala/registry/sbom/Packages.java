@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import network.mandala.http.Json;
 
 /** The packages that were installed in some folders: each once, in order. */
@@ -48,6 +49,16 @@ public record Packages(List<InstalledPackage> all) {
   /** The modules that Go says it compiled into a program; none where it is of another language. */
   public static Packages inProgram(Path program) throws IOException {
     return new Packages(GoModules.in(program));
+  }
+
+  /** One that no package manager installed. */
+  public static Packages generic(String name, String version) {
+    var purl = "pkg:generic/%s@%s".formatted(PackageUrl.encode(name), PackageUrl.encode(version));
+    return new Packages(List.of(new InstalledPackage("", name, version, purl, "", "")));
+  }
+
+  public Packages plus(Packages more) {
+    return new Packages(Stream.concat(all.stream(), more.all.stream()).toList());
   }
 
   /**
