@@ -11,7 +11,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -22,12 +21,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What comes over a connection that no client of good will would send. */
 class HttpEdgeIT {
   private static final ConcurrentLinkedQueue<String> HEARD = new ConcurrentLinkedQueue<>();
-  private static final CountDownLatch RELEASE = new CountDownLatch(1);
   private static HttpServer server;
 
   @BeforeAll
   static void start() {
-    server = HttpServer.start(settings(Duration.ofSeconds(1), Duration.ZERO), HttpEdgeIT::answer);
+    server = HttpServer.start(settings(Duration.ofSeconds(1)), HttpEdgeIT::answer);
   }
 
   @AfterAll
@@ -35,7 +33,7 @@ class HttpEdgeIT {
     server.close();
   }
 
-  private static HttpSettings settings(Duration headerTime, Duration drain) {
+  private static HttpSettings settings(Duration headerTime) {
     var standard = HttpSettings.standard("127.0.0.1", 0);
     return new HttpSettings(
         standard.host(),
@@ -49,15 +47,12 @@ class HttpEdgeIT {
         standard.idleTimeout(),
         List.of("127.0.0.1/32"),
         true,
-        drain,
+        standard.drain(),
         standard.grace());
   }
 
   private static Reply answer(IncomingRequest request) {
     HEARD.add(request.path());
-    if (request.path().equals("/slow")) {
-      await(RELEASE);
-    }
     if (request.path().equals("/refused")) {
       return Reply.error(413, "too large").with("connection", "close");
     }
@@ -217,44 +212,6 @@ class HttpEdgeIT {
                 "POST /a HTTP/1.1~Host: x~Connection: close~X-Forwarded-For: 6.6.6.6~X-Forwarded-For: 198.51.100.7~~"));
 
     assertThat(said).contains("198.51.100.7").doesNotContain("6.6.6.6");
-  }
-
-  /** Readiness is off, requests still come, and then the process ends. */
-  @Test
-  void whatWasAcceptedIsAnsweredWhenTheServerEnds() throws Exception {
-    var ending =
-        HttpServer.start(
-            settings(Duration.ofSeconds(5), Duration.ofSeconds(1)), HttpEdgeIT::answer);
-    try (var kept = new Socket("127.0.0.1", ending.port());
-        var slow = new Socket("127.0.0.1", ending.port());
-        var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      HEARD.clear();
-      slow.getOutputStream().write(bytes("POST /slow HTTP/1.1~Host: x~Content-Length: 0~~"));
-      while (!HEARD.contains("/slow")) {
-        Thread.onSpinWait();
-      }
-      var closed = threads.submit(ending::close);
-      Thread.sleep(200);
-      kept.getOutputStream().write(bytes("POST /a HTTP/1.1~Host: x~Content-Length: 3~~one"));
-      // It ends with its reply: the caller comes back on a new connection, which leads elsewhere.
-      var said = new String(kept.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      Thread.sleep(1200);
-      RELEASE.countDown();
-
-      assertThat(statuses(said)).containsExactly("200");
-      assertThat(said.toLowerCase(java.util.Locale.ROOT)).contains("connection: close");
-      assertThat(statuses(new String(slow.getInputStream().readAllBytes(), StandardCharsets.UTF_8)))
-          .containsExactly("200");
-      closed.get();
-    }
-  }
-
-  private static void await(CountDownLatch latch) {
-    try {
-      latch.await();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
   }
 
   private static Socket connect() throws IOException {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -22,10 +23,16 @@ class HttpShutdownIT {
 
   private final CompletableFuture<Void> accepted = new CompletableFuture<>();
   private final CompletableFuture<Void> released = new CompletableFuture<>();
-  private final HttpServer server =
-      HttpServer.startStreaming(
-          HttpSettings.of("127.0.0.1", 0, 1024, 64, PATIENCE, PATIENCE, PATIENCE), this::answer);
-  private final Thread shutdown = Thread.ofVirtual().unstarted(server::close);
+  private int port;
+  private Thread shutdown;
+
+  private void start(Duration drain) {
+    var server =
+        HttpServer.startStreaming(
+            HttpSettings.of("127.0.0.1", 0, 1024, 64, PATIENCE, drain, PATIENCE), this::answer);
+    port = server.port();
+    shutdown = Thread.ofVirtual().unstarted(server::close);
+  }
 
   private void answer(Exchange exchange) {
     if (exchange.path().equals("/stream")) {
@@ -49,8 +56,9 @@ class HttpShutdownIT {
 
   @Test
   void aReplyToARequestFromBeforeTheDrainAnnouncesTheClose() throws IOException {
+    start(PATIENCE);
     try (var socket = connect()) {
-      drainDuring(socket, "/slow");
+      shutDownDuring(socket, "/slow", this::isDraining);
 
       assertThat(readUntil(socket, "done")).contains(CLOSE);
       assertThat(socket.getInputStream().read()).isEqualTo(-1);
@@ -59,8 +67,9 @@ class HttpShutdownIT {
 
   @Test
   void aStreamFromBeforeTheDrainLeavesItsConnectionUsable() throws IOException {
+    start(PATIENCE);
     try (var socket = connect()) {
-      drainDuring(socket, "/stream");
+      shutDownDuring(socket, "/stream", this::isDraining);
       assertThat(readUntil(socket, "0\r\n\r\n")).doesNotContain(CLOSE);
 
       request(socket, "/quick");
@@ -69,11 +78,31 @@ class HttpShutdownIT {
     }
   }
 
-  private void drainDuring(Socket socket, String path) throws IOException {
+  @Test
+  void anAcceptedRequestIsAnsweredAfterThePortHasClosed() throws IOException {
+    start(Duration.ZERO);
+    try (var socket = connect()) {
+      shutDownDuring(socket, "/slow", this::isPortClosed);
+
+      assertThat(readUntil(socket, "done")).startsWith("http/1.1 200").contains(CLOSE);
+    }
+  }
+
+  private boolean isPortClosed() {
+    try (var _ = connect()) {
+      return false;
+    } catch (IOException refused) {
+      return true;
+    }
+  }
+
+  /** The request is held until the shutdown has come that far. */
+  private void shutDownDuring(Socket socket, String path, Callable<Boolean> reached)
+      throws IOException {
     request(socket, path);
     Awaitility.await().atMost(PATIENCE).until(accepted::isDone);
     shutdown.start();
-    Awaitility.await().atMost(PATIENCE).until(this::isDraining);
+    Awaitility.await().atMost(PATIENCE).until(reached);
     released.complete(null);
   }
 
@@ -85,7 +114,7 @@ class HttpShutdownIT {
   }
 
   private Socket connect() throws IOException {
-    var socket = new Socket("127.0.0.1", server.port());
+    var socket = new Socket("127.0.0.1", port);
     socket.setSoTimeout((int) PATIENCE.toMillis());
     return socket;
   }
