@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import network.mandala.crds.agent.AgentSpec;
-import network.mandala.crds.agent.Resources;
 import network.mandala.crds.agent.Schedule;
 import network.mandala.crds.agent.SessionAffinity;
 
@@ -13,7 +12,7 @@ import network.mandala.crds.agent.SessionAffinity;
  * What a person says about how an agent runs. Null: they say nothing.
  *
  * @param schedule its fields; empty: it keeps running
- * @param memory requested for each pod; it replaces a manifest's limit too
+ * @param memory the request and the limit of each pod
  */
 record RunChoice(Map<String, String> schedule, Boolean sessionAffinity, String memory) {
   static final RunChoice NONE = new RunChoice(null, null, null);
@@ -24,7 +23,7 @@ record RunChoice(Map<String, String> schedule, Boolean sessionAffinity, String m
     return new RunChoice(
         spec.schedule() == null ? null : fields(spec.schedule()),
         affinity == null ? null : affinity == SessionAffinity.VISITOR,
-        memory.equals(Resources.standard().memory()) ? null : memory);
+        memory.equals(spec.resources().memoryLimit()) ? memory : null);
   }
 
   static Map<String, String> fields(Schedule schedule) {
@@ -46,7 +45,7 @@ record RunChoice(Map<String, String> schedule, Boolean sessionAffinity, String m
     if (memory != null) {
       var resources = copyOf(spec.get("resources"));
       resources.put("memory", memory);
-      resources.remove("memoryLimit");
+      resources.put("memoryLimit", memory);
       spec.put("resources", resources);
     }
     var scaling = copyOf(spec.get("scaling"));
@@ -73,7 +72,7 @@ record RunChoice(Map<String, String> schedule, Boolean sessionAffinity, String m
 
   void putInManifest(ObjectNode service) {
     if (memory != null) {
-      service.withObjectProperty("resources").put("memory", memory).remove("memoryLimit");
+      service.withObjectProperty("resources").put("memory", memory).put("memoryLimit", memory);
     }
     if (isScheduled()) {
       schedule.forEach(service.putObject("schedule")::put);

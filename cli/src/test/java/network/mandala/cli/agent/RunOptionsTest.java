@@ -42,9 +42,20 @@ class RunOptionsTest {
     choice("--memory", "3Gi").putInSpec(spec);
     choice("--memory", "3Gi").putInManifest(manifest);
 
-    var wanted = Map.of("cpu", "200m", "memory", "3Gi");
+    var wanted = Map.of("cpu", "200m", "memory", "3Gi", "memoryLimit", "3Gi");
     assertThat(spec).containsEntry("resources", wanted);
     assertThat(manifest.get("resources")).isEqualTo(Json.PLAIN.valueToTree(wanted));
+  }
+
+  @Test
+  void aRequestWithAHigherLimitIsNotTakenForTheOption() {
+    assertThat(memoryOf("resources: {memory: 1Gi, memoryLimit: 1Gi}")).isEqualTo("1Gi");
+    assertThat(memoryOf("resources: {memory: 1Gi, memoryLimit: 2Gi}")).isNull();
+  }
+
+  private static String memoryOf(String resources) {
+    var spec = Manifests.read("agent: {}", resources).services().getFirst().spec("a", Map.of());
+    return RunChoice.of(spec).memory();
   }
 
   @Test
