@@ -129,7 +129,7 @@ class RealPrometheusIT {
                 folder.resolve("billing.yaml"),
                 """
                 prometheus: {url: "http://127.0.0.1:%d", cadvisor: 'job=~"cadvisor|again"', operator: 'job="operator"'}
-                billing: {window: 2s, staleness: 3s, delay: 500ms, interval: 200ms}
+                billing: {window: 2s, staleness: 3s, delay: 3s, interval: 200ms}
                 http: {port: 0}
                 """
                     .formatted(port)),
@@ -160,14 +160,9 @@ class RealPrometheusIT {
               () ->
                   ledger.debits(key).cursor(Meter.GPU).filter(at -> at.isAfter(stood)).isPresent());
 
-      assertThat(quantity("cpu")).isEqualTo(40 * 125_000);
-      assertThat(quantity("network")).isEqualTo(40 * 1200);
-      long longest = Duration.between(began, Instant.now()).toMillis();
-      long shortest = Duration.between(began, stood).toMillis() - 3000;
-      assertThat(quantity("memory")).isBetween(shortest * 1048576 / 1000, longest * 1048576 / 1000);
-      assertThat(quantity("gpu/nvidia.com/gpu")).isBetween(2 * shortest, 2 * longest);
-      assertThat(quantity("tee")).isBetween(shortest, longest);
-      assertThat(quantity("disk")).isBetween((shortest << 30) / 1000, (longest << 30) / 1000);
+      // Each meter is charged by itself, and the last scrape may be late.
+      await().atMost(PATIENCE).untilAsserted(() -> assertCharged(began, stood));
+
       assertThat(ReceiptChain.verify(ledger.receipts().of("shop-1", 1, 1000), key.publicKey()).ok())
           .isTrue();
       var metrics = get(process.healthPort(), "/metrics");
@@ -183,6 +178,17 @@ class RealPrometheusIT {
                   assertThat(page)
                       .contains("`" + line.split(" ")[2].replaceFirst("_max$", "") + "`"));
     }
+  }
+
+  private static void assertCharged(Instant began, Instant stood) {
+    assertThat(quantity("cpu")).isEqualTo(40 * 125_000);
+    assertThat(quantity("network")).isEqualTo(40 * 1200);
+    long longest = Duration.between(began, Instant.now()).toMillis();
+    long shortest = Duration.between(began, stood).toMillis() - 3000;
+    assertThat(quantity("memory")).isBetween(shortest * 1048576 / 1000, longest * 1048576 / 1000);
+    assertThat(quantity("gpu/nvidia.com/gpu")).isBetween(2 * shortest, 2 * longest);
+    assertThat(quantity("tee")).isBetween(shortest, longest);
+    assertThat(quantity("disk")).isBetween((shortest << 30) / 1000, (longest << 30) / 1000);
   }
 
   private static long quantity(String item) {
