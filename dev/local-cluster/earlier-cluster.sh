@@ -9,6 +9,14 @@ check_earlier_programs() {
   done
 }
 
+# The command line looks for these among the programs of this release, which nothing gets for such a cluster.
+link_earlier_clients() {
+  local name
+  for name in helm kubectl; do
+    if [ -x "$BIN/$name" ] && [ ! -e "$CACHE/bin/$name" ]; then mkdir -p "$CACHE/bin"; ln -sfn "$BIN/$name" "$CACHE/bin/$name"; fi
+  done
+}
+
 write_pod_network() {
   mkdir -p "$STATE/cni/conf" "$STATE/cni/bin"
   cp "$BIN"/{loopback,portmap,cilium-cni} "$STATE/cni/bin/"

@@ -84,6 +84,7 @@ trap at_exit EXIT
 if is_of_earlier_release; then
   # shellcheck source=earlier-cluster.sh
   . "$HERE/earlier-cluster.sh"
+  link_earlier_clients
 fi
 export PATH=$BIN:$PATH:/usr/sbin:/sbin KUBECONFIG=$KUBECONFIG_FILE
 if runs; then say "the cluster runs already"; exit 0; fi
