@@ -102,10 +102,7 @@ record RequestedAgent(
 
   private static void putProgram(Map<String, Object> spec, ProgramChoice program, BuildPlan plan) {
     spec.put("runtime", plan.language().word());
-    var build = new LinkedHashMap<Object, Object>();
-    if (spec.get("build") instanceof Map<?, ?> given) {
-      build.putAll(given);
-    }
+    var build = SpecSection.copyOf(spec, "build");
     put(build, "directory", program.directory());
     put(build, "entry", program.entry());
     put(build, "command", program.buildCommand());

@@ -1,7 +1,6 @@
 package network.mandala.cli.agent;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import network.mandala.crds.agent.AgentSpec;
@@ -43,12 +42,12 @@ record RunChoice(Map<String, String> schedule, Boolean sessionAffinity, String m
 
   void putInSpec(Map<String, Object> spec) {
     if (memory != null) {
-      var resources = copyOf(spec.get("resources"));
+      var resources = SpecSection.copyOf(spec, "resources");
       resources.put("memory", memory);
       resources.put("memoryLimit", memory);
       spec.put("resources", resources);
     }
-    var scaling = copyOf(spec.get("scaling"));
+    var scaling = SpecSection.copyOf(spec, "scaling");
     if (isScheduled()) {
       spec.put("schedule", schedule);
       scaling.replace("max", 1);
@@ -64,10 +63,6 @@ record RunChoice(Map<String, String> schedule, Boolean sessionAffinity, String m
     if (!scaling.isEmpty()) {
       spec.put("scaling", scaling);
     }
-  }
-
-  private static Map<Object, Object> copyOf(Object section) {
-    return new LinkedHashMap<>(section instanceof Map<?, ?> given ? given : Map.of());
   }
 
   void putInManifest(ObjectNode service) {
