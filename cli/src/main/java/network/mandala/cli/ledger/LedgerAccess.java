@@ -14,6 +14,7 @@ import network.mandala.identity.PublicKey;
 import network.mandala.kubernetes.PortForward;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.database.DatabaseSettings;
+import network.mandala.ledger.database.LedgerWait;
 import network.mandala.ledger.project.LedgerProject;
 import network.mandala.runtime.config.KeyHistory;
 
@@ -30,6 +31,9 @@ public final class LedgerAccess implements AutoCloseable {
   private static final String CREDENTIALS = "mandala.network/credentials";
 
   private static final int CONNECTIONS = 2;
+
+  /** The pod is ready, but on a busy machine a port forward takes longer than the pool waits. */
+  private static final int FORWARD_ATTEMPTS = 8;
 
   private final KubernetesClient client;
   private final String namespace;
@@ -88,7 +92,11 @@ public final class LedgerAccess implements AutoCloseable {
     if (ca != null) {
       settings = settings.withCa(value(secret(client, namespace, ca), "ca.crt"));
     }
-    return new LedgerAccess(client, namespace, forward, Ledger.open(settings));
+    var ledger = Ledger.open(settings);
+    if (forward != null) {
+      LedgerWait.forFirstConnection(ledger.database(), FORWARD_ATTEMPTS);
+    }
+    return new LedgerAccess(client, namespace, forward, ledger);
   }
 
   public Ledger ledger() {

@@ -49,6 +49,24 @@ class OutageIT {
   }
 
   @Test
+  void aFirstConnectionThatTakesLongerThanThePoolWaitsIsWaitedFor() throws Exception {
+    var settings = mysql.settings();
+    mysql.kill();
+    try (var database = LedgerDatabase.open(settings)) {
+      var waiting = Thread.startVirtualThread(() -> LedgerWait.forFirstConnection(database, 100));
+      try {
+        assertThat(database.isReachable()).isFalse();
+        assertThat(database.isReachable()).isFalse();
+        assertThat(waiting.isAlive()).isTrue();
+      } finally {
+        mysql.start();
+      }
+      waiting.join();
+      assertThat(database.isReachable()).isTrue();
+    }
+  }
+
+  @Test
   void aServerThatIsReadOnlyIsSaidAndNothingIsLost() throws SQLException {
     var project = registered(mysql.ledger(), "read-only");
     execute("create user if not exists 'tenant'@'%' identified by 'secret'");
@@ -76,6 +94,7 @@ class OutageIT {
     try (var ledger =
         Ledger.open(
             new DatabaseSettings(mysql.settings().jdbcUrl(), "root", "wrong-password", 1))) {
+      LedgerWait.forFirstConnection(ledger.database(), Integer.MAX_VALUE); // waiting cannot help
       assertThatThrownBy(() -> ledger.projects().open())
           .isInstanceOfSatisfying(
               LedgerUnavailable.class, e -> assertThat(e.why()).isEqualTo(Cause.ACCESS_DENIED))
