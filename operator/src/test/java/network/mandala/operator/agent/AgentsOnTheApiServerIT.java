@@ -73,8 +73,8 @@ class AgentsOnTheApiServerIT {
     assertThat(status.conditions())
         .extracting(Condition::getType)
         .containsExactly("Ready", "Built", "RolledOut", "Routed");
-    assertThat(tenant.events("hello")).contains("RollingOut", "Running");
-    assertThat(operator.metric("mandala_agent_time_to_ready_seconds_count")).isPositive();
+    tenant.awaitEvents("hello", "RollingOut", "Running");
+    await().until(() -> operator.metric("mandala_agent_time_to_ready_seconds_count") > 0);
   }
 
   @Test
@@ -369,18 +369,14 @@ class AgentsOnTheApiServerIT {
             + " domains: [still.example.com]}");
     tenant.run("scaled", "{source: {image: a}, scaling: {min: 1, max: 4, targetMemory: 70}}");
     tenant.run("scaled", "{source: {image: b}, scaling: {min: 1, max: 4, targetMemory: 70}}");
+    tenant.awaitSettled("still", operator);
+    tenant.awaitSettled("scaled", operator);
     var before = tenant.versions("still");
     before.putAll(tenant.versions("scaled"));
     var writes = Writes.unlimited();
 
     try (var second = TestOperator.start(api, folder, Map.of(), writes)) {
-      await()
-          .atMost(SOON)
-          .until(
-              () ->
-                  second.metric("mandala_reconcile_seconds_count{kind=\"Agent\",result=\"ok\"")
-                      > 1);
-      await().during(Duration.ofSeconds(2)).until(() -> true);
+      second.awaitIdle("Agent");
     }
 
     assertThat(writes.seen().stream().filter(w -> w.contains("still") || w.contains("scaled")))
@@ -544,7 +540,7 @@ class AgentsOnTheApiServerIT {
     assertThat(message).contains("exit code 7", "cannot log in with ***");
 
     tenant.serveUntilReady("broken");
-    assertThat(tenant.events("broken")).contains("ImageCannotBePulled", "CrashLooping", "Running");
+    tenant.awaitEvents("broken", "ImageCannotBePulled", "CrashLooping", "Running");
   }
 
   @Test

@@ -108,17 +108,12 @@ class DatabasesOnTheApiServerIT {
   @Test
   void aSecondOperatorFindsNothingToWrite() {
     run("still", "databases: {mysql: {backup: {}}, mongo: {memory: 256Mi}, redis: {retain: keep}}");
+    tenant.awaitSettled("still", operator);
     var before = tenant.versions("still");
     var writes = Writes.unlimited();
 
     try (var second = TestOperator.start(api, folder, Map.of(), writes)) {
-      await()
-          .atMost(SOON)
-          .until(
-              () ->
-                  second.metric("mandala_reconcile_seconds_count{kind=\"Agent\",result=\"ok\"")
-                      > 0);
-      await().during(Duration.ofSeconds(2)).until(() -> true);
+      second.awaitIdle("Agent");
     }
 
     assertThat(writes.seen().stream().filter(write -> write.contains("still"))).isEmpty();

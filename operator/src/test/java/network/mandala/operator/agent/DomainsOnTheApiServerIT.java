@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentCondition;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.DomainState;
@@ -259,24 +258,12 @@ class DomainsOnTheApiServerIT {
     tenant.run("still", "{source: {image: a}, domains: [still.test]}");
     eventually(() -> assertThat(tenant.hosts("still")).contains("still.test"));
     tenant.serveUntilReady("still");
+    tenant.awaitSettled("still", operator);
     var before = tenant.get("still").getMetadata().getResourceVersion();
     var writes = Writes.unlimited();
-    int agents =
-        api.client()
-            .resources(Agent.class)
-            .inNamespace(tenant.get("still").getMetadata().getNamespace())
-            .list()
-            .getItems()
-            .size();
 
     try (var second = TestOperator.start(api, folder, settings(), writes)) {
-      await()
-          .atMost(SOON)
-          .until(
-              () ->
-                  second.metric("mandala_reconcile_seconds_count{kind=\"Agent\",result=\"ok\"")
-                      >= agents);
-      await().during(Duration.ofSeconds(2)).until(() -> true);
+      second.awaitIdle("Agent");
     }
 
     assertThat(writes.seen().stream().filter(write -> write.contains("still"))).isEmpty();

@@ -37,6 +37,7 @@ import network.mandala.ledger.price.PriceListJson;
 import network.mandala.ledger.testing.MySqlServer;
 import network.mandala.ledger.usage.Meter;
 import network.mandala.ledger.usage.MeterItem;
+import network.mandala.operator.testing.RecordedEvents;
 import network.mandala.operator.testing.TestKeys;
 import network.mandala.operator.testing.TestOperator;
 import network.mandala.operator.testing.TestRegistry;
@@ -162,11 +163,12 @@ class FundingOnTheApiServerIT {
             });
     await().atMost(SOON).until(() -> funded("known").getReason().equals("Funded"));
 
+    operator.awaitIdle("Project");
     var version = project("known").getMetadata().getResourceVersion();
     var writes = Writes.unlimited();
     restart(writes);
     await().atMost(SOON).until(() -> operator.metric("mandala_ledger_up") == 1);
-    awaitRest();
+    operator.awaitIdle("Project");
     assertThat(writes.seen().stream().filter(write -> write.contains("known"))).isEmpty();
     assertThat(project("known").getMetadata().getResourceVersion()).isEqualTo(version);
     assertThat(entries(id)).extracting(Entry::kind).containsExactly(EntryKind.WELCOME);
@@ -191,7 +193,7 @@ class FundingOnTheApiServerIT {
     agentsStopAndKeepTheirVolumes(tenant);
     theLeaseDescribesThe402Page(tenant);
     theProjectSaysHowMuchToTopUp();
-    aRestartedOperatorWritesNothing();
+    aRestartedOperatorWritesNothing(tenant);
     aPartialTopUpResumesNothing();
     aFullTopUpResumesTheRelease(tenant, release);
     tenant.leave();
@@ -229,14 +231,16 @@ class FundingOnTheApiServerIT {
     assertThat(ready("dry").getReason()).isEqualTo("BalanceExhausted");
     assertThat(ready("dry").getMessage())
         .contains("Top up 1200 satoshis", "https://pay.example.org/dry");
-    assertThat(projectEvents("dry")).contains("BalanceExhausted");
+    awaitProjectEvents("dry", "BalanceExhausted");
   }
 
-  private void aRestartedOperatorWritesNothing() {
+  private void aRestartedOperatorWritesNothing(Tenant tenant) {
+    tenant.awaitSettled("hello", operator);
+    tenant.awaitSettled("wide", operator);
     var writes = Writes.unlimited();
     restart(writes);
     await().atMost(SOON).until(() -> operator.metric("mandala_ledger_up") == 1);
-    awaitRest();
+    operator.awaitIdle("Project", "Agent");
     assertThat(writes.seen().stream().filter(write -> write.contains("dry"))).isEmpty();
     assertThat(operator.metric("mandala_projects_by_funding{state=\"suspended\"}")).isEqualTo(1);
   }
@@ -263,7 +267,7 @@ class FundingOnTheApiServerIT {
             () ->
                 api.client().leases().inNamespace(tenant.namespace()).withName("hello").get()
                     == null);
-    assertThat(projectEvents("dry")).contains("Ready");
+    awaitProjectEvents("dry", "Ready");
   }
 
   @Test
@@ -320,7 +324,7 @@ class FundingOnTheApiServerIT {
       late.awaitReason("waits", AgentReason.BALANCE_UNKNOWN);
       assertThat(funded("late").getStatus()).isEqualTo("Unknown");
       assertThat(funded("late").getReason()).isEqualTo("LedgerUnavailable");
-      awaitRest();
+      operator.awaitIdle("Project");
       assertThat(project("before").getStatus()).isEqualTo(before);
       assertThat(replicas(tenant, "runs")).isEqualTo(1);
       assertThat(replicas(poor, "sleeps")).isZero();
@@ -376,7 +380,7 @@ class FundingOnTheApiServerIT {
               return claim;
             });
     await().atMost(SOON).until(() -> claim(tenant, "keeps-data") == null);
-    assertThat(projectEvents("gone")).contains("BalanceExhausted", "Reclaimed", "VolumesReclaimed");
+    awaitProjectEvents("gone", "BalanceExhausted", "Reclaimed", "VolumesReclaimed");
     assertThat(funded("gone").getReason()).isEqualTo("Reclaimed");
     assertThat(tenant.awaitReason("keeps", AgentReason.PROJECT_SUSPENDED))
         .contains("its volumes were deleted");
@@ -473,22 +477,6 @@ class FundingOnTheApiServerIT {
     operate(writes);
   }
 
-  private void awaitRest() {
-    await()
-        .atMost(SOON)
-        .until(() -> operator.metric("mandala_reconcile_seconds_count{kind=\"Project\"") > 0);
-    await()
-        .during(Duration.ofSeconds(2))
-        .atMost(SOON)
-        .until(
-            () ->
-                operator.metric("mandala_reconcile_queued{kind=\"Project\"}")
-                        + operator.metric("mandala_reconcile_working{kind=\"Project\"}")
-                        + operator.metric("mandala_reconcile_queued{kind=\"Agent\"}")
-                        + operator.metric("mandala_reconcile_working{kind=\"Agent\"}")
-                    == 0);
-  }
-
   private static void credit(String project, long satoshis) {
     ledger
         .journal()
@@ -540,11 +528,8 @@ class FundingOnTheApiServerIT {
     return StatusConditions.find(project(name).getStatus().conditions(), type).orElseThrow();
   }
 
-  private static List<String> projectEvents(String name) {
-    return api.client().events().v1().events().inNamespace("default").list().getItems().stream()
-        .filter(event -> name.equals(event.getRegarding().getName()))
-        .map(event -> event.getReason())
-        .toList();
+  private static void awaitProjectEvents(String name, String... reasons) {
+    RecordedEvents.await(api.client(), "default", name, reasons);
   }
 
   private static void edit(String name, UnaryOperator<ProjectSpec> change) {

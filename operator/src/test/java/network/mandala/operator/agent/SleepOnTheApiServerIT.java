@@ -123,16 +123,11 @@ class SleepOnTheApiServerIT {
   void aSecondOperatorFindsNothingToWriteAndWakesNobody() {
     tenant.run("still", SPEC.formatted(10));
     tenant.awaitReason("still", AgentReason.SLEEPING);
+    tenant.awaitSettled("still", operator);
     var writes = Writes.unlimited();
 
     try (var second = TestOperator.start(api, folder, WITH_ACTIVATOR, writes)) {
-      await()
-          .atMost(SOON)
-          .until(
-              () ->
-                  second.metric("mandala_reconcile_seconds_count{kind=\"Agent\",result=\"ok\"")
-                      > 0);
-      await().during(Duration.ofSeconds(2)).until(() -> true);
+      second.awaitIdle("Agent");
     }
 
     assertThat(writes.seen().stream().filter(write -> write.contains("still"))).isEmpty();

@@ -109,18 +109,13 @@ class TagsOnTheApiServerIT {
   void anotherOperatorAsksNobodyForWhatIsRecordedAndWritesNothing() {
     TAGS.put(path("calm"), FIRST);
     tenant.run("calm", "source: {image: '%s'}".formatted(image("calm")));
+    tenant.awaitSettled("calm", operator);
     TAGS.put(path("calm"), SECOND);
     var before = tenant.get("calm").getMetadata().getResourceVersion();
     var writes = Writes.unlimited();
 
     try (var second = TestOperator.start(api, folder, settings(), writes)) {
-      await()
-          .atMost(SOON)
-          .until(
-              () ->
-                  second.metric("mandala_reconcile_seconds_count{kind=\"Agent\",result=\"ok\"")
-                      > 0);
-      await().during(Duration.ofSeconds(2)).until(() -> true);
+      second.awaitIdle("Agent");
     }
 
     assertThat(writes.seen().stream().filter(write -> write.contains("calm"))).isEmpty();

@@ -8,6 +8,8 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KubernetesResourceList;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -16,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,6 +32,8 @@ import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectCondition;
 import network.mandala.crds.project.ProjectSpec;
 import network.mandala.operator.reconcile.Labels;
+import network.mandala.operator.testing.RecordedEvents;
+import network.mandala.operator.testing.TestOperator;
 
 /** A user with a project, who applies Agents and reads their state. */
 final class Tenant {
@@ -139,15 +144,42 @@ final class Tenant {
         .create();
   }
 
-  /** Reasons of the events about an agent. */
-  List<String> events(String name) {
-    return client.events().v1().events().inNamespace(namespace).list().getItems().stream()
-        .filter(event -> name.equals(event.getRegarding().getName()))
-        .map(event -> event.getReason())
-        .toList();
+  void awaitEvents(String name, String... reasons) {
+    RecordedEvents.await(client, namespace, name, reasons);
   }
 
-  /** The hosts that lead to an agent. */
+  /**
+   * Waits until nobody has anything left to write about an agent. Its reason comes earlier: the
+   * cluster's controllers are still counting pods then, and the status follows their counts.
+   */
+  void awaitSettled(String name, TestOperator operator) {
+    await().until(() -> live(name).allMatch(Tenant::hasCountedItsPods));
+    operator.awaitIdle("Agent");
+  }
+
+  private static boolean hasCountedItsPods(HasMetadata child) {
+    var generation = child.getMetadata().getGeneration();
+    return switch (child) {
+      case Deployment d ->
+          generation.equals(d.getStatus().getObservedGeneration())
+              && areAll(
+                  d.getSpec().getReplicas(),
+                  d.getStatus().getReplicas(),
+                  d.getStatus().getAvailableReplicas());
+      case StatefulSet s ->
+          generation.equals(s.getStatus().getObservedGeneration())
+              && areAll(
+                  s.getSpec().getReplicas(),
+                  s.getStatus().getReplicas(),
+                  s.getStatus().getAvailableReplicas());
+      default -> true;
+    };
+  }
+
+  private static boolean areAll(int wanted, Integer... counts) {
+    return Stream.of(counts).allMatch(count -> Objects.requireNonNullElse(count, 0) == wanted);
+  }
+
   /** Timestamps have whole seconds, so the order within one second is undefined. */
   static void awaitNextSecond() {
     var second = Instant.now().getEpochSecond();
@@ -156,6 +188,7 @@ final class Tenant {
         .until(() -> Instant.now().getEpochSecond() > second);
   }
 
+  /** The hosts that lead to an agent. */
   List<String> hosts(String name) {
     return client
         .network()

@@ -170,7 +170,7 @@ class JobsOnTheApiServerIT {
         .containsEntry("executor_pubkey", status.receipt().executorPublicKey())
         .containsEntry("tokens_processed", 5.0)
         .containsEntry("cost_satoshis", 16);
-    assertThat(operator.metric("mandala_jobs_ended_total{phase=\"completed\"}")).isPositive();
+    await().until(() -> operator.metric("mandala_jobs_ended_total{phase=\"completed\"}") > 0);
 
     ada.apply("greeting", "say good morning", ", ttlAfterFinished: 0s");
     await().atMost(JobTenant.SOON).until(() -> ada.get("greeting") == null);

@@ -202,24 +202,13 @@ class ProjectsOnTheApiServerIT {
     awaitReady("still");
     // The cluster counts into the quota what it bounds: that is a write, and none of ours.
     await().atMost(SOON).until(() -> isCounted("still"));
+    operator.awaitIdle("Project");
     var before = Inventory.of(client, "still").versions();
     var versionBefore = get("still").getMetadata().getResourceVersion();
     var writes = Writes.unlimited();
 
     restart(settings, writes);
-    await()
-        .atMost(SOON)
-        .until(
-            () ->
-                operator.metric("mandala_reconcile_seconds_count{kind=\"Project\",result=\"ok\"")
-                    > 0);
-    await()
-        .atMost(SOON)
-        .until(
-            () ->
-                operator.metric("mandala_reconcile_queued{kind=\"Project\"}")
-                        + operator.metric("mandala_reconcile_working{kind=\"Project\"}")
-                    == 0);
+    operator.awaitIdle("Project");
 
     assertThat(Inventory.of(client, "still").versions()).isEqualTo(before);
     assertThat(get("still").getMetadata().getResourceVersion()).isEqualTo(versionBefore);

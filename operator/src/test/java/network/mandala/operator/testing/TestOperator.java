@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.operator.OperatorProcess;
 import network.mandala.operator.config.OperatorConfig;
@@ -150,6 +151,22 @@ public final class TestOperator implements AutoCloseable {
         .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
         .findFirst()
         .orElse(0);
+  }
+
+  /** Waits until it has reconciled each kind and has had nothing to do for two seconds. */
+  public void awaitIdle(String... kinds) {
+    for (var kind : kinds) {
+      Awaitility.await()
+          .until(() -> metric("mandala_reconcile_seconds_count{kind=\"%s\"".formatted(kind)) > 0);
+    }
+    Awaitility.await()
+        .during(Duration.ofSeconds(2))
+        .until(() -> Stream.of(kinds).allMatch(this::isIdle));
+  }
+
+  private boolean isIdle(String kind) {
+    return Stream.of("queued", "working")
+        .allMatch(state -> metric("mandala_reconcile_%s{kind=\"%s\"}".formatted(state, kind)) == 0);
   }
 
   @Override
