@@ -75,7 +75,9 @@ class BridgeOperationsIT {
     assertThat(pods.get(0).path("phase").asText()).isEqualTo("Running");
     assertThat(pods.get(0).path("ready").asBoolean()).isTrue();
     assertThat(pods.get(0).path("containers").toString()).isEqualTo("[\"agent\"]");
-    assertThat(inProject("/health", "{}", 200).path("ready").asBoolean()).isTrue();
+    TestCluster.await()
+        .untilAsserted(
+            () -> assertThat(inProject("/health", "{}", 200).path("ready").asBoolean()).isTrue());
   }
 
   @Test

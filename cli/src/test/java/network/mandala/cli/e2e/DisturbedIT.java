@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectStatus;
 import org.junit.jupiter.api.AfterEach;
@@ -82,7 +83,12 @@ class DisturbedIT {
     pushWithoutWaiting("still", "still here");
     awaitRunning("still");
     TestCluster.await().until(() -> jobs("still").stream().allMatch(DisturbedIT::isOver));
-    var before = versions();
+    var last = new AtomicReference<Map<String, String>>();
+    var before =
+        TestCluster.await()
+            .alias("the cluster's controllers have finished")
+            .pollInterval(Duration.ofSeconds(3))
+            .until(DisturbedIT::versions, now -> now.equals(last.getAndSet(now)));
 
     TestCluster.killOperator();
     TestCluster.awaitDeployment("mandala-operator");

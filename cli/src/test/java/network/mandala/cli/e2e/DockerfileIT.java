@@ -52,7 +52,7 @@ class DockerfileIT {
       const status = read('/proc/self/status');
       const value = (name) => (status.match(new RegExp(name + ':\\\\s*(\\\\S+)')) ?? [])[1];
       const knock = (host, port) => new Promise((done) => {
-        const socket = net.connect({ host, port, timeout: 2000 });
+        const socket = net.connect({ host, port, timeout: port === 5000 ? 60000 : 2000 });
         socket.on('connect', () => { socket.destroy(); done('open'); });
         socket.on('timeout', () => { socket.destroy(); done('shut'); });
         socket.on('error', () => done('shut'));

@@ -44,8 +44,11 @@ class FirstPushIT {
 
     Web.awaitWords(pushed.getFirst(), "green or black");
     assertThat(PROJECT.agent("tea-worker").get().getStatus().url()).isNull();
-    assertThat(mandala("agent", "logs", "tea-worker", "--project", PROJECT.name()).ok())
-        .contains("waiting for orders");
+    TestCluster.await()
+        .untilAsserted(
+            () ->
+                assertThat(mandala("agent", "logs", "tea-worker", "--project", PROJECT.name()).ok())
+                    .contains("waiting for orders"));
   }
 
   @Test

@@ -106,7 +106,11 @@ class ScalingIT {
   @Order(3)
   void anAgentThatNobodyAsksSleepsAndTheNextRequestsWaitUntilItIsAwake() {
     PROJECT.apply("sleepy", program("awake", "sleep: {afterIdleSeconds: 10}"));
-    PROJECT.awaitReason("sleepy", "Ready", "Running");
+    // Not the reason Running: it lasts ten seconds only.
+    TestCluster.await()
+        .until(
+            () -> PROJECT.condition("sleepy", "Ready"),
+            ready -> ready != null && ready.getStatus().equals("True"));
     var url = PROJECT.agent("sleepy").get().getStatus().url();
     Web.awaitWords(url, "awake");
 
@@ -116,11 +120,11 @@ class ScalingIT {
     Load.Result result;
     try (var load = Load.on(url, 3, Duration.ofMinutes(1))) {
       TestCluster.await().until(() -> load.answersWith("awake") > 6);
+      PROJECT.awaitReason("sleepy", "Ready", "Running");
       result = load.stop();
     }
     assertThat(result.failures()).isEmpty();
     assertThat(result.answers()).containsExactly(Map.entry("awake", result.sent()));
-    PROJECT.awaitReason("sleepy", "Ready", "Running");
   }
 
   @Test

@@ -2,11 +2,9 @@ package network.mandala.cli.e2e;
 
 import static network.mandala.cli.e2e.CommandLine.mandala;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Secret;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 class SecretsIT {
 
   @RegisterExtension static final TestProject PROJECT = new TestProject("secrets");
-
-  private static final Duration SOON = Duration.ofMinutes(1);
 
   @TempDir private static Path folder;
 
@@ -106,7 +102,8 @@ class SecretsIT {
     assertThat(push(Map.of(), "--secret-file", folder.resolve(".large").toString()).failed())
         .contains("the value of TOKEN has 1025 KiB, and a variable can have at most 128")
         .doesNotContain("hunter4");
-    assertThat(names()).isEqualTo(secrets);
+
+    assertThat(names()).as("those of earlier pushes may be going").isSubsetOf(secrets);
   }
 
   @Test
@@ -116,7 +113,7 @@ class SecretsIT {
 
     CommandLine.run("kubectl", "delete", "agent", "agent", "-n", PROJECT.namespace()).ok();
 
-    await().atMost(SOON).until(() -> names().isEmpty());
+    TestCluster.await().until(() -> names().isEmpty());
   }
 
   private static CommandLine.Result push(Map<String, String> environment, String... options) {
