@@ -59,6 +59,7 @@ images:
   frontend: 10.43.0.20:5000/mandala/nginx:1
   buildah: 10.43.0.20:5000/mandala/buildah:1
 build:
+  sharedCacheProject: demo
   dockerfile:
     enabled: true
     diskBytes: 4294967296

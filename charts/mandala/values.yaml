@@ -313,6 +313,8 @@ build:
   maxSourceFiles: 50000
   # Package cache per project and language; 0 disables it.
   cacheBytes: 536870912
+  # A project of your own whose installed dependencies all builds reuse. Tenants can read its packages.
+  sharedCacheProject: ""
   # Mirror and proxy variables. Tenants can read them.
   environment: {}
   dockerfile:

@@ -89,11 +89,11 @@ is_charged() { mandala key list -o json | jq -e '.[] | select(.name == "agent cl
 test_openclaw() {
   require "Chromium is at $CHROMIUM" test -x "$CHROMIUM"
   require "a model is served" serve_model
-  timed "OpenClaw is pushed" push_template openclaw claw
-  timed "a second one is pushed" push_template openclaw second
-  check "without installing again" says "Dependencies of an earlier build" mandala agent build-log second
-  require "and deleted" mandala agent delete second --yes
-  require "the first is set up for a small model" shorten_prompt
+  timed "the provider prepares OpenClaw" push_template openclaw prepared --project demo
+  require "and deletes the agent" mandala agent delete prepared --project demo --yes
+  timed "another project pushes it" push_template openclaw claw
+  check "without installing again" says "Dependencies that the provider has prepared" mandala agent build-log claw
+  require "it is set up for a small model" shorten_prompt
   timed "the model answers from a file that it reads with a tool" ask_claw
   require "a browser is let in, and sees the answer" visit_claw "$CHECKOUT/mandala" agent exec claw -- openclaw devices approve
   check "the project has paid for that" is_charged

@@ -93,6 +93,9 @@ build:
   maxSourceBytes: {{ int64 .Values.build.maxSourceBytes }}
   maxSourceFiles: {{ int64 .Values.build.maxSourceFiles }}
   cacheBytes: {{ int64 .Values.build.cacheBytes }}
+  {{- with .Values.build.sharedCacheProject }}
+  sharedCacheProject: {{ quote . }}
+  {{- end }}
   {{- with .Values.build.dockerfile }}
   dockerfile:
     {{- if eq (toString .enabled) "auto" }}

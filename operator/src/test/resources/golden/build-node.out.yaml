@@ -140,6 +140,8 @@ spec:
           value: "true"
         - name: "MANDALA_RUNTIME"
           value: "node"
+        - name: "MANDALA_SHARED_CACHE"
+          value: "registry.example.org/prepared/build_cache"
         - name: "MANDALA_SOURCE"
           value: "registry.example.org/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
         - name: "MANDALA_TARGET_IMAGE"

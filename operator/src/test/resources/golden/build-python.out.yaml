@@ -127,6 +127,8 @@ spec:
           value: "true"
         - name: "MANDALA_RUNTIME"
           value: "python"
+        - name: "MANDALA_SHARED_CACHE"
+          value: "registry.example.org/prepared/build_cache"
         - name: "MANDALA_SOURCE"
           value: "registry.example.org/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
         - name: "MANDALA_TARGET_IMAGE"

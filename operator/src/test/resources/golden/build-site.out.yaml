@@ -127,6 +127,8 @@ spec:
           value: "true"
         - name: "MANDALA_RUNTIME"
           value: "node"
+        - name: "MANDALA_SHARED_CACHE"
+          value: "registry.example.org/prepared/build_cache"
         - name: "MANDALA_SITE_BASE_IMAGE"
           value: "registry/nginx:1"
         - name: "MANDALA_SITE_DIRECTORY"

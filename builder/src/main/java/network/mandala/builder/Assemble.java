@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import network.mandala.registry.RegistryClient;
+import network.mandala.registry.RegistryFault;
 import network.mandala.registry.artifact.Folders;
 import network.mandala.registry.sbom.Packages;
 import network.mandala.registry.sbom.Sbom;
@@ -116,16 +117,34 @@ final class Assemble {
             Architecture.ofThisMachine(),
             base.get(),
             locked.files());
-    var kept = layers(registry).find(key);
+    var own = layers(registry).find(key);
+    var kept = own.or(() -> findShared(registry, key));
     if (kept.isEmpty()) {
       first.write(key, new SecureRandom());
       return Optional.empty();
     }
-    out.println(
-        "Dependencies of an earlier build: " + kept.get().packages().all().size() + " packages");
+    out.printf(
+        "Dependencies %s: %d packages%n",
+        own.isPresent() ? "of an earlier build" : "that the provider has prepared",
+        kept.get().packages().all().size());
     String site = site();
     alone(program);
     return Optional.of(onKept(registry, kept.get()).withSite(site));
+  }
+
+  /** A credential that is older than the provider's setting is refused: then the build installs. */
+  private Optional<DependencyLayers.Kept> findShared(
+      RegistryClient registry, DependencyLayers.Key key) {
+    try {
+      return settings
+          .sharedCache()
+          .flatMap(cache -> new DependencyLayers(settings, push, registry, cache).find(key));
+    } catch (RegistryFault fault) {
+      if (fault.kind() == RegistryFault.Kind.DENIED) {
+        return Optional.empty();
+      }
+      throw fault;
+    }
   }
 
   /** The program lies in the folder of the static site: a step after this says so. */

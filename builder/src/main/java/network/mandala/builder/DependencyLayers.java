@@ -33,7 +33,7 @@ final class DependencyLayers {
   private final Reference repository;
 
   /**
-   * @param repository of the project's cache
+   * @param repository of a project's cache
    * @param registry that it lies in
    */
   DependencyLayers(

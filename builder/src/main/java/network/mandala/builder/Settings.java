@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import network.mandala.registry.Reference;
 import network.mandala.registry.Transport;
@@ -36,6 +37,8 @@ import network.mandala.source.Language;
  * @param cache MANDALA_CACHE: where downloads of package managers are kept, with a tag; absent:
  *     nowhere
  * @param cacheBytes MANDALA_CACHE_BYTES: the most that is kept there
+ * @param sharedCache MANDALA_SHARED_CACHE: where the provider keeps installed dependencies for all
+ *     projects; absent: nowhere
  * @param installer MANDALA_INSTALLER: stands for how dependencies are installed; absent: they are
  *     installed in each build
  * @param result MANDALA_RESULT, default /result: what the first step has found out, where those
@@ -62,6 +65,7 @@ record Settings(
     Reference target,
     Optional<Reference> cache,
     long cacheBytes,
+    Optional<Reference> sharedCache,
     Optional<String> installer,
     Path result,
     Limits limits,
@@ -83,6 +87,11 @@ record Settings(
                 Integer::parseInt,
                 1));
     var nowhere = new Reference("unset", "unset", "");
+    Function<String, Optional<Reference>> optional =
+        name ->
+            environment.containsKey(name)
+                ? Optional.of(reader.read(name, null, Reference::parse, nowhere))
+                : Optional.empty();
     var settings =
         new Settings(
             reader.read("MANDALA_SOURCE", null, Reference::parse, nowhere),
@@ -96,10 +105,7 @@ record Settings(
             environment.getOrDefault("MANDALA_ENTRY", ""),
             environment.getOrDefault("MANDALA_BUILD_COMMAND", ""),
             environment.getOrDefault("MANDALA_COMMAND", ""),
-            environment.containsKey("MANDALA_WEB_SERVER_IMAGE")
-                ? Optional.of(
-                    reader.read("MANDALA_WEB_SERVER_IMAGE", null, Reference::parse, nowhere))
-                : Optional.empty(),
+            optional.apply("MANDALA_WEB_SERVER_IMAGE"),
             environment.getOrDefault("MANDALA_SITE", ""),
             environment.containsKey("MANDALA_SITE_DIRECTORY")
                 ? Optional.of(
@@ -110,10 +116,9 @@ record Settings(
                 : Optional.empty(),
             reader.read("MANDALA_BASE_IMAGE", null, Reference::parse, nowhere),
             reader.read("MANDALA_TARGET_IMAGE", null, Reference::parse, nowhere),
-            environment.containsKey("MANDALA_CACHE")
-                ? Optional.of(reader.read("MANDALA_CACHE", null, Reference::parse, nowhere))
-                : Optional.empty(),
+            optional.apply("MANDALA_CACHE"),
             reader.read("MANDALA_CACHE_BYTES", "0", Long::parseLong, 0L),
+            optional.apply("MANDALA_SHARED_CACHE"),
             Optional.ofNullable(environment.get("MANDALA_INSTALLER")),
             Path.of(environment.getOrDefault("MANDALA_RESULT", "/result")),
             limits,
@@ -149,6 +154,7 @@ record Settings(
         beside.target(),
         cache,
         cacheBytes,
+        sharedCache,
         installer,
         result,
         limits,

@@ -104,6 +104,35 @@ class KeptDependenciesIT {
   }
 
   @Test
+  void anotherProjectReusesTheSharedCacheAndWritesNothingThere() throws IOException {
+    var first = fetched("first", "demo/shared:k1", "shared", "1");
+    installed(first);
+    assertThat(first.run("assemble")).as(first.output()).isZero();
+    int before = REGISTRY.requestCount();
+
+    var same = ofAnotherProject("same", "shared");
+    var changed = ofAnotherProject("changed", "not-shared");
+    assertThat(hasMade(changed)).isFalse();
+    installed(changed);
+    assertThat(changed.run("assemble")).as(changed.output()).isZero();
+
+    assertThat(same.output()).contains("Dependencies that the provider has prepared: 1 packages");
+    assertThat(digestOf(image(same))).isEqualTo(first.outcome().path("digest").asText());
+    assertThat(REGISTRY.requestsSince(before))
+        .filteredOn(asked -> asked.contains(" /v2/demo/build_cache/"))
+        .isNotEmpty()
+        .allMatch(asked -> asked.matches("(GET|HEAD) .*"));
+  }
+
+  private BuildRun ofAnotherProject(String name, String lock) throws IOException {
+    var build = build(name, "other/" + name + ":k1", lock, "1");
+    build.environment.put("MANDALA_CACHE", REGISTRY.reference("other/build_cache:node").toString());
+    build.environment.put("MANDALA_SHARED_CACHE", REGISTRY.host() + "/demo/build_cache");
+    assertThat(build.run("fetch")).as(build.output()).isZero();
+    return build;
+  }
+
+  @Test
   void scriptsThatRanMeanwhileCannotNameTheKey() throws IOException {
     var open = build("open", "demo/open:k1", "open", "1");
     Path program = folder.resolve("open-program");

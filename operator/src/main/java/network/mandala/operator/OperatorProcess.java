@@ -13,12 +13,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import network.mandala.http.HttpClients;
 import network.mandala.operator.admission.AdmissionWebhook;
 import network.mandala.operator.agent.AgentController;
+import network.mandala.operator.build.BuildLimits;
 import network.mandala.operator.canary.Canary;
 import network.mandala.operator.certificate.Certificates;
 import network.mandala.operator.certificate.ChallengeEndpoint;
@@ -276,8 +278,10 @@ public final class OperatorProcess implements Running {
     lifecycle.onShutdown(tasks::cancel);
     var registry = config.registry();
     if (!registry.sweepInterval().isZero()) {
+      var exempt = BuildLimits.of(config).sharedCache().map(Set::of).orElse(Set.of());
       var sweep =
-          new RegistrySweep(context.cleaner(), usage, registry.keepUnneeded(), () -> ready, clock);
+          new RegistrySweep(
+              context.cleaner(), usage, registry.keepUnneeded(), exempt, () -> ready, clock);
       lifecycle.onLeading(() -> tasks.every(registry.sweepInterval(), "registry-sweep", sweep));
     }
     if (config.canary().enabled()) {

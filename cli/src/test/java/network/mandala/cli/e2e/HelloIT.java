@@ -1,5 +1,6 @@
 package network.mandala.cli.e2e;
 
+import static network.mandala.cli.e2e.CommandLine.mandala;
 import static network.mandala.cli.e2e.CommandLine.mandalaProcess;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +8,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -23,6 +25,24 @@ class HelloIT {
 
   @RegisterExtension static final TestProject PROJECT = new TestProject("hello");
 
+  /** The local cluster's {@code build.sharedCacheProject}. */
+  private static final String SHARED = "demo";
+
+  @BeforeAll
+  static void prepareTheDependenciesOfOneExample() {
+    mandala("project", "create", SHARED).ok();
+    mandala(
+            "agent",
+            "push",
+            Sources.example("hello-node").toString(),
+            "-p",
+            SHARED,
+            "-n",
+            "prepared")
+        .ok();
+    mandala("agent", "delete", "prepared", "-p", SHARED).ok();
+  }
+
   @Test
   @Order(1)
   void aNodeExampleAnswersAtTheUrlThatPushPrints() {
@@ -33,6 +53,13 @@ class HelloIT {
     assertThat(answer.statusCode()).isEqualTo(200);
     assertThat(answer.body()).startsWith("Hello from hello-node!");
     assertThat(pushed.err()).as("progress").contains("pushed 3 files").contains("Building");
+  }
+
+  @Test
+  @Order(2)
+  void itsDependenciesAreThoseThatTheProviderHasPrepared() {
+    assertThat(mandala("agent", "build-log", "hello", "--project", PROJECT.name()).ok())
+        .contains("Dependencies that the provider has prepared: 1 packages");
   }
 
   @Test

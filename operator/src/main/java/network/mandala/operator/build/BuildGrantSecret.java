@@ -13,8 +13,9 @@ import network.mandala.crds.agent.Runtime;
 import network.mandala.operator.registry.Access;
 
 /**
- * The registry credential of one build. It can pull the source and base images, and push the
- * results and the project's dependency cache. It is reissued if it expires before the build starts.
+ * The registry credential of one build. It can pull the source, base images and the shared cache,
+ * and push the results and the project's dependency cache. It is reissued if it expires before the
+ * build starts.
  */
 public final class BuildGrantSecret {
 
@@ -36,7 +37,7 @@ public final class BuildGrantSecret {
 
   private BuildGrantSecret() {}
 
-  static List<Access> access(BuildInput input) {
+  static List<Access> access(BuildInput input, BuildLimits limits) {
     var rights = new ArrayList<Access>();
     rights.add(Access.pull(repository(input.source())));
     rights.add(Access.pullAndPush(repository(input.repository())));
@@ -45,6 +46,7 @@ public final class BuildGrantSecret {
     }
     if (input.runtime() != Runtime.DOCKER) {
       rights.add(Access.pullAndPush(repository(input.cacheRepository())));
+      limits.sharedCache().map(Access::pull).ifPresent(rights::add);
     }
     if (input.runtime() == Runtime.BUILDPACKS) {
       // The builder, and the image that it builds on.

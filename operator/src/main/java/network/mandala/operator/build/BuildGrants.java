@@ -27,7 +27,7 @@ public final class BuildGrants {
    * @param projectUid makes the grant invalid for a later project of the same name
    */
   public Secret secret(BuildInput input, String projectUid, Instant now) {
-    var access = BuildGrantSecret.access(input);
+    var access = BuildGrantSecret.access(input, limits);
     var grant = grants.mint(input.project(), projectUid, access, LIFETIME);
     var expires = now.plus(LIFETIME);
     if (input.runtime() != Runtime.DOCKER) {

@@ -48,6 +48,9 @@ public record BuildInput(
     String siteImage,
     boolean nonRoot) {
 
+  /** The package cache's repository below a project. No agent can have this name. */
+  static final String CACHE = "/build_cache";
+
   private static final int HALF = 16;
 
   /**
@@ -125,9 +128,8 @@ public record BuildInput(
     return agent + "-build-" + key.substring(0, 8) + key.substring(HALF, HALF + 4);
   }
 
-  /** The repository of the package cache. No agent can have this name. */
   String cacheRepository() {
-    return repository.substring(0, repository.lastIndexOf('/')) + "/build_cache";
+    return repository.substring(0, repository.lastIndexOf('/')) + CACHE;
   }
 
   /** Package caches are shared per runtime; buildpack layers are per agent. */

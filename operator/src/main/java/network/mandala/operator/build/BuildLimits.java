@@ -3,6 +3,7 @@ package network.mandala.operator.build;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import network.mandala.operator.config.OperatorConfig;
 
 /**
@@ -15,6 +16,7 @@ import network.mandala.operator.config.OperatorConfig;
  * @param maxSourceBytes of the source when it is unpacked
  * @param maxSourceFiles in the source
  * @param cacheBytes limit of the package cache per project and runtime; 0 disables it
+ * @param sharedCacheProject whose installed dependencies all builds may reuse; empty: none
  * @param environment for the step that installs dependencies: mirrors and proxies
  * @param insecureRegistry whether the registry speaks plain HTTP
  * @param trustBundle whether the project's namespace has the provider's certificates
@@ -27,6 +29,7 @@ public record BuildLimits(
     long maxSourceBytes,
     int maxSourceFiles,
     long cacheBytes,
+    String sharedCacheProject,
     Map<String, String> environment,
     boolean insecureRegistry,
     boolean trustBundle,
@@ -48,6 +51,7 @@ public record BuildLimits(
         build.maxSourceBytes(),
         build.maxSourceFiles(),
         build.cacheBytes(),
+        build.sharedCacheProject(),
         build.environment(),
         config.registry().insecure(),
         config.trustBundleFile() != null,
@@ -57,6 +61,13 @@ public record BuildLimits(
             build.dockerfile().atOncePerProject(),
             build.dockerfile().diskBytes(),
             build.dockerfile().processes()));
+  }
+
+  /** The repository that all builds may read and only the provider's own write, without host. */
+  public Optional<String> sharedCache() {
+    return cacheBytes == 0 || sharedCacheProject.isEmpty()
+        ? Optional.empty()
+        : Optional.of(sharedCacheProject + BuildInput.CACHE);
   }
 
   long memoryMebibytes() {
@@ -77,6 +88,7 @@ public record BuildLimits(
         maxSourceBytes,
         maxSourceFiles,
         cacheBytes,
+        sharedCacheProject,
         environment,
         insecureRegistry,
         trustBundle,

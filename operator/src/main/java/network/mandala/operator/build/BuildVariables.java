@@ -37,6 +37,12 @@ public final class BuildVariables {
   /** The first step may be the last: then it makes the image of the site as well. */
   static List<EnvVar> fetchEnvironment(BuildInput input, BuildLimits limits) {
     var variables = installingVariables(input, limits);
+    if (input.runtime() != Runtime.DOCKER) {
+      limits
+          .sharedCache()
+          .ifPresent(
+              cache -> variables.put("MANDALA_SHARED_CACHE", input.registryHost() + "/" + cache));
+    }
     if (input.hasSite()) {
       variables.put("MANDALA_SITE_DIRECTORY", input.site());
       variables.put("MANDALA_SITE_BASE_IMAGE", input.siteImage());

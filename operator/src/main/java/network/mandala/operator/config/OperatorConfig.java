@@ -132,6 +132,7 @@ public record OperatorConfig(
       long maxSourceBytes,
       int maxSourceFiles,
       long cacheBytes,
+      String sharedCacheProject,
       Map<String, String> environment,
       List<String> allowedCidrs,
       Dockerfile dockerfile) {}
@@ -272,6 +273,10 @@ public record OperatorConfig(
                 1L << 40,
                 512L << 20,
                 "size limit of the package cache per project and runtime in bytes; 0 disables it"),
+            in.text(
+                "build.sharedCacheProject",
+                "",
+                "the provider's project whose installed dependencies all builds reuse"),
             in.map("build.environment", Map.of(), "variables of builds: mirrors and proxies"),
             in.cidrs(
                 "build.allowedCidrs",

@@ -3,6 +3,7 @@ package network.mandala.operator.registry;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,20 +19,26 @@ public final class RegistrySweep implements Runnable {
   private final RegistryCleaner registry;
   private final Usage usage;
   private final Duration keepFor;
-
+  private final Set<String> exempt;
   private final BooleanSupplier ready;
   private final Clock clock;
 
   /**
    * @param keepFor how long unused manifests are kept
+   * @param exempt repositories that are not swept
    * @param ready whether the caches have synced
    */
   public RegistrySweep(
-      RegistryCleaner registry, Usage usage, Duration keepFor, BooleanSupplier ready, Clock clock) {
-
+      RegistryCleaner registry,
+      Usage usage,
+      Duration keepFor,
+      Set<String> exempt,
+      BooleanSupplier ready,
+      Clock clock) {
     this.registry = registry;
     this.usage = usage;
     this.keepFor = keepFor;
+    this.exempt = Set.copyOf(exempt);
     this.ready = ready;
     this.clock = clock;
   }
@@ -59,7 +66,9 @@ public final class RegistrySweep implements Runnable {
     int deleted = 0;
     for (var repository : registry.repositories()) {
       var project = repository.substring(0, Math.max(0, repository.indexOf('/')));
-      if (!project.isEmpty() && !ProjectDirectory.RESERVED.contains(project)) {
+      if (!project.isEmpty()
+          && !ProjectDirectory.RESERVED.contains(project)
+          && !exempt.contains(repository)) {
         deleted += sweep(project, repository);
       }
     }

@@ -184,6 +184,7 @@ public final class AnAgent {
             256L << 20,
             20_000,
             512L << 20,
+            "prepared",
             Map.of("npm_config_registry", "http://mirror.example.org/npm/"),
             true,
             trustBundle,

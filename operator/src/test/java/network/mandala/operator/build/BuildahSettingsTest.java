@@ -67,6 +67,7 @@ class BuildahSettingsTest {
             1,
             1,
             0,
+            "",
             new TreeMap<>(environment),
             insecure,
             trustBundle,

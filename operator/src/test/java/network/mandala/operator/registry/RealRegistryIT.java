@@ -22,6 +22,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import network.mandala.operator.testing.RegistryClient;
@@ -167,6 +168,7 @@ class RealRegistryIT {
       assertThat(mine.push("swept/hello", "by-hand", "tagged by hand")).isEqualTo(201);
       assertThat(mine.push("swept/kept", key, "needed")).isEqualTo(201);
       assertThat(mine.push("swept/hello/source", "0123456789ab", "source")).isEqualTo(201);
+      assertThat(mine.push("swept/build_cache", key, "shared with all")).isEqualTo(201);
       assertThat(theirs.push("building/hello", key, "old")).isEqualTo(201);
       assertThat(base.push("mandala/node", key, "base")).isEqualTo(201);
 
@@ -187,6 +189,7 @@ class RealRegistryIT {
       assertThat(mine.pull("swept/hello/source", "0123456789ab")).isEqualTo(404);
       assertThat(mine.pull("swept/hello", "by-hand")).isEqualTo(200);
       assertThat(mine.pull("swept/kept", key)).isEqualTo(200);
+      assertThat(mine.pull("swept/build_cache", key)).isEqualTo(200);
       assertThat(theirs.pull("building/hello", key)).isEqualTo(200);
       assertThat(base.pull("mandala/node", key)).isEqualTo(200);
       assertThat(cleaner().tagsOf("swept/hello")).containsOnlyKeys("by-hand");
@@ -229,7 +232,13 @@ class RealRegistryIT {
   }
 
   private static RegistrySweep sweep(Usage usage, InstantSource now) {
-    return new RegistrySweep(cleaner(), usage, HOUR, () -> true, now.withZone(ZoneOffset.UTC));
+    return new RegistrySweep(
+        cleaner(),
+        usage,
+        HOUR,
+        Set.of("swept/build_cache"),
+        () -> true,
+        now.withZone(ZoneOffset.UTC));
   }
 
   @Test

@@ -51,6 +51,7 @@ final class ARunner {
           256L << 20,
           20_000,
           512L << 20,
+          "",
           Map.of(),
           false,
           true,
