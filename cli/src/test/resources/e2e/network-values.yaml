@@ -4,3 +4,7 @@ network:
   policy:
     payers:
       fd1724385aa0c75b64fb78cd602fa1d991fdebf76b13c58ed702eac835e9f618: t-prepaid
+# DockerfileIT fills it, and the ledger's commits wait for the same disk.
+build:
+  dockerfile:
+    diskBytes: 1610612736
