@@ -463,7 +463,8 @@ class AgentsOnTheApiServerIT {
     await()
         .atMost(SOON)
         .until(() -> !tenant.children("numbered").contains("HorizontalPodAutoscaler/numbered"));
-    tenant.serveUntilReady("numbered");
+    // It stays Ready while pods are added.
+    await().atMost(SOON).until(() -> tenant.get("numbered").getStatus().replicas() == 3);
     var scale =
         kubectl.run(
             "get",

@@ -230,9 +230,11 @@ class RunnersOnTheApiServerIT {
     tenant.serveUntilReady("wide");
     new Kubectl(api.kubeconfig())
         .run("scale", "runners/wide", "--replicas=3", "-n", tenant.namespace());
-    tenant.serveUntilReady("wide");
-    assertThat(tenant.pods("wide")).hasSize(3);
-    assertThat(tenant.get("wide").getStatus().readyReplicas()).isEqualTo(3);
+    await().atMost(RunnerTenant.SOON).until(() -> tenant.pods("wide").size() == 3);
+    tenant.pods("wide").forEach(kubelet::serveOnce);
+    await()
+        .atMost(RunnerTenant.SOON)
+        .until(() -> tenant.get("wide").getStatus().readyReplicas() == 3);
     tenant.delete("wide");
 
     answers.busyWith(6);
