@@ -4,8 +4,8 @@ import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
+import network.mandala.kubernetes.ImagePulls;
 
 /**
  * A container that waits because its node cannot get its image.
@@ -14,9 +14,6 @@ import java.util.stream.Stream;
  * @param cause as the kubelet words it
  */
 record PullFailure(String pod, String image, String cause) {
-  private static final Set<String> REASONS =
-      Set.of("ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName");
-
   static List<PullFailure> of(Pod pod) {
     if (pod.getStatus() == null) {
       return List.of();
@@ -39,7 +36,7 @@ record PullFailure(String pod, String image, String cause) {
 
   private static boolean cannotPull(ContainerStatus container) {
     var waiting = container.getState() == null ? null : container.getState().getWaiting();
-    return waiting != null && waiting.getReason() != null && REASONS.contains(waiting.getReason());
+    return waiting != null && ImagePulls.hasFailed(waiting.getReason());
   }
 
   String sentence() {

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import network.mandala.kubernetes.ImagePulls;
 
 /**
  * Why a pod does not run, or is not ready: a pure function of its status. Each kind adds its own
@@ -89,15 +90,10 @@ public sealed interface PodProblem {
     var waiting = Objects.requireNonNullElseGet(state.getWaiting(), ContainerStateWaiting::new);
     var reason = Objects.requireNonNullElse(waiting.getReason(), "");
     var message = Conditions.sentence(Objects.requireNonNullElse(waiting.getMessage(), reason));
+    if (ImagePulls.hasFailed(reason)) {
+      return Optional.of(new ImagePullFailed(message));
+    }
     return switch (reason) {
-      case "ErrImagePull",
-          "ImagePullBackOff",
-          "InvalidImageName",
-          "ErrImageNeverPull",
-          "ImageInspectError",
-          "RegistryUnavailable",
-          "SignatureValidationFailed" ->
-          Optional.of(new ImagePullFailed(message));
       case "CreateContainerConfigError" -> Optional.of(new Misconfigured(message));
       case "CreateContainerError", "RunContainerError" -> Optional.of(new StartFailed(message));
       case "CrashLoopBackOff" -> lastExit(status).or(() -> Optional.of(new StartFailed(message)));
