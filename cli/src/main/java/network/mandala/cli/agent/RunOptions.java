@@ -2,6 +2,7 @@ package network.mandala.cli.agent;
 
 import java.util.Map;
 import network.mandala.cli.console.Failure;
+import network.mandala.cli.console.MemoryConverter;
 import network.mandala.crds.agent.Schedule;
 import picocli.CommandLine.Option;
 
@@ -31,6 +32,7 @@ final class RunOptions {
 
   @Option(
       names = "--memory",
+      converter = MemoryConverter.class,
       paramLabel = "BYTES",
       description = "Memory of each pod, such as 1Gi (default: at most 512Mi).")
   private String memory;

@@ -3,6 +3,7 @@ package network.mandala.cli.job;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import network.mandala.cli.console.MemoryConverter;
 import picocli.CommandLine.Option;
 
 /** A program of the tenant's that does a job. */
@@ -24,7 +25,11 @@ final class ProgramOptions {
   @Option(names = "--cpu", paramLabel = "CORES", description = "CPU cores.")
   private String cpu;
 
-  @Option(names = "--memory", paramLabel = "BYTES", description = "Memory, such as 2Gi.")
+  @Option(
+      names = "--memory",
+      converter = MemoryConverter.class,
+      paramLabel = "BYTES",
+      description = "Memory, such as 2Gi.")
   private String memory;
 
   @Option(names = "--gpu", paramLabel = "N", description = "Number of GPUs.")

@@ -3,6 +3,7 @@ package network.mandala.cli.project;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import network.mandala.cli.connection.TargetOption;
+import network.mandala.cli.console.MemoryConverter;
 import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.TimeoutOption;
 import picocli.CommandLine.Command;
@@ -33,7 +34,11 @@ final class CreateCommand implements Runnable {
   @Option(names = "--cpu", paramLabel = "CPUS", description = "CPU quota, such as 4.")
   private String cpu;
 
-  @Option(names = "--memory", paramLabel = "BYTES", description = "Memory quota, such as 8Gi.")
+  @Option(
+      names = "--memory",
+      converter = MemoryConverter.class,
+      paramLabel = "BYTES",
+      description = "Memory quota, such as 8Gi.")
   private String memory;
 
   @Option(names = "--storage", paramLabel = "BYTES", description = "Storage quota, such as 20Gi.")
