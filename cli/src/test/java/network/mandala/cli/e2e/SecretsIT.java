@@ -102,8 +102,7 @@ class SecretsIT {
     assertThat(push(Map.of(), "--secret-file", folder.resolve(".large").toString()).failed())
         .contains("the value of TOKEN has 1025 KiB, and a variable can have at most 128")
         .doesNotContain("hunter4");
-
-    assertThat(names()).as("those of earlier pushes may be going").isSubsetOf(secrets);
+    assertThat(names()).isEqualTo(secrets);
   }
 
   @Test

@@ -465,6 +465,7 @@ class AgentsOnTheApiServerIT {
         .until(() -> !tenant.children("numbered").contains("HorizontalPodAutoscaler/numbered"));
     // It stays Ready while pods are added.
     await().atMost(SOON).until(() -> tenant.get("numbered").getStatus().replicas() == 3);
+    tenant.serveUntilReady("numbered");
     var scale =
         kubectl.run(
             "get",

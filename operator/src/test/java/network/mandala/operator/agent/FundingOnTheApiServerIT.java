@@ -324,7 +324,7 @@ class FundingOnTheApiServerIT {
       late.awaitReason("waits", AgentReason.BALANCE_UNKNOWN);
       assertThat(funded("late").getStatus()).isEqualTo("Unknown");
       assertThat(funded("late").getReason()).isEqualTo("LedgerUnavailable");
-      operator.awaitIdle("Project");
+      operator.awaitIdle("Project", "Agent");
       assertThat(project("before").getStatus()).isEqualTo(before);
       assertThat(replicas(tenant, "runs")).isEqualTo(1);
       assertThat(replicas(poor, "sleeps")).isZero();

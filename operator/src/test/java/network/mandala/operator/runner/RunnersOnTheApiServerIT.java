@@ -231,7 +231,7 @@ class RunnersOnTheApiServerIT {
     new Kubectl(api.kubeconfig())
         .run("scale", "runners/wide", "--replicas=3", "-n", tenant.namespace());
     await().atMost(RunnerTenant.SOON).until(() -> tenant.pods("wide").size() == 3);
-    tenant.pods("wide").forEach(kubelet::serveOnce);
+    tenant.serveUntilReady("wide");
     await()
         .atMost(RunnerTenant.SOON)
         .until(() -> tenant.get("wide").getStatus().readyReplicas() == 3);

@@ -153,11 +153,14 @@ public final class TestOperator implements AutoCloseable {
         .orElse(0);
   }
 
-  /** Waits until it has reconciled each kind and has had nothing to do for two seconds. */
+  /**
+   * Waits until a reconcile of each kind has succeeded and it has had nothing to do for two
+   * seconds.
+   */
   public void awaitIdle(String... kinds) {
     for (var kind : kinds) {
-      Awaitility.await()
-          .until(() -> metric("mandala_reconcile_seconds_count{kind=\"%s\"".formatted(kind)) > 0);
+      var succeeded = "mandala_reconcile_seconds_count{kind=\"%s\",result=\"ok\"".formatted(kind);
+      Awaitility.await().until(() -> metric(succeeded) > 0);
     }
     Awaitility.await()
         .during(Duration.ofSeconds(2))
