@@ -113,6 +113,7 @@ resolvConf: $STATE/resolv.conf
 evictionHard: {memory.available: 100Mi, nodefs.available: 1%, imagefs.available: 1%}
 imageGCHighThresholdPercent: 99
 serializeImagePulls: false
+registryPullQPS: 0
 podPidsLimit: 4096
 K
   launch kubelet "${IN_NODE[@]}" unshare --mount --propagation unchanged "$HERE/overcommit-cpus.sh" "$NODE_CPUS" \

@@ -85,6 +85,16 @@ public enum AgentReason implements ConditionReason {
       Actor.TENANT,
       "A referenced Secret or ConfigMap is missing.",
       "Create it, or remove the reference."),
+  DISK_LIMIT_EXCEEDED(
+      "DiskLimitExceeded",
+      Actor.TENANT,
+      "A pod was evicted for writing too much outside its volume.",
+      "Write less, or set spec.storage."),
+  NODE_ERROR(
+      "NodeError",
+      Actor.PROVIDER,
+      "A node failed to run a pod, which is retried.",
+      "If it lasts, check the node's load, kubelet and container runtime."),
   UNSCHEDULABLE(
       "Unschedulable",
       Actor.PROVIDER,

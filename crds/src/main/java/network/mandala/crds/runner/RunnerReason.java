@@ -78,6 +78,11 @@ public enum RunnerReason implements ConditionReason {
       Actor.TENANT,
       "The container exceeded its memory limit.",
       "Raise spec.resources.memory."),
+  NODE_ERROR(
+      "NodeError",
+      Actor.PROVIDER,
+      "A node failed to run a pod, which is retried.",
+      "If it lasts, check the node's load, kubelet and container runtime."),
   UNSCHEDULABLE(
       "Unschedulable",
       Actor.PROVIDER,

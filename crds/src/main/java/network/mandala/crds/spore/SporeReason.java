@@ -98,6 +98,11 @@ public enum SporeReason implements ConditionReason {
       Actor.TENANT,
       "A referenced Secret or ConfigMap is missing.",
       "Create it, or remove the reference."),
+  NODE_ERROR(
+      "NodeError",
+      Actor.PROVIDER,
+      "A node failed to run a pod, which is retried.",
+      "If it lasts, check the node's load, kubelet and container runtime."),
   UNSCHEDULABLE(
       "Unschedulable",
       Actor.PROVIDER,

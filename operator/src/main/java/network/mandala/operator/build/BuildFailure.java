@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.condition.ConditionReason;
+import network.mandala.operator.reconcile.Eviction;
 import network.mandala.operator.reconcile.Jobs;
 import network.mandala.operator.reconcile.LastLines;
 
@@ -37,22 +38,9 @@ final class BuildFailure {
           "The build exceeded its time limit. Make it smaller, or ask the provider to raise build.timeout.",
           false);
     }
-    if ("Evicted".equals(status.getReason()) && isOverItsOwnLimit(status.getMessage())) {
-      return new BuildState.Failed(
-          AgentReason.BUILD_FAILED,
-          "The build exceeded its disk limit (%s). Reduce its disk use, or ask the provider to raise %s."
-              .formatted(
-                  status.getMessage().strip(),
-                  isInUserNamespace(pod) ? "build.dockerfile.diskBytes" : "build.diskBytes"),
-          false);
-    }
-    if ("Evicted".equals(status.getReason())) {
-      return new BuildState.Failed(
-          AgentReason.BUILD_FAILED,
-          "The build was evicted from its node: %s. The node is short of disk or memory:"
-                  .formatted(status.getMessage())
-              + " remove dependencies that the program does not need.",
-          true);
+    var eviction = Eviction.of(pod);
+    if (eviction.isPresent()) {
+      return evicted(pod, eviction.get());
     }
     return Jobs.containers(pod)
         .filter(c -> Jobs.terminated(c).filter(end -> end.getExitCode() != 0).isPresent())
@@ -120,11 +108,21 @@ final class BuildFailure {
   }
 
   /** The kubelet's messages differ when the node itself is short of disk. */
-  private static boolean isOverItsOwnLimit(String message) {
-    return message != null
-        && (message.contains("exceeds the limit")
-            || message.contains("exceeds the total limit")
-            || message.contains("exceeded its local ephemeral storage limit"));
+  private static BuildState.Failed evicted(Pod pod, Eviction eviction) {
+    if (eviction.isOverDiskLimit()) {
+      return new BuildState.Failed(
+          AgentReason.BUILD_FAILED,
+          "The build exceeded its disk limit: %s Reduce its disk use, or ask the provider to raise %s."
+              .formatted(
+                  eviction.message(),
+                  isInUserNamespace(pod) ? "build.dockerfile.diskBytes" : "build.diskBytes"),
+          false);
+    }
+    return new BuildState.Failed(
+        AgentReason.BUILD_FAILED,
+        "The build was evicted from its node: %s The node is short of disk or memory: remove dependencies that the program does not need."
+            .formatted(eviction.message()),
+        true);
   }
 
   private static boolean isInUserNamespace(Pod pod) {

@@ -137,6 +137,9 @@ public sealed interface BuildState {
                   case PodProblem.ImagePullFailed(var message) -> message;
                   case PodProblem.Misconfigured(var message) -> message;
                   case PodProblem.StartFailed(var message) -> message;
+                  case PodProblem.NodeError(var message)
+                      when step.getState().getWaiting() != null ->
+                      message;
                   default -> null;
                 })
         .map(

@@ -77,6 +77,12 @@ public final class DatabaseDiagnosis {
               AgentReason.DATABASE_FAILED,
               "The %s image %s cannot be pulled: %s Ask the provider to correct the setting images.%s."
                   .formatted(title, input.image(), message, input.engine().word()));
+      case PodProblem.NodeError error ->
+          Optional.of(
+              problem(
+                  DatabaseState.PREPARING,
+                  AgentReason.NODE_ERROR,
+                  title + ": " + error.describe()));
       case PodProblem.OutOfMemory() ->
           failed(
               AgentReason.OUT_OF_MEMORY,

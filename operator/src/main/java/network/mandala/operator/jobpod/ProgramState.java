@@ -82,7 +82,7 @@ public sealed interface ProgramState {
       return program
           .flatMap(PodProblem::of)
           .or(() -> PodProblem.of(pod, ProgramJob.PROGRAM))
-          .map(ProgramState::of)
+          .map(problem -> of(problem, end != null))
           .orElseGet(() -> new Starting(InferenceJobReason.STARTING, "The pod is starting."));
     }
     var startedAt = Instant.parse(end.getStartedAt());
@@ -99,7 +99,7 @@ public sealed interface ProgramState {
         .findFirst();
   }
 
-  private static ProgramState of(PodProblem problem) {
+  private static ProgramState of(PodProblem problem, boolean hasEnded) {
     return switch (problem) {
       case PodProblem.Unschedulable(var message) ->
           new Starting(
@@ -114,6 +114,13 @@ public sealed interface ProgramState {
               "The image cannot be pulled: %s Retrying.".formatted(message));
       case PodProblem.Misconfigured(var message) -> cannotStart(message);
       case PodProblem.StartFailed(var message) -> cannotStart(message);
+      // The kubelet does not restart a job's container.
+      case PodProblem.NodeError(var message) when hasEnded ->
+          new Failed(
+              InferenceJobReason.RUNNER_FAILED,
+              "The node could not run the program: %s Create a new job.".formatted(message));
+      case PodProblem.NodeError error ->
+          new Starting(InferenceJobReason.STARTING, error.describe());
       case PodProblem.OutOfMemory _ ->
           new Failed(
               InferenceJobReason.PROGRAM_FAILED,

@@ -1,6 +1,7 @@
 package network.mandala.operator.reconcile;
 
 import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -32,6 +33,14 @@ public sealed interface PodProblem {
 
   /** The runtime cannot start the command, or backs off without a record of the last exit. */
   record StartFailed(String message) implements PodProblem {}
+
+  /** The node failed to run the container, through no fault of the pod. The kubelet retries. */
+  record NodeError(String message) implements PodProblem {
+    public String describe() {
+      return "The node could not run the container: %s It retries automatically. If this lasts, ask the provider to check the node."
+          .formatted(message);
+    }
+  }
 
   record OutOfMemory() implements PodProblem {}
 
@@ -65,9 +74,20 @@ public sealed interface PodProblem {
    */
   record NotReady(Instant since, boolean started) implements PodProblem {}
 
-  /** Empty if the container is ready, the pod is being deleted, or nothing is known yet. */
+  /**
+   * Whether the pod's status is about a pod that is meant to run. A pod that was evicted or shut
+   * down with its node stays in the API beside its replacement.
+   */
+  static boolean isActive(Pod pod) {
+    return !pod.isMarkedForDeletion()
+        && pod.getStatus() != null
+        && !"Failed".equals(pod.getStatus().getPhase())
+        && !"Succeeded".equals(pod.getStatus().getPhase());
+  }
+
+  /** Empty if the container is ready, the pod is not active, or nothing is known yet. */
   static Optional<PodProblem> of(Pod pod, String container) {
-    if (pod.isMarkedForDeletion() || pod.getStatus() == null) {
+    if (!isActive(pod)) {
       return Optional.empty();
     }
     return SchedulerMessage.of(pod)
@@ -90,6 +110,9 @@ public sealed interface PodProblem {
     var waiting = Objects.requireNonNullElseGet(state.getWaiting(), ContainerStateWaiting::new);
     var reason = Objects.requireNonNullElse(waiting.getReason(), "");
     var message = Conditions.sentence(Objects.requireNonNullElse(waiting.getMessage(), reason));
+    if (NodeErrors.isTransient(message)) {
+      return Optional.of(new NodeError(message));
+    }
     if (ImagePulls.hasFailed(reason)) {
       return Optional.of(new ImagePullFailed(message));
     }
@@ -102,20 +125,34 @@ public sealed interface PodProblem {
     };
   }
 
-  /** After a restart, the previous exit is still the best explanation. */
+  /**
+   * After a restart, the previous exit is still the best explanation, unless the node caused it.
+   */
   private static Optional<PodProblem> lastExit(ContainerStatus status) {
     return Optional.ofNullable(status.getState().getTerminated())
         .or(() -> Optional.ofNullable(status.getLastState()).map(ContainerState::getTerminated))
-        .map(
-            end ->
-                "OOMKilled".equals(end.getReason())
-                    ? new OutOfMemory()
-                    : new Exited(
-                        end.getExitCode(),
-                        Objects.requireNonNullElse(end.getReason(), "Error"),
-                        Objects.requireNonNullElse(end.getMessage(), ""),
-                        Objects.requireNonNullElse(status.getRestartCount(), 0),
-                        Boolean.TRUE.equals(status.getStarted())));
+        .map(end -> of(end, status))
+        .filter(exit -> !(exit instanceof NodeError && status.getState().getRunning() != null));
+  }
+
+  private static PodProblem of(ContainerStateTerminated end, ContainerStatus status) {
+    var reason = Objects.requireNonNullElse(end.getReason(), "Error");
+    var message = Objects.requireNonNullElse(end.getMessage(), "");
+    return switch (reason) {
+      case "OOMKilled" -> new OutOfMemory();
+      // The exit code is made up.
+      case "Unknown", "ContainerStatusUnknown" ->
+          new NodeError("The container was lost, usually in a restart of the node.");
+      case String other when "StartError".equals(other) && NodeErrors.isTransient(message) ->
+          new NodeError(Conditions.sentence(message));
+      default ->
+          new Exited(
+              end.getExitCode(),
+              reason,
+              message,
+              Objects.requireNonNullElse(status.getRestartCount(), 0),
+              Boolean.TRUE.equals(status.getStarted()));
+    };
   }
 
   private static Optional<PodProblem> running(ContainerStatus status) {

@@ -60,7 +60,7 @@ final class RunnerDiagnosis {
   private static int rank(Problem problem) {
     return switch (problem.reason()) {
       case RunnerReason.DOWNLOADING, RunnerReason.LOADING -> 2;
-      case RunnerReason.UNSCHEDULABLE -> 1;
+      case RunnerReason.UNSCHEDULABLE, RunnerReason.NODE_ERROR -> 1;
       default -> 0;
     };
   }
@@ -86,6 +86,7 @@ final class RunnerDiagnosis {
               "The image cannot be pulled: %s Retrying.".formatted(message));
       case PodProblem.Misconfigured(var message) -> cannotStart(message);
       case PodProblem.StartFailed(var message) -> cannotStart(message);
+      case PodProblem.NodeError error -> new Problem(RunnerReason.NODE_ERROR, error.describe());
       case PodProblem.OutOfMemory _ ->
           new Problem(
               RunnerReason.OUT_OF_MEMORY,

@@ -50,7 +50,7 @@ final class SporeDiagnosis {
 
   private static List<Pod> pods(Observed observed, ColorSet colorSet) {
     return observed.podsOf(colorSet.color()).stream()
-        .filter(pod -> !pod.isMarkedForDeletion() && pod.getStatus() != null)
+        .filter(PodProblem::isActive)
         .filter(pod -> Readiness.isOf(pod, colorSet.release()))
         .toList();
   }
@@ -59,6 +59,7 @@ final class SporeDiagnosis {
     return switch (problem.reason()) {
       case SporeReason.CRASH_LOOPING, SporeReason.OUT_OF_MEMORY -> 0;
       case SporeReason.UNHEALTHY -> 2;
+      case SporeReason.NODE_ERROR -> 3;
       default -> 1;
     };
   }
@@ -88,6 +89,7 @@ final class SporeDiagnosis {
                       .formatted(message));
           case PodProblem.StartFailed(var message) ->
               new Problem(SporeReason.CRASH_LOOPING, "The program cannot be started: " + message);
+          case PodProblem.NodeError error -> new Problem(SporeReason.NODE_ERROR, error.describe());
           case PodProblem.OutOfMemory _ ->
               new Problem(
                   SporeReason.OUT_OF_MEMORY,

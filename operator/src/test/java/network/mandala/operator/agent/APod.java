@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.time.Instant;
 import java.util.Map;
+import network.mandala.operator.agent.observed.LiveDeployment;
 import network.mandala.operator.agent.release.Target;
 import network.mandala.operator.reconcile.Labels;
 
@@ -123,6 +124,26 @@ public final class APod {
             .withMessage(lastLines)
             .endTerminated()
             .build());
+    return this;
+  }
+
+  /** As a kubelet leaves it, with an exit code that is made up. */
+  public APod evicted(Instant at, String message) {
+    pod.editStatus()
+        .withPhase("Failed")
+        .withReason("Evicted")
+        .withMessage(message)
+        .addNewCondition()
+        .withType("Ready")
+        .withStatus("False")
+        .withLastTransitionTime(at.toString())
+        .endCondition()
+        .endStatus();
+    return ended(137, "");
+  }
+
+  public APod ofRestart(String restartedAt) {
+    pod.editMetadata().addToAnnotations(LiveDeployment.RESTARTED_AT, restartedAt).endMetadata();
     return this;
   }
 

@@ -42,6 +42,10 @@ public final class ARun {
     return ofJob(APod.of(target).waiting(reason, "").pod());
   }
 
+  public static Pod evicted(Target target, String message) {
+    return ofJob(APod.of(target).evicted(AnAgent.NOW, message).pod());
+  }
+
   private static Pod ofJob(Pod pod) {
     pod.getMetadata().getLabels().put("batch.kubernetes.io/job-name", NAME);
     return pod;

@@ -27,6 +27,7 @@ class ProgramStateTest {
           {waiting: {reason: ContainerCreating}}                                | STARTING               | Pulling the image
           {waiting: {reason: ImagePullBackOff, message: "no such image"}}       | IMAGE_CANNOT_BE_PULLED | no such image.
           {waiting: {reason: CreateContainerConfigError, message: "runs as root"}} | PROGRAM_FAILED      | numeric USER
+          {waiting: {reason: ErrImagePull, message: "pull QPS exceeded"}}       | STARTING               | It retries automatically
           """)
   void aProgramThatDoesNotBeginSaysWhy(String state, InferenceJobReason reason, String words) {
     assertThat(ProgramState.of(JOB, List.of(pod(state, READY)), List.of()))
@@ -36,6 +37,16 @@ class ProgramStateTest {
               assertThat(starting.reason()).isEqualTo(reason);
               assertThat(starting.message()).contains(words);
             });
+  }
+
+  @Test
+  void aContainerThatItsNodeLostFailsTheJobWithoutBlamingTheProgram() {
+    var lost = pod("{terminated: {exitCode: 255, reason: Unknown}}", READY);
+
+    assertThat(ProgramState.of(JOB, List.of(lost), List.of()))
+        .isInstanceOfSatisfying(
+            ProgramState.Failed.class,
+            failed -> assertThat(failed.reason()).isEqualTo(InferenceJobReason.RUNNER_FAILED));
   }
 
   @Test

@@ -2,10 +2,13 @@ package network.mandala.operator.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.ContainerStateBuilder;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PodProblemTest {
@@ -22,6 +25,71 @@ class PodProblemTest {
         .contains(new PodProblem.ImagePullFailed("not found."));
     assertThat(PodProblem.of(waitingAfterExit("CreateContainerConfigError")))
         .contains(new PodProblem.Misconfigured("not found."));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          CreateContainerConfigError | failed to sync secret cache: timed out waiting for the condition
+          CreateContainerConfigError | failed to sync configmap cache: timed out waiting for the condition
+          CreateContainerConfigError | services have not yet been read at least once, cannot construct envvars
+          CreateContainerConfigError | object "shop"/"keys" not registered
+          CreateContainerError       | context deadline exceeded
+          CreateContainerError       | failed to reserve container name "agent_0": name "agent_0" is reserved for "6a37"
+          RunContainerError          | rpc error: code = Unavailable desc = error reading from server: EOF
+          ErrImagePull               | pull QPS exceeded
+          ImagePullBackOff           | Back-off pulling image "shop:1": ErrImagePull: context canceled
+          """)
+  void whatTheKubeletRetriesIsNotThePodsFault(String reason, String message) {
+    var status = new ContainerStatusBuilder().withNewState().withNewWaiting(message, reason);
+
+    assertThat(PodProblem.of(status.endState().build()))
+        .contains(new PodProblem.NodeError(message + "."));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Unknown,                '',                        NodeError",
+    "ContainerStatusUnknown, could not be located,      NodeError",
+    "StartError,             context canceled,          NodeError",
+    "StartError,             no such file or directory, Exited",
+    "Error,                  context deadline exceeded, Exited",
+  })
+  void onlyAnExitOfTheProgramItselfIsACrash(String reason, String message, String problem) {
+    var status = waitingAfterExit("CrashLoopBackOff");
+    status.getLastState().getTerminated().setReason(reason);
+    status.getLastState().getTerminated().setMessage(message);
+
+    assertThat(PodProblem.of(status).orElseThrow().getClass().getSimpleName()).isEqualTo(problem);
+  }
+
+  @Test
+  void aContainerThatRunsAgainAfterARestartOfItsNodeIsJustStarting() {
+    var status = waitingAfterExit("");
+    status.setState(new ContainerStateBuilder().withNewRunning().endRunning().build());
+    status.getLastState().getTerminated().setReason("Unknown");
+
+    assertThat(PodProblem.of(status)).contains(new PodProblem.NotReady(null, false));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Running, true", "Failed, false", "Succeeded, false"})
+  void aPodThatHasBeenReplacedExplainsNothing(String phase, boolean explains) {
+    var container = waitingAfterExit("CrashLoopBackOff");
+    container.setName("server");
+    var pod =
+        new PodBuilder()
+            .withNewMetadata()
+            .endMetadata()
+            .withNewStatus()
+            .withPhase(phase)
+            .withContainerStatuses(container)
+            .endStatus()
+            .build();
+
+    assertThat(PodProblem.of(pod, "server").isPresent()).isEqualTo(explains);
   }
 
   private static ContainerStatus waitingAfterExit(String reason) {

@@ -1,8 +1,10 @@
 package network.mandala.operator.agent.diagnosis;
 
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import network.mandala.crds.agent.AgentReason;
+import network.mandala.operator.agent.observed.LiveDeployment;
 import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.agent.release.Target;
 import network.mandala.operator.agent.workload.AgentProbes;
@@ -15,11 +17,18 @@ public final class AgentDiagnosis {
 
   /** Empty when nothing is wrong, or nothing is known yet. */
   public static Optional<Problem> of(Observed observed, Target target, Instant now) {
-    var pods = observed.podsOfRelease(target.podsId()).toList();
+    // A restart may be the remedy for what the pods before it show.
+    var pods =
+        observed
+            .podsOfRelease(target.podsId())
+            .filter(
+                pod -> Objects.equals(observed.spec().restartedAt(), LiveDeployment.restartOf(pod)))
+            .toList();
     return PodDiagnosis.of(pods, target.content(), observed.settings().rolloutTimeout(), now)
         .map(problem -> withSymptoms(problem, observed, target, now))
         .or(() -> QuotaDiagnosis.ofDeployment(observed, observed.deployment()))
         .or(() -> FrontendDiagnosis.of(observed, target.content(), now))
+        .or(() -> EvictionDiagnosis.of(pods, now))
         .map(problem -> Redaction.of(observed).apply(problem));
   }
 

@@ -43,7 +43,7 @@ public final class PodDiagnosis {
       List<Pod> pods, ReleaseContent content, Duration rolloutTimeout, Instant now) {
     var diagnosis = new PodDiagnosis(content, rolloutTimeout, now);
     return pods.stream()
-        .filter(pod -> !pod.isMarkedForDeletion() && pod.getStatus() != null)
+        .filter(PodProblem::isActive)
         .flatMap(pod -> diagnosis.of(pod).stream())
         .min(Comparator.comparingInt(PodDiagnosis::vagueness));
   }
@@ -56,6 +56,7 @@ public final class PodDiagnosis {
           AgentReason.IMAGE_CANNOT_BE_PULLED ->
           0;
       case AgentReason.UNHEALTHY -> 2;
+      case AgentReason.NODE_ERROR -> 3;
       default -> 1;
     };
   }
@@ -98,6 +99,8 @@ public final class PodDiagnosis {
               new Problem(
                   AgentReason.CRASH_LOOPING,
                   "The program cannot be started: " + message + advice(message)));
+      case PodProblem.NodeError error ->
+          Optional.of(new Problem(AgentReason.NODE_ERROR, error.describe()));
       case PodProblem.OutOfMemory() -> Optional.of(outOfMemory(content));
       case PodProblem.Exited exit -> Optional.of(ended(exit));
       case PodProblem.NotReady(var since, var started) -> unhealthy(since, started);

@@ -24,6 +24,7 @@ final class ReleaseProgress {
       Set.of(
           AgentReason.QUOTA_EXCEEDED,
           AgentReason.UNSCHEDULABLE,
+          AgentReason.NODE_ERROR,
           AgentReason.STORAGE_UNAVAILABLE,
           AgentReason.CONFIGURATION_MISSING,
           AgentReason.CLUSTER_REFUSED);

@@ -19,6 +19,7 @@ import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.RunResult;
 import network.mandala.crds.agent.Schedule;
 import network.mandala.crds.agent.ScheduleStatus;
+import network.mandala.operator.agent.diagnosis.EvictionDiagnosis;
 import network.mandala.operator.agent.diagnosis.PodDiagnosis;
 import network.mandala.operator.agent.diagnosis.QuotaDiagnosis;
 import network.mandala.operator.agent.diagnosis.Redaction;
@@ -26,6 +27,7 @@ import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.agent.plan.AgentPlan;
 import network.mandala.operator.agent.plan.Schedules;
 import network.mandala.operator.agent.release.Target;
+import network.mandala.operator.reconcile.Eviction;
 import network.mandala.operator.reconcile.Jobs;
 import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.reconcile.LastLines;
@@ -151,11 +153,20 @@ public final class ScheduledRuns {
   private static String failure(Observed observed, Target target, Job job) {
     return pods(observed, job).stream()
         .filter(pod -> pod.getStatus() != null)
-        .flatMap(pod -> pod.getStatus().getContainerStatuses().stream())
-        .filter(status -> status.getState() != null && status.getState().getTerminated() != null)
-        .map(status -> failure(target, status.getState().getTerminated()))
+        .flatMap(pod -> failure(target, pod).stream())
         .findFirst()
         .orElse("Its pod was deleted, so the cause is unknown.");
+  }
+
+  private static Optional<String> failure(Target target, Pod pod) {
+    return Eviction.of(pod)
+        .map(eviction -> EvictionDiagnosis.explain(eviction).message())
+        .or(
+            () ->
+                pod.getStatus().getContainerStatuses().stream()
+                    .flatMap(status -> Jobs.terminated(status).stream())
+                    .map(end -> failure(target, end))
+                    .findFirst());
   }
 
   private static String failure(Target target, ContainerStateTerminated end) {

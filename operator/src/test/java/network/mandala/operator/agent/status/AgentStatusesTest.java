@@ -124,6 +124,17 @@ class AgentStatusesTest {
   }
 
   @Test
+  void aRunThatWasEvictedNamesTheCauseInsteadOfAnExitCode() {
+    var agent = AnAgent.asking("{source: {image: a}, schedule: {cron: '@daily'}}");
+    var target = agent.target("a");
+    agent.recorded(target).scheduled(target).with(status(agent, null));
+    agent.with(ARun.in("Failed")).with(ARun.evicted(target, "The node was low on memory"));
+
+    assertThat(ready(status(agent, null)).getMessage())
+        .endsWith("failed. The pod was evicted: The node was low on memory.");
+  }
+
+  @Test
   void aRunThatCannotBeginIsReportedAndTheAgentIsNotReady() {
     var agent = AnAgent.asking("{source: {image: a}, schedule: {cron: '@daily'}}");
     var target = agent.target("a");
