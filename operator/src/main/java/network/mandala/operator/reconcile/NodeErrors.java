@@ -17,6 +17,13 @@ final class NodeErrors {
           "\" not registered",
           // The node starts many pods at once.
           "pull QPS exceeded",
+          // The registry is busy or restarts. A refused connection may be a mistyped address.
+          "429 Too Many Requests",
+          "502 Bad Gateway",
+          "503 Service Unavailable",
+          "504 Gateway Time",
+          "connection reset by peer",
+          "unexpected EOF",
           // The container runtime is slow or restarts.
           "context canceled",
           "context deadline exceeded",

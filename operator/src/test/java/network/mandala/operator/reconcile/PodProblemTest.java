@@ -40,6 +40,8 @@ class PodProblemTest {
           CreateContainerError       | failed to reserve container name "agent_0": name "agent_0" is reserved for "6a37"
           RunContainerError          | rpc error: code = Unavailable desc = error reading from server: EOF
           ErrImagePull               | pull QPS exceeded
+          ErrImagePull               | failed to resolve reference: unexpected status from HEAD request: 503 Service Unavailable
+          ErrImagePull               | failed to copy: unexpected EOF
           ImagePullBackOff           | Back-off pulling image "shop:1": ErrImagePull: context canceled
           """)
   void whatTheKubeletRetriesIsNotThePodsFault(String reason, String message) {

@@ -7,9 +7,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import network.mandala.crds.agent.AgentReason;
+import network.mandala.crds.reference.SecretKey;
 import network.mandala.operator.agent.release.ReleaseContent;
 import network.mandala.operator.agent.workload.AgentPod;
 import network.mandala.operator.agent.workload.AgentProbes;
@@ -99,8 +102,7 @@ public final class PodDiagnosis {
               new Problem(
                   AgentReason.CRASH_LOOPING,
                   "The program cannot be started: " + message + advice(message)));
-      case PodProblem.NodeError error ->
-          Optional.of(new Problem(AgentReason.NODE_ERROR, error.describe()));
+      case PodProblem.NodeError error -> Optional.of(nodeError(error));
       case PodProblem.OutOfMemory() -> Optional.of(outOfMemory(content));
       case PodProblem.Exited exit -> Optional.of(ended(exit));
       case PodProblem.NotReady(var since, var started) -> unhealthy(since, started);
@@ -153,10 +155,33 @@ public final class PodDiagnosis {
           "Image %s runs as root, which this project does not allow: %s Give the image a numeric USER other than 0, or set spec.runAsUser."
               .formatted(content.image(), message));
     }
+    if (referencedObjects().noneMatch(name -> mentions(message, name))) {
+      // The operator's own Secrets can reach the kubelet after the pod.
+      return nodeError(new PodProblem.NodeError(message));
+    }
     return new Problem(
         AgentReason.CONFIGURATION_MISSING,
         "A referenced Secret, ConfigMap or key is missing: %s Create it in the namespace, or remove the entry from spec.envFrom or spec.secretEnv."
             .formatted(message));
+  }
+
+  /** The Secrets and ConfigMaps that the tenant has named. */
+  private Stream<String> referencedObjects() {
+    return Stream.concat(
+        content.envFrom().stream()
+            .map(
+                source ->
+                    Objects.requireNonNullElse(source.secretRef(), source.configMapRef()).name()),
+        content.secretEnv().values().stream().map(SecretKey::name));
+  }
+
+  /** The kubelet quotes a missing object, and ends with namespace/name if a key is missing. */
+  private static boolean mentions(String message, String name) {
+    return message.contains('"' + name + '"') || message.endsWith("/" + name + ".");
+  }
+
+  private static Problem nodeError(PodProblem.NodeError error) {
+    return new Problem(AgentReason.NODE_ERROR, error.describe());
   }
 
   private Problem ended(PodProblem.Exited exit) {

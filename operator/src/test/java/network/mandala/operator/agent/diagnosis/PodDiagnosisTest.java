@@ -199,15 +199,35 @@ class PodDiagnosisTest {
     assertThat(problem.reason()).isEqualTo(AgentReason.STORAGE_UNAVAILABLE);
   }
 
-  @Test
-  void aMissingSecretAndARootImageHaveDifferentReasons() {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          secret "keys" not found                     | CONFIGURATION_MISSING
+          configmap "settings" not found              | CONFIGURATION_MISSING
+          couldn't find key token in Secret shop/bots | CONFIGURATION_MISSING
+          secret "keys-env-1a2b" not found            | NODE_ERROR
+          failed to prepare subPath for volumeMount   | NODE_ERROR
+          """)
+  void onlyAnObjectThatTheSpecNamesIsTheTenantsToCreate(String message, AgentReason reason) {
+    var target =
+        AnAgent.asking(
+                """
+                source: {image: a}
+                envFrom: [{secretRef: {name: keys}}, {configMapRef: {name: settings}}]
+                secretEnv: {TOKEN: {name: bots, key: token}}
+                """)
+            .target("a");
+
     assertThat(
-            found(
-                    APod.of(TARGET)
-                        .waiting("CreateContainerConfigError", "secret \"keys\" not found")
-                        .pod())
-                .reason())
-        .isEqualTo(AgentReason.CONFIGURATION_MISSING);
+            found(target, APod.of(target).waiting("CreateContainerConfigError", message)).reason())
+        .isEqualTo(reason);
+  }
+
+  @Test
+  void aRootImageIsNamed() {
     assertThat(
             found(
                     APod.of(TARGET)
