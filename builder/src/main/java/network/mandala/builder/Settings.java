@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import network.mandala.registry.Reference;
 import network.mandala.registry.Transport;
@@ -87,11 +86,6 @@ record Settings(
                 Integer::parseInt,
                 1));
     var nowhere = new Reference("unset", "unset", "");
-    Function<String, Optional<Reference>> optional =
-        name ->
-            environment.containsKey(name)
-                ? Optional.of(reader.read(name, null, Reference::parse, nowhere))
-                : Optional.empty();
     var settings =
         new Settings(
             reader.read("MANDALA_SOURCE", null, Reference::parse, nowhere),
@@ -105,7 +99,7 @@ record Settings(
             environment.getOrDefault("MANDALA_ENTRY", ""),
             environment.getOrDefault("MANDALA_BUILD_COMMAND", ""),
             environment.getOrDefault("MANDALA_COMMAND", ""),
-            optional.apply("MANDALA_WEB_SERVER_IMAGE"),
+            reader.optional("MANDALA_WEB_SERVER_IMAGE", Reference::parse, nowhere),
             environment.getOrDefault("MANDALA_SITE", ""),
             environment.containsKey("MANDALA_SITE_DIRECTORY")
                 ? Optional.of(
@@ -116,9 +110,9 @@ record Settings(
                 : Optional.empty(),
             reader.read("MANDALA_BASE_IMAGE", null, Reference::parse, nowhere),
             reader.read("MANDALA_TARGET_IMAGE", null, Reference::parse, nowhere),
-            optional.apply("MANDALA_CACHE"),
+            reader.optional("MANDALA_CACHE", Reference::parse, nowhere),
             reader.read("MANDALA_CACHE_BYTES", "0", Long::parseLong, 0L),
-            optional.apply("MANDALA_SHARED_CACHE"),
+            reader.optional("MANDALA_SHARED_CACHE", Reference::parse, nowhere),
             Optional.ofNullable(environment.get("MANDALA_INSTALLER")),
             Path.of(environment.getOrDefault("MANDALA_RESULT", "/result")),
             limits,

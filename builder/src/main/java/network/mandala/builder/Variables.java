@@ -3,6 +3,7 @@ package network.mandala.builder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Reads environment variables; all that is wrong with them is said at once. */
@@ -30,6 +31,13 @@ final class Variables {
       problems.add(name + ": " + e.getMessage());
       return placeholder;
     }
+  }
+
+  /** Empty if it is not set. */
+  <T> Optional<T> optional(String name, Function<String, T> parse, T placeholder) {
+    return environment.containsKey(name)
+        ? Optional.of(read(name, null, parse, placeholder))
+        : Optional.empty();
   }
 
   String text(String name, String absent) {
