@@ -2,7 +2,7 @@ package network.mandala.cli.agent;
 
 import java.util.Map;
 import network.mandala.cli.console.Failure;
-import network.mandala.cli.console.MemoryConverter;
+import network.mandala.cli.console.SizeConverter;
 import network.mandala.crds.agent.Schedule;
 import picocli.CommandLine.Option;
 
@@ -32,7 +32,7 @@ final class RunOptions {
 
   @Option(
       names = "--memory",
-      converter = MemoryConverter.class,
+      converter = SizeConverter.class,
       paramLabel = "BYTES",
       description = "Memory of each pod, such as 1Gi (default: at most 512Mi).")
   private String memory;

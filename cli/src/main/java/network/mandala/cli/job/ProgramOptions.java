@@ -3,7 +3,7 @@ package network.mandala.cli.job;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import network.mandala.cli.console.MemoryConverter;
+import network.mandala.cli.console.SizeConverter;
 import picocli.CommandLine.Option;
 
 /** A program of the tenant's that does a job. */
@@ -27,7 +27,7 @@ final class ProgramOptions {
 
   @Option(
       names = "--memory",
-      converter = MemoryConverter.class,
+      converter = SizeConverter.class,
       paramLabel = "BYTES",
       description = "Memory, such as 2Gi.")
   private String memory;

@@ -3,8 +3,8 @@ package network.mandala.cli.project;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import network.mandala.cli.connection.TargetOption;
-import network.mandala.cli.console.MemoryConverter;
 import network.mandala.cli.console.OutputOption;
+import network.mandala.cli.console.SizeConverter;
 import network.mandala.cli.console.TimeoutOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,12 +36,16 @@ final class CreateCommand implements Runnable {
 
   @Option(
       names = "--memory",
-      converter = MemoryConverter.class,
+      converter = SizeConverter.class,
       paramLabel = "BYTES",
       description = "Memory quota, such as 8Gi.")
   private String memory;
 
-  @Option(names = "--storage", paramLabel = "BYTES", description = "Storage quota, such as 20Gi.")
+  @Option(
+      names = "--storage",
+      converter = SizeConverter.class,
+      paramLabel = "BYTES",
+      description = "Storage quota, such as 20Gi.")
   private String storage;
 
   @Option(names = "--pods", paramLabel = "COUNT", description = "Maximum number of pods.")

@@ -4,8 +4,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
 import network.mandala.cli.connection.KubeconfigOption;
 import network.mandala.cli.console.Console;
-import network.mandala.cli.console.MemoryConverter;
 import network.mandala.cli.console.OutputOption;
+import network.mandala.cli.console.SizeConverter;
 import network.mandala.cli.console.TimeoutOption;
 import network.mandala.cli.model.Models;
 import network.mandala.cli.project.ProjectOption;
@@ -72,7 +72,7 @@ final class CreateCommand implements Runnable {
 
   @Option(
       names = "--memory",
-      converter = MemoryConverter.class,
+      converter = SizeConverter.class,
       paramLabel = "BYTES",
       description = "Memory of each pod, such as 8Gi: more than the file has (default 2Gi).")
   private String memory;

@@ -8,11 +8,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.TypeConversionException;
 
-class MemoryConverterTest {
+class SizeConverterTest {
   @ParameterizedTest
   @ValueSource(strings = {"512Mi", "1.5Gi", "2G", "1073741824"})
   void aKubernetesSizeStaysAsItIs(String size) {
-    assertThat(new MemoryConverter().convert(size)).isEqualTo(size);
+    assertThat(new SizeConverter().convert(size)).isEqualTo(size);
   }
 
   @ParameterizedTest
@@ -25,7 +25,7 @@ class MemoryConverterTest {
     "-1Gi, for example 512Mi or 2Gi"
   })
   void anotherSpellingIsRefusedWithTheRightOne(String size, String advice) {
-    assertThatThrownBy(() -> new MemoryConverter().convert(size))
+    assertThatThrownBy(() -> new SizeConverter().convert(size))
         .isInstanceOf(TypeConversionException.class)
         .hasMessage("'%s' is not a Kubernetes size: write %s", size, advice);
   }

@@ -7,7 +7,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Refuses sizes that Kubernetes does not read, such as 2GB, and says how it writes them. */
-public final class MemoryConverter implements ITypeConverter<String> {
+public final class SizeConverter implements ITypeConverter<String> {
   private static final Pattern OTHER_SPELLING =
       Pattern.compile("([0-9]+(?:\\.[0-9]+)?) ?([KMGT])I?B?");
 
