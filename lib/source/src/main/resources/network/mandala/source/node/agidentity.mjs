@@ -48,6 +48,35 @@ async function provideModel() {
   env.AGID_MODEL ??= await firstModel();
 }
 
+/** AGIdentity runs its tools, also payments, for whoever writes to it. It has no list of senders of its own. */
+async function restrictSenders() {
+  if (env.ALLOWED_SENDERS === undefined) {
+    return;
+  }
+  const keys = env.ALLOWED_SENDERS.toLowerCase().split(/[\s,]+/).filter((key) => key && key !== "nobody");
+  if (!keys.every((key) => /^0[23][0-9a-f]{64}$/.test(key))) {
+    throw new Error('ALLOWED_SENDERS must be "nobody", or public keys of 66 hexadecimal digits with commas between them.');
+  }
+  // Payments and certificates arrive in other message boxes, from anyone.
+  const isAllowed = (client, messageBox, { sender, messageId }) => {
+    if (!["inbox", "chat"].includes(messageBox) || keys.includes(sender)) {
+      return true;
+    }
+    console.warn(`Dropped a message from ${JSON.stringify(sender)}, who is not in ALLOWED_SENDERS.`);
+    client.acknowledgeMessage({ messageIds: [messageId] }).catch(() => {}); // else the next poll drops it again
+    return false;
+  };
+  const { prototype } = (await import("@bsv/message-box-client")).MessageBoxClient;
+  const { listMessages, listenForLiveMessages } = prototype;
+  prototype.listMessages = async function (request) {
+    return (await listMessages.call(this, request)).filter((message) => isAllowed(this, request.messageBox, message));
+  };
+  prototype.listenForLiveMessages = function (request) {
+    const onMessage = (message) => isAllowed(this, request.messageBox, message) && request.onMessage(message);
+    return listenForLiveMessages.call(this, { ...request, onMessage });
+  };
+}
+
 // AGIdentity reads these files too, but variables would win over them.
 for (const file of [join(folder, ".env"), ".env"].filter(existsSync)) {
   process.loadEnvFile(file);
@@ -56,4 +85,5 @@ if (!existsSync(join(folder, "config.json"))) {
   provideKey();
   await provideModel();
 }
+await restrictSenders();
 await import("./dist/start.js");
