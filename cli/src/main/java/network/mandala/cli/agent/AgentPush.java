@@ -166,9 +166,10 @@ public final class AgentPush {
         wanted.manifest() == null
             ? source.plan(wanted.program(earlier))
             : source.plan(wanted.flags().program(), ProgramChoice.of(wanted.manifest()));
-    console.progress(PlanText.of(plan));
+    boolean takesAnyVersion = "".equals(wanted.program(earlier).runtimeVersion());
+    console.progress(takesAnyVersion ? PlanText.withoutVersion(plan) : PlanText.of(plan));
     plan.notes().forEach(console::progress);
-    if (!"".equals(wanted.program(earlier).runtimeVersion())) {
+    if (!takesAnyVersion) {
       LanguageImages.provide(client, plan, console);
     }
     return plan;

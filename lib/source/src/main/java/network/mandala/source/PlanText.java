@@ -1,6 +1,7 @@
 package network.mandala.source;
 
 import java.util.ArrayList;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** A plan in a line, for a person who knows the folder. */
@@ -8,9 +9,18 @@ public final class PlanText {
   private PlanText() {}
 
   public static String of(BuildPlan plan) {
+    return of(plan, plan.version());
+  }
+
+  /** For a build that takes whichever version the provider has. */
+  public static String withoutVersion(BuildPlan plan) {
+    return of(plan, Optional.empty());
+  }
+
+  private static String of(BuildPlan plan, Optional<Found<String>> shownVersion) {
     var parts = new ArrayList<String>();
     String language =
-        plan.version()
+        shownVersion
             .map(
                 version ->
                     "%s %s (%s)"
