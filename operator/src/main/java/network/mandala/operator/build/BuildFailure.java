@@ -10,6 +10,7 @@ import network.mandala.crds.condition.ConditionReason;
 import network.mandala.operator.reconcile.Eviction;
 import network.mandala.operator.reconcile.Jobs;
 import network.mandala.operator.reconcile.LastLines;
+import network.mandala.operator.reconcile.PodProblem;
 
 /** Explains why a build pod failed. */
 final class BuildFailure {
@@ -61,6 +62,12 @@ final class BuildFailure {
           "The step %s exceeded the build's memory limit. Remove dependencies that the program does not need, or ask the provider to raise build.memory."
               .formatted(container.getName()),
           false);
+    }
+    if (PodProblem.of(container).orElse(null) instanceof PodProblem.NodeError(var message)) {
+      return new BuildState.Failed(
+          AgentReason.BUILD_FAILED,
+          "The node could not run the step %s: %s".formatted(container.getName(), message),
+          true);
     }
     boolean retryable = end.getExitCode() != BuildSteps.SOURCE_ERROR;
     var result = BuildResult.parse(end.getMessage());

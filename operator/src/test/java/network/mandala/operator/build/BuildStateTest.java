@@ -133,6 +133,21 @@ class BuildStateTest {
             });
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "dependencies, 255, Unknown,",
+    "assemble, 128, StartError, context deadline exceeded"
+  })
+  void aStepThatTheNodeLostIsNotBlamedOnTheSource(
+      String step, int exitCode, String why, String message) {
+    assertThat(state(pod("Failed", terminated(step, exitCode, why, message))))
+        .isInstanceOfSatisfying(
+            BuildState.Waiting.class,
+            waiting ->
+                assertThat(waiting.why())
+                    .contains("Retrying", "The node could not run the step " + step));
+  }
+
   @Test
   void aTransientFailureIsRepeatedByTheJobUntilItGivesUp() {
     var pod =
