@@ -3,6 +3,7 @@ package network.mandala.cli.job;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import network.mandala.cli.console.CpuConverter;
 import network.mandala.cli.console.SizeConverter;
 import picocli.CommandLine.Option;
 
@@ -22,7 +23,11 @@ final class ProgramOptions {
       description = "An argument of the program; can be repeated.")
   private List<String> args = List.of();
 
-  @Option(names = "--cpu", paramLabel = "CORES", description = "CPU cores.")
+  @Option(
+      names = "--cpu",
+      converter = CpuConverter.class,
+      paramLabel = "CORES",
+      description = "CPU cores.")
   private String cpu;
 
   @Option(

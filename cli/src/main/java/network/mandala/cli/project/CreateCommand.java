@@ -3,6 +3,7 @@ package network.mandala.cli.project;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import network.mandala.cli.connection.TargetOption;
+import network.mandala.cli.console.CpuConverter;
 import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.SizeConverter;
 import network.mandala.cli.console.TimeoutOption;
@@ -31,7 +32,11 @@ final class CreateCommand implements Runnable {
   @Option(names = "--display-name", paramLabel = "TEXT", description = "Display name.")
   private String displayName;
 
-  @Option(names = "--cpu", paramLabel = "CPUS", description = "CPU quota, such as 4.")
+  @Option(
+      names = "--cpu",
+      converter = CpuConverter.class,
+      paramLabel = "CPUS",
+      description = "CPU quota, such as 4.")
   private String cpu;
 
   @Option(

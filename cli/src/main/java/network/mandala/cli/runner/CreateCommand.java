@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
 import network.mandala.cli.connection.KubeconfigOption;
 import network.mandala.cli.console.Console;
+import network.mandala.cli.console.CpuConverter;
 import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.SizeConverter;
 import network.mandala.cli.console.TimeoutOption;
@@ -66,6 +67,7 @@ final class CreateCommand implements Runnable {
 
   @Option(
       names = "--cpu",
+      converter = CpuConverter.class,
       paramLabel = "CORES",
       description = "Cores of each pod, such as 2 or 500m (default 1).")
   private String cpu;

@@ -112,7 +112,7 @@ class ClusterCommandsIT {
   @Test
   void aRefusedFieldIsNamedAsItsOption() {
     assertThat(push("--schedule", "every day").failed()).contains("spec.schedule", "(--schedule)");
-    assertThat(run("project create --cpu lots", project).failed())
+    assertThat(run("project create --cpu 500Mi", project).failed())
         .contains("spec.quota.cpu (--cpu)");
   }
 
