@@ -18,7 +18,8 @@ need_free_space() { # folder, GiB, what for
 with_progress() { # title, command...
   local title=$1 log started ticker status=0 reason; shift
   mkdir -p "$CACHE/logs"; log=$(mktemp "$CACHE/logs/XXXXXX.log"); started=$SECONDS
-  (while sleep 30; do say "... $title: $((SECONDS - started)) s"; done) 9>&- & ticker=$! # without the lock, which its last sleep would hold
+  # The last sleep outlives the command. It must hold no lock, and no pipe whose end somebody waits for.
+  (while sleep 30 >/dev/null 2>&1; do say "... $title: $((SECONDS - started)) s"; done) 8>&- 9>&- & ticker=$!
   set +e; (set -e; "$@") >"$log" 2>&1; status=$?; set -e # not "|| status": that would switch -e off inside
   kill "$ticker" 2>/dev/null || true; wait "$ticker" 2>/dev/null || true
   if [ "$status" -ne 0 ]; then
