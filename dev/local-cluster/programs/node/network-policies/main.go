@@ -4,6 +4,7 @@ package main
 import (
 	"bytes"
 	"flag"
+	"fmt"
 	"log"
 	"os"
 	"os/exec"
@@ -49,7 +50,7 @@ func main() {
 	controller, err := netpol.NewNetworkPolicyController(client, config, pods, policies, namespaces, &sync.Mutex{}, tables, sets)
 	check(err)
 	for informer, handler := range map[cache.SharedIndexInformer]cache.ResourceEventHandler{
-		pods: controller.PodEventHandler, namespaces: controller.NamespaceEventHandler, policies: controller.NetworkPolicyEventHandler,
+		pods: onRuleChange(controller.RequestFullSync), namespaces: controller.NamespaceEventHandler, policies: controller.NetworkPolicyEventHandler,
 	} {
 		_, err = informer.AddEventHandler(handler)
 		check(err)
@@ -63,6 +64,32 @@ func main() {
 	var running sync.WaitGroup
 	running.Add(1)
 	controller.Run(heartbeats, make(chan struct{}), &running)
+}
+
+// A sync rewrites the rules of all pods. The controller's own handler asks for one at each step of a pod's life, though most change no rule.
+func onRuleChange(sync func()) cache.ResourceEventHandler {
+	update := func(before, after any) {
+		if ruleInputs(before) != ruleInputs(after) {
+			sync()
+		}
+	}
+	return cache.ResourceEventHandlerFuncs{
+		AddFunc:    func(pod any) { update(&core.Pod{}, pod) },
+		UpdateFunc: update,
+		DeleteFunc: func(pod any) { update(pod, &core.Pod{}) },
+	}
+}
+
+// What the rules of a pod depend on; empty for a pod that has no rules.
+func ruleInputs(object any) string {
+	pod, isKnown := object.(*core.Pod)
+	if !isKnown { // it was deleted while the watch was broken
+		return "unknown"
+	}
+	if pod.Status.PodIP == "" || pod.Status.Phase == core.PodSucceeded || pod.Status.Phase == core.PodFailed {
+		return ""
+	}
+	return fmt.Sprintln(pod.UID, pod.Status.HostIP, pod.Status.PodIPs, pod.Labels)
 }
 
 // The cluster has no IPv6, which the controller mentions for each block of addresses whenever it writes rules.
