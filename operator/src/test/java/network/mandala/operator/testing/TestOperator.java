@@ -56,8 +56,10 @@ public final class TestOperator implements AutoCloseable {
    */
   public static TestOperator start(
       ApiServer api, Path folder, Map<String, String> overrides, Writes writes) {
+    // Some tests start dozens, and a new serializer would be a sixth of each start.
     var client =
         new KubernetesClientBuilder()
+            .withKubernetesSerialization(api.client().getKubernetesSerialization())
             .withConfig(OperatorRole.configOf(api))
             .withHttpClientBuilderConsumer(http -> http.addOrReplaceInterceptor("writes", writes))
             .build();
