@@ -81,6 +81,12 @@ public final class ClusterSelection {
     return provider.running();
   }
 
+  /** Whether it is the local cluster, on a machine that can run it. */
+  public boolean isLocal() {
+    return provider instanceof LocalPrograms
+        && provider.availability() instanceof Availability.Available;
+  }
+
   /** For tests: which kind it is. */
   String provider() {
     return provider.name();

@@ -63,6 +63,12 @@ class ClusterSelectionTest {
         .hasMessageContaining(message);
   }
 
+  @ParameterizedTest
+  @CsvSource({"context work", "docker"})
+  void anotherClusterIsNotTheLocalOne(String choice) {
+    assertThat(select(choice, "").isLocal()).isFalse();
+  }
+
   @Test
   void aNamedContextWithoutAnyKubeconfigSaysWhereItWasLookedFor() {
     var nobody = Map.of("HOME", folder.resolve("nobody").toString());

@@ -69,6 +69,15 @@ final class Steps {
         });
   }
 
+  /** A failure is left to the step that needs the missing file: that one tries again. */
+  void fillCache() {
+    try {
+      runner.run(script("making the cluster's images meanwhile", "fill-cache.sh", PROGRAMS));
+    } catch (Failure failure) {
+      console.progress(failure.getMessage());
+    }
+  }
+
   /**
    * Surefire's tests, of every module: they start no server.
    *

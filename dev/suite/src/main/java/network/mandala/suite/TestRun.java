@@ -40,13 +40,21 @@ final class TestRun {
 
   /**
    * The modules first: a cluster that waits for them would take a tenth of a small machine. Their
-   * unit tests need no program, so they run while the programs arrive. The cluster's own life is
-   * tested last, because it ends it.
+   * unit tests need no program, so they run while the programs arrive. The cluster's images are
+   * made beside the modules' tests. Its own life is tested last, because that ends it.
    */
   Summary everything() {
     // First: a wrong name would else be told after all modules.
     var selection = option.select(checkout);
     var programs = CompletableFuture.supplyAsync(steps::programs, Thread::startVirtualThread);
+    var cache =
+        programs.thenAcceptAsync(
+            result -> {
+              if (result.ok() && selection.isLocal()) {
+                steps.fillCache();
+              }
+            },
+            Thread::startVirtualThread);
     var results = new ArrayList<StepResult>();
     results.add(steps.unitTests(List.of("spotless:check", TELL_ALL, "--fail-at-end")));
     results.add(steps.linters());
@@ -55,6 +63,7 @@ final class TestRun {
       results.add(steps.serverTests(List.of(TELL_ALL, "--fail-at-end")));
       var cluster = new AtomicReference<Cluster>();
       results.add(steps.install("cluster", () -> cluster.set(installation.cluster(selection))));
+      cache.join(); // the installation removes the cache of Go's compiler
       results.addAll(onTheCluster(cluster.get()));
     }
     return Summary.of(results);
