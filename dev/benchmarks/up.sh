@@ -15,12 +15,22 @@ measure() { # what, command...
 
 rest_is_made() { while [[ $("$CHECKOUT/mandala" status || true) == *"still being made"* ]]; do sleep 2; done; }
 
+# By the cluster's own process ids: the machine may run another containerd.
+kill_and_start() (
+  for part in lib settings processes; do
+    # shellcheck source=/dev/null
+    . "$CHECKOUT/dev/local-cluster/$part.sh"
+  done
+  end kubelet kube-apiserver etcd containerd
+  "$CHECKOUT/mandala" up
+)
+
 "$CHECKOUT/dev/local-cluster/stop.sh" 2>/dev/null
 echo "load before: $(cut -d' ' -f1-3 /proc/loadavg), cores: $(nproc)"
 measure "up, empty caches" "$CHECKOUT/mandala" up
 measure "the rest, in the background after it" rest_is_made
 measure "up, nothing changed" "$CHECKOUT/mandala" up
-measure "everything killed, up again" bash -c "pkill -9 -x 'kubelet|kube-apiserver|etcd|containerd'; '$CHECKOUT/mandala' up"
+measure "everything killed, up again" kill_and_start
 measure "down" "$CHECKOUT/mandala" down
 measure "up, everything in the cache" "$CHECKOUT/mandala" up
 rest_is_made
