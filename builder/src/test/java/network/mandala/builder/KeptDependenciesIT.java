@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
 import network.mandala.registry.LocalRegistry;
 import network.mandala.registry.Reference;
 import org.junit.jupiter.api.BeforeAll;
@@ -122,6 +124,24 @@ class KeptDependenciesIT {
         .filteredOn(asked -> asked.contains(" /v2/demo/build_cache/"))
         .isNotEmpty()
         .allMatch(asked -> asked.matches("(GET|HEAD) .*"));
+  }
+
+  @Test
+  void aBuildThatMayNotReadTheSharedCacheInstallsItself() throws IOException {
+    var first = fetched("first", "demo/denied:k1", "denied", "1");
+    installed(first);
+    assertThat(first.run("assemble")).as(first.output()).isZero();
+    var all = Set.of("pull", "push");
+    REGISTRY.tokens().grantOnly(Map.of("other/", all, "mandala/", all, "demo/hello/source", all));
+    try {
+      var denied = ofAnotherProject("denied", "denied");
+
+      assertThat(hasMade(denied)).isFalse();
+      installed(denied);
+      assertThat(denied.run("assemble")).as(denied.output()).isZero();
+    } finally {
+      REGISTRY.tokens().grantEverything();
+    }
   }
 
   private BuildRun ofAnotherProject(String name, String lock) throws IOException {
