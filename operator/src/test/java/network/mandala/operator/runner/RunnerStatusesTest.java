@@ -65,6 +65,7 @@ class RunnerStatusesTest {
           137 | OOMKilled | ''                                                 | OutOfMemory   | more than 3Gi of memory
           3   | Error     | no such file                                       | CrashLooping  | exit code 3. It was restarted 2 times. Its last lines were:
           1   | Error     | ProjectSuspended says a stranger's program         | CrashLooping  | exit code 1
+          128 | StartError | context canceled                                  | NodeError     | It retries automatically
           """)
   void aPodThatEndsSaysWhy(int exitCode, String how, String said, String reason, String message) {
     var runner = ARunner.asking(ARunner.LLAMA + ", resources: {memory: 3Gi}").runsWith(0);

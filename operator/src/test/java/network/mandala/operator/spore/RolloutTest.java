@@ -47,6 +47,20 @@ class RolloutTest {
   }
 
   @Test
+  void anErrorThatTheKubeletRetriesIsNotBlamedOnTheTenant() {
+    world.containerError = "failed to sync secret cache: timed out waiting for the condition";
+    world.wants(World.bundle(1)).step().after(SECOND);
+    assertThat(reason()).isEqualTo(SporeReason.NODE_ERROR.word());
+
+    world.containerError = "secret \"keys\" not found";
+    world.after(SECOND);
+    assertThat(reason()).isEqualTo(SporeReason.CONFIGURATION_MISSING.word());
+
+    world.ready(BLUE);
+    assertThat(reason()).isEqualTo(SporeReason.RUNNING.word());
+  }
+
+  @Test
   void theNextOneTakesOverWhenItIsWarmAndTheOldOneIsThereWhileItDrains() {
     serving(1);
     world.wants(World.bundle(2)).step();

@@ -45,6 +45,10 @@ final class World {
   ProjectFunds funds = ProjectFunds.UNMETERED;
   BundleAnswer answer;
   String pathOwner = "";
+
+  /** Why the kubelet cannot create the containers of pods that are not ready; null if it can. */
+  String containerError;
+
   Measurement measurement = new Measurement.Off();
   Plan plan;
   private final Spore spore = new Spore();
@@ -269,6 +273,15 @@ final class World {
               .withStatus("True")
               .withLastTransitionTime(readySince.get(color).toString())
               .endCondition()
+              .endStatus();
+        } else if (containerError != null) {
+          pod.editStatus()
+              .addNewContainerStatus()
+              .withName(SporeDeployment.CONTAINER)
+              .withNewState()
+              .withNewWaiting(containerError, "CreateContainerConfigError")
+              .endState()
+              .endContainerStatus()
               .endStatus();
         }
         pods.add(pod.build());
