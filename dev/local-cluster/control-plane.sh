@@ -1,8 +1,10 @@
 # etcd, the API server, the controllers and the scheduler. Sourced, not run; the commands run in the network namespace.
 # shellcheck shell=bash
 
-start_etcd() { # fsync is for power cuts; a killed process loses nothing without it
-  launch etcd "${IN_NODE[@]}" "$BIN/etcd" --data-dir "$STATE/etcd" --unsafe-no-fsync --log-level warn \
+start_etcd() {
+  local sync=()
+  is_server || sync=(--unsafe-no-fsync) # fsync is for power cuts; a killed process loses nothing without it
+  launch etcd "${IN_NODE[@]}" "$BIN/etcd" --data-dir "$STATE/etcd" "${sync[@]}" --log-level warn \
     --listen-client-urls http://127.0.0.1:2379 --advertise-client-urls http://127.0.0.1:2379 --listen-peer-urls http://127.0.0.1:2380
 }
 

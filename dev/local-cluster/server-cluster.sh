@@ -3,11 +3,6 @@
 
 server_setting() { sed -n "s/^$1=//p" "$SERVER_SETTINGS"; }
 
-start_etcd() { # with fsync, for power cuts
-  launch etcd "${IN_NODE[@]}" "$BIN/etcd" --data-dir "$STATE/etcd" --log-level warn \
-    --listen-client-urls http://127.0.0.1:2379 --advertise-client-urls http://127.0.0.1:2379 --listen-peer-urls http://127.0.0.1:2380
-}
-
 # Without the lines that end in "# development", and with those that begin with "#server". The command line has checked the settings' characters.
 addon() {
   sed -e '/# development$/d; s/^\( *\)#server /\1/' -e "s|@STATE@|$STATE|g; s|@REGISTRY@|$REGISTRY|g; s|@ADDRESS@|$(server_setting address)|" \
