@@ -36,9 +36,9 @@ is_imported() { # mark
 mkdir -p "$STATE/imported"
 present=$(ctr images ls --quiet)
 for file; do
-  [ -e "$file" ] || die "there is no image file $file"
   mark=$STATE/imported/$(identity "$file")
-  ! is_imported "$mark" || continue
+  ! is_imported "$mark" || continue # also when newer images have replaced the file in the cache
+  [ -e "$file" ] || die "there is no image file $file"
   output=$(import "$file") || die "containerd could not import $file: $output"
   names_in "$file" >"$mark" || true # an archive of Docker's is imported again each time
 done
