@@ -3,8 +3,8 @@
 # Usage: dev/package/test-upgrade.sh [COMMIT]      prints one line per check; exit code 0 when all hold.
 set -euo pipefail
 # shellcheck source=/dev/null
-. "$(dirname "${BASH_SOURCE[0]}")/installation.sh"
-EARLIER=${1:-45642b3}
+. "$(dirname "${BASH_SOURCE[0]}")/upgrade.sh"
+EARLIER=${1:-$FIRST_RELEASE}
 PAYER_KEY=$(openssl rand -hex 32)
 
 # The shared steps call "mandala", so this decides whose command line they use.
@@ -16,7 +16,7 @@ mandala() {
 helm() { "$WORK/package/tools/helm" --namespace "$NAMESPACE" "$@"; }
 
 build_earlier_release() {
-  mkdir earlier && git -C "$CHECKOUT" archive "$EARLIER" | tar --extract --directory earlier && mandala --help &&
+  check_out "$EARLIER" && mandala --help &&
     MANDALA_CACHE=$WORK/cache IMAGES_BASE="$CACHE/images/base-debian.tar!$REGISTRY/mandala/debian:1" \
       IMAGES_LLAMA_BASE="$CACHE/images/service-llama.tar!$REGISTRY/mandala/llama:1" earlier/images/build.sh >earlier.images
 }
@@ -60,13 +60,6 @@ pays_again() { # satoshis
     [ "$(grep -cx 1234 amounts)" = 1 ] && [ "$(grep -cx "$1" amounts)" = 1 ]
 }
 
-# Managers of fields differ between releases.
-lasting_identity() { identity | grep -vE ' (Apply|Update)$'; }
-
-remember() { lasting_identity >identity.before && mandala ledger export kept >receipts; }
-
-is_the_same_tenant() { lasting_identity | diff identity.before -; }
-
 # As docs/providers/upgrade.md says it.
 upgrade() {
   release=current
@@ -76,24 +69,8 @@ upgrade() {
 
 roll_back() { release=earlier; helm rollback mandala 1 --wait --timeout 10m; }
 
-# Until then, the pods of the other release answer.
-is_rolled_out() {
-  local workload
-  for workload in $(kubectl -n "$NAMESPACE" get deployments,statefulsets -o name); do kubectl -n "$NAMESPACE" rollout status "$workload" --timeout 5m || return 1; done
-  pushes_a_change
-}
-
-pushes_a_change() {
-  local text="pushed after $SECONDS s"
-  mkdir -p changed && echo "require('http').createServer((_, answer) => answer.end('$text')).listen(process.env.PORT)" >changed/index.js &&
-    eventually mandala agent push changed --project kept --name changed && eventually answers changed.kept.localhost/ "$text" &&
-    kubectl -n mandala-project-kept rollout status deployment/guestbook --timeout 5m
-}
-
 check_release() { # when, satoshis
-  require "$1, every process has been replaced, and a push is built" is_rolled_out
-  check_tenant "$1"
-  check "$1, project ID, release, job receipt and keys are the same" is_the_same_tenant
+  check_upgraded_tenant "$1"
   check "$1, the tenant with a key pays again" pays_again "$2"
 }
 
@@ -105,7 +82,7 @@ require "an empty cluster starts" start_empty_cluster
 require "it gets the images of databases and servers" "$HERE/complete.sh"
 require "release $EARLIER is installed" install_earlier_release
 require "it serves a model" serve_model
-require "a tenant gets an agent with MySQL, a spore, a job and a key" create_tenant
+require "a tenant gets an agent with MySQL, a spore, a job and a key" create_tenant package/examples
 require "a tenant with a key pays" create_payer
 require "their identity and receipts are noted" remember
 require "it is upgraded" upgrade

@@ -60,7 +60,7 @@ check "its chart passes Helm's linter" package/tools/helm lint "$DIST"/mandala-c
 check "both Linux archives have p2p" test -x cli/tools/p2p -a -x package/tools/p2p
 check "its command line needs no JDK" env JAVA_HOME=/nonexistent cli/mandala agent plan package/examples/hello-python
 require "it runs the sample agent and model" mandala up
-require "a tenant gets an agent with MySQL, a spore, a job and a key" create_tenant
+require "a tenant gets an agent with MySQL, a spore, a job and a key" create_tenant package/examples
 require "a backup is made while they run" back_up
 check "a damaged backup is refused" refuses_damage
 check "a restore into a used installation is refused" refuses "has or had projects" mandala backup restore backup
