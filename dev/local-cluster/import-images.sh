@@ -11,8 +11,10 @@ done
 [ -S "$CONTAINERD_SOCKET" ] || die "the cluster does not run: start it first"
 [ "$#" -gt 0 ] || die "usage: import-images.sh TAR..."
 
+require_file() { [ -e "$1" ] || die "there is no image file $1"; }
+
 # The files that our caches name after a hash of their content need not be read again to be known.
-identity() { readlink -f "$1" | grep -oE '[^/]+-[0-9a-f]{12}(\.tar)?$' || content_hash "$1"; }
+identity() { readlink -m "$1" | grep -oE '[^/]+-[0-9a-f]{12}(\.tar)?$' || { require_file "$1"; content_hash "$1"; }; }
 
 content_hash() { if [ -d "$1" ]; then sha256sum <"$1/index.json"; else sha256sum <"$1"; fi | cut -c1-40; }
 
@@ -38,7 +40,7 @@ present=$(ctr images ls --quiet)
 for file; do
   mark=$STATE/imported/$(identity "$file")
   ! is_imported "$mark" || continue # also when newer images have replaced the file in the cache
-  [ -e "$file" ] || die "there is no image file $file"
+  require_file "$file"
   output=$(import "$file") || die "containerd could not import $file: $output"
   names_in "$file" >"$mark" || true # an archive of Docker's is imported again each time
 done

@@ -71,6 +71,11 @@ status_is() { local code=0; "$HERE/status.sh" || code=$?; [ "$code" = "$1" ]; }
 
 ingress_answers() { [ "$(curl -s -o /dev/null -w '%{http_code}' --retry 10 --retry-delay 1 --retry-all-errors "http://nobody.localhost:$HTTP_PORT/")" = 404 ]; }
 
+imports_without_its_file() {
+  local file=$work/pause-0123456789ab.tar
+  cp "$CACHE/images/addon-pause.tar" "$file" && "$HERE/import-images.sh" "$file" && rm "$file" && "$HERE/import-images.sh" "$file"
+}
+
 write_something() { # a pod that writes to a volume, and a resource
   kubectl create namespace lifecycle
   kubectl -n lifecycle create configmap marker --from-literal=kept=yes
@@ -209,6 +214,10 @@ check "status says that it runs" status_is 0
 check "pods may request more CPUs than a small machine has" offers_its_cpus
 check "the ingress answers" ingress_answers
 check "a second start changes nothing" start_changes_nothing
+check "an imported image needs its file no more" imports_without_its_file
+for file in missing.tar missing-0123456789ab.tar; do
+  check "$file, which was never imported, is named" refuses "there is no image file" "$HERE/import-images.sh" "$work/$file"
+done
 check "a pod writes to a volume" write_something
 check "which it did once" writer_has_started 1
 check "a program that died is started again" one_is_started_again
