@@ -36,7 +36,7 @@ connects() { # host, port
 
 is_isolated() {
   local ledger; ledger=$(kubectl -n "$NAMESPACE" get pod mandala-ledger-0 -o 'jsonpath={.status.podIP}') &&
-    [ "$(connects shop-mysql 3306)" = open ] && [ "$(connects "$ledger" 3306)" = closed ]
+    [ -n "$ledger" ] && [ "$(connects shop-mysql 3306)" = open ] && [ "$(connects "$ledger" 3306)" = closed ]
 }
 
 has_its_own_programs() { kubectl get node "$NODE_NAME" -o 'jsonpath={.status.nodeInfo.kubeletVersion}' | grep -F v1.36.; }
