@@ -13,6 +13,9 @@ measure() { # what, command...
   awk -v what="$what" -v a="$started" -v b="$EPOCHREALTIME" 'BEGIN {printf "%-44s %6.1f s\n", what, b - a}'
 }
 
+# Files may go while du reads: the rest is being made.
+measure_cache() { printf '%-44s %6s MB\n' "$1" "$(du -sm "$MANDALA_CACHE" 2>/dev/null | cut -f1)"; }
+
 rest_is_made() { while [[ $("$CHECKOUT/mandala" status || true) == *"still being made"* ]]; do sleep 2; done; }
 
 # By the cluster's own process ids: the machine may run another containerd.
@@ -28,10 +31,11 @@ kill_and_start() (
 "$CHECKOUT/dev/local-cluster/stop.sh" 2>/dev/null
 echo "load before: $(cut -d' ' -f1-3 /proc/loadavg), cores: $(nproc)"
 measure "up, empty caches" "$CHECKOUT/mandala" up
+measure_cache "the cache at READY"
 measure "the rest, in the background after it" rest_is_made
 measure "up, nothing changed" "$CHECKOUT/mandala" up
 measure "everything killed, up again" kill_and_start
 measure "down" "$CHECKOUT/mandala" down
 measure "up, everything in the cache" "$CHECKOUT/mandala" up
 rest_is_made
-printf '%-44s %6s MB\n' "the cache" "$(du -sm "$MANDALA_CACHE" | cut -f1)"
+measure_cache "the cache with all images"

@@ -1,32 +1,33 @@
 #!/usr/bin/env bash
 # Builds the images of our own processes, without a container engine. An image is not touched when nothing that goes into it has changed.
-# Usage: dev/images/build.sh [--gpu] [NAME...]   prints one line per image: name, reference, tar file (to push, or for dev/local-cluster/import-images.sh)
+# Usage: dev/images/build.sh [--gpu] [--layouts] [NAME...]   prints one line per image: name, reference, tar file to push
 #   NAME    operator, builder, activator, billing, bridge, gateway, market, backup, runner, runner-gpu or runner-cuda (default: all but the last two)
 #   --gpu   also runner-gpu, the image of runners that have GPUs
+#   --layouts  names each image's folder in the OCI image layout instead, and writes no tar file; the folders share their layers
 # Environment:
-#   IMAGES_BASE    a reference in a registry, or FILE.tar!REFERENCE; any image with glibc (default: the local cluster's Debian)
+#   IMAGES_BASE    a reference in a registry, or LAYOUT!REFERENCE with a folder or tar file; any image with glibc (default: the local cluster's Debian)
 #   IMAGES_LLAMA_BASE  likewise, with llama-server in it: what runners stand on (default: the local cluster's image llama)
 #   IMAGES_LLAMA_GPU_BASE  likewise, with llama.cpp's code for GPUs (default: the local cluster's image llama-gpu)
 #   IMAGES_CUDA_BASE  likewise, with CUDA 12 and cuDNN 9; required for runner-cuda
 #   IMAGES_PREFIX  what the references begin with (default: 10.43.0.20:5000/mandala/, the local registry)
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-for part in ../local-cluster/lib ../local-cluster/settings java compiled; do
+for part in ../local-cluster/lib ../local-cluster/settings ../local-cluster/images java compiled; do
   # shellcheck source=/dev/null
   . "$HERE/$part.sh"
 done
 ALL="operator builder activator billing bridge gateway market backup runner"
-OUTPUT=$CACHE/images
 PREFIX=${IMAGES_PREFIX:-$REGISTRY/mandala/}
 
-names=() gpu=""
+names=() gpu="" suffix=.tar
 for argument; do
   case $argument in
     --gpu) gpu=runner-gpu ;;
+    --layouts) suffix="" ;;
     runner-gpu) names+=(runner-gpu) ;;
     runner-cuda) [ -n "${IMAGES_CUDA_BASE:-}" ] || die "runner-cuda needs IMAGES_CUDA_BASE, an image with CUDA 12 and cuDNN 9"
       names+=(runner-cuda) ;;
-    *) [[ " $ALL " == *" $argument "* ]] || die "there is no image '$argument'; usage: dev/images/build.sh [--gpu] [NAME...], with names out of: $ALL runner-gpu runner-cuda"
+    *) [[ " $ALL " == *" $argument "* ]] || die "there is no image '$argument'; usage: dev/images/build.sh [--gpu] [--layouts] [NAME...], with names out of: $ALL runner-gpu runner-cuda"
       names+=("$argument") ;;
   esac
 done
@@ -36,10 +37,10 @@ done
 
 base_of() { # name of an image
   case $1 in
-    runner) echo "${IMAGES_LLAMA_BASE:-$OUTPUT/service-llama.tar!$REGISTRY/mandala/llama:1}" ;;
-    runner-gpu) echo "${IMAGES_LLAMA_GPU_BASE:-$OUTPUT/service-llama-gpu.tar!$REGISTRY/mandala/llama-gpu:1}" ;;
+    runner) echo "${IMAGES_LLAMA_BASE:-$IMAGES/service-llama!$REGISTRY/mandala/llama:1}" ;;
+    runner-gpu) echo "${IMAGES_LLAMA_GPU_BASE:-$IMAGES/service-llama-gpu!$REGISTRY/mandala/llama-gpu:1}" ;;
     runner-cuda) echo "$IMAGES_CUDA_BASE" ;;
-    *) echo "${IMAGES_BASE:-$OUTPUT/base-debian.tar!$REGISTRY/mandala/debian:1}" ;;
+    *) echo "${IMAGES_BASE:-$IMAGES/base-debian!$REGISTRY/mandala/debian:1}" ;;
   esac
 }
 
@@ -52,7 +53,7 @@ make_bases() { # unless they are given or there
 }
 
 # A local base changes its name with its content; of another one we know the reference only.
-base_identity() { case $1 in *.tar!*) echo "$(readlink -f "${1%%!*}")!${1#*!}" ;; *) echo "$1" ;; esac; }
+base_identity() { case $1 in *!*) echo "$(readlink -f "${1%%!*}")!${1#*!}" ;; *) echo "$1" ;; esac; }
 
 module_of() { case $1 in runner*) echo runner-image ;; backup) echo cli ;; *) echo "$1" ;; esac; }
 
@@ -72,12 +73,22 @@ write_cuda_classpath() {
   version=$(sed -n 's|.*<onnxruntime.version>\(.*\)</.*|\1|p' "$REPOSITORY/pom.xml")
   find_maven
   JAVA_HOME=$JDK "$MAVEN" -q -B -N -f "$REPOSITORY/pom.xml" dependency:copy \
-    -Dartifact="com.microsoft.onnxruntime:onnxruntime_gpu:$version" -DoutputDirectory="$OUTPUT" >&2
-  sed "s|[^:]*onnxruntime-$version\.jar|$OUTPUT/onnxruntime_gpu-$version.jar|" "$processes/runner-image.classpath" >"$1"
+    -Dartifact="com.microsoft.onnxruntime:onnxruntime_gpu:$version" -DoutputDirectory="$IMAGES" >&2
+  sed "s|[^:]*onnxruntime-$version\.jar|$IMAGES/onnxruntime_gpu-$version.jar|" "$processes/runner-image.classpath" >"$1"
 }
 
 build() { # what the program takes for each image
-  "$JDK/bin/java" -XX:+UseSerialGC -cp "$(cat "$processes/images.classpath")" network.mandala.images.Main "$OUTPUT" "$@" 2>&1 | tee "$OUTPUT/.last-build.log"
+  "$JDK/bin/java" -XX:+UseSerialGC -cp "$(cat "$processes/images.classpath")" network.mandala.images.Main "$IMAGES" "$@" 2>&1 | tee "$IMAGES/.last-build.log"
+}
+
+# The base's layers and the Java runtime become one file on the disk for all images.
+share_blobs() { # folder of an image
+  local blob other
+  for blob in "$1"/blobs/sha256/*; do
+    for other in "$IMAGES"/{base,service,mandala}-*/blobs/sha256/"${blob##*/}"; do
+      if [ -f "$other" ] && [ ! "$other" -ef "$blob" ]; then ln -f "$other" "$blob"; break; fi
+    done
+  done
 }
 
 find_jdk
@@ -85,29 +96,29 @@ modules=(images)
 for name in "${names[@]}"; do modules+=("$(module_of "$name")"); done
 "$HERE/compile.sh" "${modules[@]}"
 processes=$(processes_folder)
-mkdir -p "$OUTPUT"
+mkdir -p "$IMAGES"
 make_bases
-exec 9>"$OUTPUT/.mandala.lock"
+exec 9>"$IMAGES/.mandala.lock"
 flock -n 9 || { say "waiting for another build of images"; flock 9; }
-lines=() missing=() orders=()
+lines=() layouts=() missing=() orders=()
 for name in "${names[@]}"; do
   child=$(child_of "$name")
-  tag=$(tag_of "$name" "$child"); tar=$OUTPUT/mandala-$name-$tag.tar
-  lines+=("$name $PREFIX$name:$tag $tar")
-  if [ -f "$tar" ]; then touch "$tar"; continue; fi
+  tag=$(tag_of "$name" "$child"); layout=$IMAGES/mandala-$name-$tag
+  lines+=("$name $PREFIX$name:$tag $layout$suffix"); layouts+=("$layout")
+  if [ -d "$layout" ]; then touch "$layout"; continue; fi
   classpath=$processes/$(module_of "$name").classpath
-  if [ "$name" = runner-cuda ]; then classpath=$OUTPUT/runner-cuda.classpath; write_cuda_classpath "$classpath"; fi
-  if [ "$name" = backup ]; then classpath=$OUTPUT/backup.classpath; sed 's|^[^:]*/mandala-suite-[^:]*:||' "$(cli_folder)/cli.classpath" >"$classpath"; fi
-  missing+=("$name"); orders+=("$name" "$classpath" "$(base_of "$name")" "$PREFIX$name:$tag" "$tar" "$child")
+  if [ "$name" = runner-cuda ]; then classpath=$IMAGES/runner-cuda.classpath; write_cuda_classpath "$classpath"; fi
+  if [ "$name" = backup ]; then classpath=$IMAGES/backup.classpath; sed 's|^[^:]*/mandala-suite-[^:]*:||' "$(cli_folder)/cli.classpath" >"$classpath"; fi
+  missing+=("$name"); orders+=("$name" "$classpath" "$(base_of "$name")" "$PREFIX$name:$tag" "$layout" "$child")
 done
 if [ "${#missing[@]}" -gt 0 ]; then
-  rm -rf "$OUTPUT"/.images-* # of a build that was killed
-  need_free_space "$OUTPUT" 2 "for the images"
+  rm -rf "$IMAGES"/.images-* # of a build that was killed
+  need_free_space "$IMAGES" 2 "for the images"
   with_progress "building the images of ${missing[*]}" build "${orders[@]}"
-  grep 'class cache' "$OUTPUT/.last-build.log" >&2 || true
-  # Of earlier sources the last three are kept, to go back and forth between branches.
-  for name in "${missing[@]}"; do
-    find "$OUTPUT" -maxdepth 1 -name "mandala-$name-????????????.tar" -printf '%T@ %p\n' | sort -rn | tail -n +4 | cut -d' ' -f2- | xargs -r rm -f
-  done
+  grep 'class cache' "$IMAGES/.last-build.log" >&2 || true
+  for layout in "${layouts[@]}"; do share_blobs "$layout"; done
+  # Of earlier sources the last two are kept, to go back and forth between branches.
+  for name in "${missing[@]}"; do rm -f "$IMAGES/mandala-$name"-????????????.tar; keep_newest 3 "mandala-$name"; done
 fi
+for layout in "${layouts[@]}"; do [ -e "$layout$suffix" ] || archive_image "$layout" "$layout$suffix"; done
 printf '%s\n' "${lines[@]}"

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Makes images of the cluster's own parts: each is one program with the libraries that it needs and nothing else, run as uid 65532.
 # Usage: addon-images.sh NAME...      the programs must be there: programs.sh gets them
-# Result: $MANDALA_CACHE/images/addon-<name>-<hash>.tar, with addon-<name>.tar as a link to the current one.
+# Result: $MANDALA_CACHE/images/addon-<name>-<hash>, a folder in the OCI image layout, with addon-<name> as a link to the current one.
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 for part in lib settings images; do
@@ -28,7 +28,7 @@ make_image() { # name, file with the program, target
   install -m 755 "$2" "$folder/$1"
   copy_libraries "$2" "$folder"
   layout_begin "$work"
-  layer=$(layout_layer "$work" "$folder" plain)
+  layer=$(layout_layer "$work" "$folder")
   layout_image "$work" "$(reference "$1")" "\"User\":\"65532:65532\",\"Entrypoint\":[\"/$1\"]" "network.mandala.program=$1" "$layer"
   layout_end "$work" "$3"
   rm -rf "$folder"
@@ -38,7 +38,7 @@ mkdir -p "$IMAGES"
 recipe=$(cat "$HERE/addon-images.sh" "$HERE/images.sh" | sha256sum)
 for name; do
   program=$(readlink -f "$CACHE/bin/$name") || die "there is no program $name: programs.sh gets it"
-  target=addon-$name-$(echo "$recipe $program" | sha256sum | cut -c1-12).tar
-  [ -f "$IMAGES/$target" ] || make_image "$name" "$program" "$IMAGES/$target"
+  target=addon-$name-$(echo "$recipe $program" | sha256sum | cut -c1-12)
+  [ -d "$IMAGES/$target" ] || make_image "$name" "$program" "$IMAGES/$target"
   make_current "addon-$name" "$target"
 done

@@ -10,7 +10,7 @@ apply_addons() { # name...
 
 add_images() { # name of an addon...: makes its image and gives it to the node
   local name files=()
-  for name; do files+=("$IMAGES/addon-$name.tar"); done
+  for name; do files+=("$IMAGES/addon-$name"); done
   "$HERE/addon-images.sh" "$@"
   "$HERE/import-images.sh" "${files[@]}"
 }

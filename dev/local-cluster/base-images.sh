@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Makes the base images that agents are built on, out of Debian packages and the JDK of this machine. All stand on the Debian layer.
 # Usage: base-images.sh [debian|node|python|jre ...]      (default: all)
-# Result: $MANDALA_CACHE/images/base-<name>-<hash>.tar, with base-<name>.tar as a link to the current one.
+# Result: $MANDALA_CACHE/images/base-<name>-<hash>, a folder in the OCI image layout, with base-<name> as a link to the current one.
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 for part in lib settings images ../images/java debian conda; do
@@ -70,32 +70,32 @@ make_image() { # name, target
   if [ "$name" = debian ]; then
     make_debian $SUITE "$lower"
     layout_begin "$layout"
-    config+=',"Cmd":["/bin/sh"]' labels="" layers=$(layout_layer "$layout" "$lower" gzip)
+    config+=',"Cmd":["/bin/sh"]' labels="" layers=$(layout_layer "$layout" "$lower")
   else
     layers=$(layout_on "$layout" "$IMAGES/$(debian_image)")
     unpack_layer "$layout" "$layers" "$lower"
     "fill_$name"
-    layers+=$'\n'$(layout_layer "$layout" "$upper" gzip)
+    layers+=$'\n'$(layout_layer "$layout" "$upper")
   fi
   layout_image "$layout" "$REGISTRY/mandala/$name:1" "$config" "network.mandala.debian=$(cat "$lower/etc/debian_version")"$'\n'"$labels" "$layers"
   layout_end "$layout" "$2"
 }
 
-file_of() { # name: what the image depends on is in it
+folder_of() { # name: what the image depends on is in it
   if [ "$1" = debian ]; then debian_image
-  else echo "base-$1-$({ debian_image; [ "$1" != jre ] || jdk_version; } | sha256sum | cut -c1-12).tar"; fi
+  else echo "base-$1-$({ debian_image; [ "$1" != jre ] || jdk_version; } | sha256sum | cut -c1-12)"; fi
 }
 
 make() ( # name
   exec 9>"$IMAGES/.base-$1.lock"; flock 9
   [ "$1" != jre ] || find_jdk
-  file=$(file_of "$1")
-  if [ ! -f "$IMAGES/$file" ]; then
+  folder=$(folder_of "$1")
+  if [ ! -d "$IMAGES/$folder" ]; then
     [ "$(id -u)" = 0 ] || die "making the base images needs root: run this with sudo"
     need_free_space "$IMAGES" 2 "to make the base image $1"
-    with_progress "making the base image $1, once" make_image "$1" "$IMAGES/$file"
+    with_progress "making the base image $1, once" make_image "$1" "$IMAGES/$folder"
   fi
-  make_current "base-$1" "$file"
+  make_current "base-$1" "$folder"
 )
 
 names=("$@"); [ "$#" -gt 0 ] || names=("${ALL[@]}")

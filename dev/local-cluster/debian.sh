@@ -31,9 +31,9 @@ slim() { # root: nobody reads manuals in a container
   rm -f "$1/var/cache/ldconfig/aux-cache"
 }
 
-# The file of the base image debian, which all images stand on.
+# The folder of the base image debian, which all images stand on.
 debian_image() {
-  echo "base-debian-$({ cat "$HERE"/{base-images,images,debian}.sh; architecture; } | sha256sum | cut -c1-12).tar"
+  echo "base-debian-$({ cat "$HERE"/{base-images,images,debian}.sh; architecture; } | sha256sum | cut -c1-12)"
 }
 
 make_debian() { # suite, target folder

@@ -1,9 +1,9 @@
 # What other programs need to know of the running cluster, in a file. Sourced, not run.
 # shellcheck shell=bash
 
-first_images() { readlink -f "$IMAGES"/base-{debian,node}.tar "$IMAGES/service-mysql.tar"; }
+first_images() { readlink -f "$IMAGES"/base-{debian,node} "$IMAGES/service-mysql"; }
 
-all_images() { readlink -f "$IMAGES"/base-{debian,node,python,jre}.tar "$IMAGES"/service-{buildah,llama,mongo,mysql,nginx,redis}.tar; }
+all_images() { readlink -f "$IMAGES"/base-{debian,node,python,jre} "$IMAGES"/service-{buildah,llama,mongo,mysql,nginx,redis}; }
 
 write_facts() { # image...: those that the cluster has
   local images=$*

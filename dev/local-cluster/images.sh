@@ -1,4 +1,4 @@
-# Writes container images without a container engine: an OCI image layout in a tar file, made of layer archives.
+# Writes container images without a container engine: a folder in the OCI image layout, made of layer archives.
 # Sourced, not run. Same layers, same bytes: nothing in an image tells when or where it was made.
 # shellcheck shell=bash
 IMAGES=$CACHE/images
@@ -19,26 +19,24 @@ blob() { # layout, file: moves it in, prints its digest
 }
 
 # Archives a folder as a layer and prints one line that describes it to layout_image. Owners are kept, times are not.
-layout_layer() { # layout, folder, plain|gzip
-  local archive="$1/.layer.tar" id sum type=application/vnd.oci.image.layer.v1.tar
+layout_layer() { # layout, folder
+  local archive="$1/.layer.tar" id sum size
   tar --create --file "$archive" --directory "$2" --sort=name --mtime=@0 --numeric-owner --format=gnu .
-  if [ "$3" = gzip ]; then # a better compression saves a tenth of the size and takes twice the time
-    gzip -n -1 <"$archive" >"$archive.gz" & id=$(digest "$archive"); wait $!
-    mv "$archive.gz" "$archive"; type=$type+gzip
-  else id=$(digest "$archive"); fi
-  local size; size=$(stat -c %s "$archive"); sum=$(blob "$1" "$archive")
-  echo "$id $sum $size $type"
+  # A better compression saves a tenth of the size and takes twice the time.
+  gzip -n -1 <"$archive" >"$archive.gz" & id=$(digest "$archive"); wait $!
+  mv "$archive.gz" "$archive"
+  size=$(stat -c %s "$archive"); sum=$(blob "$1" "$archive")
+  echo "$id $sum $size application/vnd.oci.image.layer.v1.tar+gzip"
 }
 
 # Begins a layout with the only layer of an image that was made here, and prints the line that describes it to layout_image.
-layout_on() { # layout, tar file of the image
-  local blobs=$1/blobs/sha256 manifest config id sum size type
+layout_on() { # layout, folder of the image
+  local blobs=$2/blobs/sha256 manifest config id sum size type
   layout_begin "$1"
-  tar --extract --file "$2" --directory "$1"
-  manifest=$(sed -E 's/.*"digest":"sha256:([0-9a-f]+)".*/\1/' "$1/index.json")
+  manifest=$(sed -E 's/.*"digest":"sha256:([0-9a-f]+)".*/\1/' "$2/index.json")
   read -r config type sum size < <(sed -E 's/.*"config":\{[^}]*"digest":"sha256:([0-9a-f]+)".*"layers":\[\{"mediaType":"([^"]+)","digest":"sha256:([0-9a-f]+)","size":([0-9]+).*/\1 \2 \3 \4\n/' "$blobs/$manifest")
   id=$(sed -E 's/.*"diff_ids":\["sha256:([0-9a-f]+)".*/\1/' "$blobs/$config")
-  rm "$blobs/$manifest" "$blobs/$config" "$1/index.json"
+  ln "$blobs/$sum" "$1/blobs/sha256/"
   echo "$id $sum $size $type"
 }
 
@@ -66,11 +64,17 @@ layout_image() { # layout, name, config (JSON members, may be empty), labels ("k
     "$sum" "$size" "$name" >>"$layout/.manifests"
 }
 
-layout_end() { # layout, tar file
+layout_end() { # layout, target folder
   local manifests=(); mapfile -t manifests <"$1/.manifests"
   printf '{"schemaVersion":2,"mediaType":"application/vnd.oci.image.index.v1+json","manifests":[%s]}' "$(list "${manifests[@]}")" >"$1/index.json"
-  tar --create --file "$2.new" --directory "$1" --sort=name --mtime=@0 --owner=0 --group=0 --numeric-owner oci-layout index.json blobs
-  mv "$2.new" "$2"; rm -rf "$1"
+  rm -f "$1"/.[a-z]*
+  mv --no-target-directory "$1" "$2"
+}
+
+# For programs that take an image as one file.
+archive_image() { # folder, tar file
+  tar --create --file "$2.$$" --directory "$1" --sort=name --mtime=@0 --owner=0 --group=0 --numeric-owner oci-layout index.json blobs
+  mv "$2.$$" "$2"
 }
 
 # A folder to make an image in, empty. It is gone at the end of the subshell, whatever that is; what kill -9 leaves goes with the next one.
@@ -83,7 +87,12 @@ make_work() { # folder
 remove_work() { umount -l "$1"/*.merged 2>/dev/null || true; rm -rf "$1"; }
 
 # Of earlier versions the last one is kept, to go back and forth between branches.
-make_current() { # name, file
-  ln -sfn "$2" "$IMAGES/$1.tar"; touch "$IMAGES/$2"
-  find "$IMAGES" -maxdepth 1 -name "$1-????????????.tar" -printf '%T@ %p\n' | sort -rn | tail -n +3 | cut -d' ' -f2- | xargs -r rm -f
+make_current() { # name, folder
+  ln -sfn "$2" "$IMAGES/$1"; touch "$IMAGES/$2"
+  keep_newest 2 "$1"
+}
+
+keep_newest() { # how many, name of an image
+  find "$IMAGES" -maxdepth 1 -regextype posix-extended -regex ".*/$2-[0-9a-f]{12}(\.tar)?" -printf '%T@ %p\n' |
+    sort -rn | tail -n +$(($1 + 1)) | cut -d' ' -f2- | xargs -r -d '\n' rm -rf
 }

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Gives images to the cluster's containerd, as if they had been pulled. Usage: import-images.sh TAR...
-# A folder in the OCI image layout does as well as an archive. What was imported into this containerd before is skipped; what counts is its
+# Gives images to the cluster's containerd, as if they had been pulled. Usage: import-images.sh IMAGE...
+# An image is a folder in the OCI image layout, or a tar file. What was imported into this containerd before is skipped; what counts is its
 # content, not its name.
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -9,7 +9,7 @@ for part in lib settings; do
   . "$HERE/$part.sh"
 done
 [ -S "$CONTAINERD_SOCKET" ] || die "the cluster does not run: start it first"
-[ "$#" -gt 0 ] || die "usage: import-images.sh TAR..."
+[ "$#" -gt 0 ] || die "usage: import-images.sh IMAGE..."
 
 require_file() { [ -e "$1" ] || die "there is no image file $1"; }
 

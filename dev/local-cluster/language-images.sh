@@ -67,14 +67,6 @@ fill_build_tool() ( # upper folder
   link_programs "$1"
 )
 
-# The index that names the images of a layout.
-finish_layout() { # layout, target folder
-  local manifests; mapfile -t manifests <"$1/.manifests"
-  printf '{"schemaVersion":2,"mediaType":"application/vnd.oci.image.index.v1+json","manifests":[%s]}' "$(list "${manifests[@]}")" >"$1/index.json"
-  rm -f "$1"/.[a-z]*
-  mv "$1" "$2"
-}
-
 make_images() { # target folder; the recipe's variables are set
   local shared work=$IMAGES/.language-$NAME layout upper config labels variable debian compilers language runs builds
   shared=$IMAGES/$(shared_layers) layout=$work/layout upper=$work/upper
@@ -82,18 +74,18 @@ make_images() { # target folder; the recipe's variables are set
   ln "$shared"/blobs/sha256/* "$layout/blobs/sha256/"
   debian=$(cat "$shared/debian") compilers=$(cat "$shared/compilers")
   fill_language "$upper" "$work/runtime"
-  language=$(layout_layer "$layout" "$upper" gzip)
+  language=$(layout_layer "$layout" "$upper")
   if [ -n "$RUNS_ALONE" ]; then runs=$debian
-  elif [ -d "$work/runtime" ]; then runs=$debian$'\n'$(layout_layer "$layout" "$work/runtime" gzip)
+  elif [ -d "$work/runtime" ]; then runs=$debian$'\n'$(layout_layer "$layout" "$work/runtime")
   else runs=$debian$'\n'$language; fi
   builds=$debian$'\n'$compilers$'\n'$language
-  if [ -n "$BUILD_TOOL" ]; then fill_build_tool "$work/tool"; builds+=$'\n'$(layout_layer "$layout" "$work/tool" gzip); fi
+  if [ -n "$BUILD_TOOL" ]; then fill_build_tool "$work/tool"; builds+=$'\n'$(layout_layer "$layout" "$work/tool"); fi
   config=$(common_config "$USER_ID:$USER_ID")
   for variable in "${ENVIRONMENT[@]}"; do config=${config/\"LANG=/\"$variable\",\"LANG=}; done
   labels=$(lock_lines "$NAME" | awk '$5 == "asked" {print "network.mandala." $1 "=" $2}')$'\n'network.mandala.debian=$(cat "$shared/version")
   layout_image "$layout" "$REGISTRY/mandala/$LANGUAGE:$VERSION" "$config" "$labels" "$runs"
   layout_image "$layout" "$REGISTRY/mandala/$LANGUAGE:$VERSION-build" "$config" "$labels" "$builds"
-  finish_layout "$layout" "$1"
+  layout_end "$layout" "$1"
 }
 
 make_folder() { # name, title, GiB that it takes, command...: once

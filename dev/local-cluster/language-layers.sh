@@ -35,7 +35,7 @@ make_shared_layers() { # target folder
   install -D -m 755 "$HERE/collect-libraries" "$upper/usr/local/bin/collect-libraries"
   mkdir -p "$upper/usr/local/share"
   list_libraries "$lower" "$upper" >"$upper/usr/local/share/build-libraries"
-  layout_layer "$layout" "$upper" gzip >"$layout/compilers"
+  layout_layer "$layout" "$upper" >"$layout/compilers"
   mv "$work/debian.layer" "$layout/debian"; cp "$lower/etc/debian_version" "$layout/version"
   mv "$layout" "$1"
 }

@@ -9,17 +9,16 @@ HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 unpack() ( # image, folder
   mkdir -p "$(dirname "$2")"
   work=$(mktemp -d "$(dirname "$2")/.unpack-XXXXXX"); trap 'rm -rf "$work"' EXIT
-  tar --extract --file "$1" --directory "$work"
   mkdir "$work/root"
-  manifest=$(sed -E 's/.*"digest":"sha256:([0-9a-f]+)".*/\1/' "$work/index.json")
-  sed 's/.*"layers"://' "$work/blobs/sha256/$manifest" | grep -oE '[0-9a-f]{64}' | while read -r layer; do
-    tar --extract --file "$work/blobs/sha256/$layer" --directory "$work/root" --numeric-owner --exclude='./dev/*'
+  manifest=$(sed -E 's/.*"digest":"sha256:([0-9a-f]+)".*/\1/' "$1/index.json")
+  sed 's/.*"layers"://' "$1/blobs/sha256/$manifest" | grep -oE '[0-9a-f]{64}' | while read -r layer; do
+    tar --extract --file "$1/blobs/sha256/$layer" --directory "$work/root" --numeric-owner --exclude='./dev/*'
   done
   mv --no-target-directory "$work/root" "$2" 2>/dev/null || [ -d "$2" ] # another run may have been faster
 )
 
-[ -e "$CACHE/images/service-llama.tar" ] || "$HERE/service-images.sh" llama >&2
-image=$(readlink -f "$CACHE/images/service-llama.tar")
+[ -e "$CACHE/images/service-llama" ] || "$HERE/service-images.sh" llama >&2
+image=$(readlink -f "$CACHE/images/service-llama")
 root=$CACHE/llama-root/${image##*/}
 [ -d "$root" ] || unpack "$image" "$root"
 loaders=("$root"/usr/lib/*-linux-gnu/ld-linux-*.so.*)

@@ -84,6 +84,7 @@ get_kubernetes() { # folder, the folder that it will be
   (cd "$1/bin" && rm -f kubeadm kubectl-convert kube-aggregator kube-log-runner mounter cnitool etcdctl jq onig-config scmp_sys_resolver)
   (cd "$1/lib/cni" && find . -type f ! -name host-local ! -name loopback ! -name portmap ! -name ptp -delete)
   rm -rf "$1"/{include,share,man,conda-meta}
+  if command -v strip >/dev/null; then strip "$1"/bin/{traefik,etcd,runc}; fi # a third of them is for debuggers
 }
 
 get_static_programs() { # lock file, folder, the folder that it will be, program...: nothing else of the packages stays

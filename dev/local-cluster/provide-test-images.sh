@@ -9,5 +9,5 @@ done
 
 "$HERE/programs.sh" pebble lifecycle
 "$HERE/service-images.sh" pebble buildpacks
-"$HERE/import-images.sh" "$IMAGES"/service-{pebble,buildpacks}.tar
+"$HERE/import-images.sh" "$IMAGES"/service-{pebble,buildpacks}
 push_to_registry "$REGISTRY/mandala/buildpacks:1"

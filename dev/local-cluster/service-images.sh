@@ -2,7 +2,7 @@
 # Makes the images of the services that agents use, one recipe in services/ for each: ready-made programs of conda-forge over the Debian base
 # image, Debian packages, or programs that the cluster has too.
 # Usage: service-images.sh [NAME...]      (default: all)
-# Result: $MANDALA_CACHE/images/service-<name>-<hash>.tar, with service-<name>.tar as a link to the current one.
+# Result: $MANDALA_CACHE/images/service-<name>-<hash>, a folder in the OCI image layout, with service-<name> as a link to the current one.
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 for part in lib settings images debian sid conda; do
@@ -47,8 +47,8 @@ add_conda() { # upper folder
 
 # The base image is made by another process, while packages are fetched here.
 await_debian() {
-  while [ ! -f "$IMAGES/$(debian_image)" ]; do
-    kill -0 "$debian" 2>/dev/null || [ -f "$IMAGES/$(debian_image)" ] || die "the base image debian could not be made"
+  while [ ! -d "$IMAGES/$(debian_image)" ]; do
+    kill -0 "$debian" 2>/dev/null || [ -d "$IMAGES/$(debian_image)" ] || die "the base image debian could not be made"
     sleep 0.2
   done
 }
@@ -79,7 +79,7 @@ make_image() { # name, target; the recipe's variables are set
   fi
   for program in "${PROGRAMS_INSIDE[@]}"; do install -D -m 755 "$CACHE/bin/$program" "$upper/usr/local/bin/$program"; done
   finish "$upper"
-  layers+=$'\n'$(layout_layer "$layout" "$upper" gzip)
+  layers+=$'\n'$(layout_layer "$layout" "$upper")
   layout_image "$layout" "$REGISTRY/$IMAGE" "$config${CONFIG:+,$CONFIG}" "$labels" "$layers"
   layout_end "$layout" "$2"
 }
@@ -98,10 +98,18 @@ recipe_hash() { # name: what the image depends on
 
 # The image that the existing cluster was given, when the recipe says that no other can read its data.
 image_of_cluster() { # name
-  local file
+  local folder
   [ -n "$DATA_NEEDS" ] || return 0
-  file=$(sed -n 's/^base.images=//p' "$STATE/facts.properties" 2>/dev/null | grep -oE "service-$1-[0-9a-f]{12}\.tar" || true)
-  if [ -f "$IMAGES/$file" ] && grep --text --quiet "$DATA_NEEDS" "$IMAGES/$file"; then echo "$file"; fi
+  folder=$(sed -n 's/^base.images=//p' "$STATE/facts.properties" 2>/dev/null | grep -oE "service-$1-[0-9a-f]{12}") || return 0
+  grep --recursive --text --quiet --no-messages "$DATA_NEEDS" "$IMAGES/$folder"{,.tar} || return 0
+  [ -d "$IMAGES/$folder" ] || unpack_archive "$folder" || die "the image $IMAGES/$folder.tar of this cluster could not be unpacked"
+  echo "$folder"
+}
+
+# Earlier releases kept an image as a tar file.
+unpack_archive() { # name of the folder
+  local work=$IMAGES/.$1
+  rm -rf "$work" && mkdir "$work" && tar --extract --file "$IMAGES/$1.tar" --directory "$work" && mv "$work" "$IMAGES/$1"
 }
 
 make() ( # name: what a recipe says stays in this subshell, and so does its lock
@@ -110,14 +118,14 @@ make() ( # name: what a recipe says stays in this subshell, and so does its lock
   # shellcheck source=/dev/null
   . "$HERE/services/$1.sh"
   for program in "${PROGRAMS_INSIDE[@]}"; do [ -x "$CACHE/bin/$program" ] || die "the program $program is missing: programs.sh gets it"; done
-  file=$(image_of_cluster "$1")
-  file=${file:-service-$1-$(recipe_hash "$1").tar}
-  if [ ! -f "$IMAGES/$file" ]; then
+  folder=$(image_of_cluster "$1")
+  folder=${folder:-service-$1-$(recipe_hash "$1")}
+  if [ ! -d "$IMAGES/$folder" ]; then
     [ "$(id -u)" = 0 ] || die "making the $TITLE image needs root: run this with sudo"
     need_free_space "$IMAGES" 2 "to make the $TITLE image"
-    with_progress "making the $TITLE image, once" make_image "$1" "$IMAGES/$file"
+    with_progress "making the $TITLE image, once" make_image "$1" "$IMAGES/$folder"
   fi
-  make_current "service-$1" "$file"
+  make_current "service-$1" "$folder"
 )
 
 names=("$@")

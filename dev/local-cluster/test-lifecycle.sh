@@ -73,7 +73,7 @@ ingress_answers() { [ "$(curl -s -o /dev/null -w '%{http_code}' --retry 10 --ret
 
 imports_without_its_file() {
   local file=$work/pause-0123456789ab.tar
-  cp "$CACHE/images/addon-pause.tar" "$file" && "$HERE/import-images.sh" "$file" && rm "$file" && "$HERE/import-images.sh" "$file"
+  tar --create --file "$file" --directory "$CACHE/images/addon-pause" oci-layout index.json blobs && "$HERE/import-images.sh" "$file" && rm "$file" && "$HERE/import-images.sh" "$file"
 }
 
 write_something() { # a pod that writes to a volume, and a resource

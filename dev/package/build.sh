@@ -62,10 +62,10 @@ add_runtime() {
 
 # One OCI layout, so that shared layers are stored once.
 add_images() { # lines of dev/images/build.sh
-  local file manifests=()
+  local layout manifests=()
   mkdir "$stage/images"
-  while read -r _ _ file; do
-    tar --extract --file "$file" --directory "$stage/images"
+  while read -r _ _ layout; do
+    cp -r "$layout/." "$stage/images"
     manifests+=("$(sed 's/^{"manifests":\[\(.*\)\],"schemaVersion":2}$/\1/' "$stage/images/index.json")")
   done <<<"$1"
   (IFS=,; printf '{"schemaVersion":2,"manifests":[%s]}' "${manifests[*]}") >"$stage/images/index.json"
@@ -107,7 +107,7 @@ find_jdk
 if [ "$scope" = all ]; then
   "$HERE/../local-cluster/packages.sh"
   "$HERE/../local-cluster/programs.sh" kubernetes
-  images=$(IMAGES_PREFIX="" "$HERE/../images/build.sh")
+  images=$(IMAGES_PREFIX="" "$HERE/../images/build.sh" --layouts)
 fi
 p2p=$("$REPOSITORY/p2p/build.sh" amd64)
 "$HERE/../images/compile.sh" cli

@@ -2,7 +2,7 @@
 # shellcheck shell=bash
 CHECKOUT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 HERE=$CHECKOUT/dev/local-cluster
-for part in lib settings processes conda go registry checks; do
+for part in lib settings images processes conda go registry checks; do
   # shellcheck source=/dev/null
   . "$HERE/$part.sh"
 done

@@ -36,7 +36,7 @@ copy_downloads() {
   for name in kubernetes containerd registry pause gateway-api node prometheus metrics-server; do
     cp -a "$(readlink -f "$CACHE/packages/$name")" "$work/root$cache/packages" || return 1
   done
-  for name in base-debian base-node service-mysql; do cp -a "$(readlink -f "$CACHE/images/$name.tar")" "$work/root$cache/images" || return 1; done
+  for name in base-debian base-node service-mysql; do cp -a "$(readlink -f "$CACHE/images/$name")" "$work/root$cache/images" || return 1; done
 }
 
 start_internet() {

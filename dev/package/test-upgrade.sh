@@ -16,9 +16,10 @@ mandala() {
 helm() { "$WORK/package/tools/helm" --namespace "$NAMESPACE" "$@"; }
 
 build_earlier_release() {
+  archive_image "$CACHE/images/base-debian" "$WORK/debian.tar" && archive_image "$CACHE/images/service-llama" "$WORK/llama.tar" || return 1
   check_out "$EARLIER" && mandala --help &&
-    MANDALA_CACHE=$WORK/cache IMAGES_BASE="$CACHE/images/base-debian.tar!$REGISTRY/mandala/debian:1" \
-      IMAGES_LLAMA_BASE="$CACHE/images/service-llama.tar!$REGISTRY/mandala/llama:1" earlier/images/build.sh >earlier.images
+    MANDALA_CACHE=$WORK/cache IMAGES_BASE="$WORK/debian.tar!$REGISTRY/mandala/debian:1" \
+      IMAGES_LLAMA_BASE="$WORK/llama.tar!$REGISTRY/mandala/llama:1" earlier/images/build.sh >earlier.images
 }
 
 # As its "mandala up" did it.

@@ -24,7 +24,7 @@ record OwnImages(List<Image> images) {
    * One image.
    *
    * @param name of the chart's value images.NAME
-   * @param archive the file that holds it
+   * @param archive the folder that holds it, in the OCI image layout
    */
   record Image(String name, String reference, Path archive) {}
 
@@ -48,6 +48,7 @@ record OwnImages(List<Image> images) {
                 TIMEOUT,
                 "bash",
                 checkout.root().resolve("dev/images/build.sh").toString())
+            .withArguments("--layouts")
             .withArguments(names.toArray(String[]::new));
     return parse(runner.lines(script), names);
   }
@@ -68,7 +69,7 @@ record OwnImages(List<Image> images) {
     return image.repository().replaceFirst(".*/", "");
   }
 
-  /** Each line is a name, a reference and a file. */
+  /** Each line is a name, a reference and a folder. */
   static OwnImages parse(List<String> lines, List<String> names) {
     List<Image> images =
         lines.stream()

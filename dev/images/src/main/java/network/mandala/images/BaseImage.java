@@ -7,60 +7,45 @@ import com.google.cloud.tools.jib.api.Jib;
 import com.google.cloud.tools.jib.api.RegistryImage;
 import com.google.cloud.tools.jib.api.TarImage;
 import com.google.cloud.tools.jib.api.buildplan.ImageFormat;
-import java.io.Closeable;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.examples.Expander;
 import org.apache.commons.compress.archivers.tar.TarFile;
 
 /**
  * What our images stand on: any image with glibc. Either a reference in a registry, or {@code
- * FILE.tar!REFERENCE}: one image out of an OCI layout that may hold several.
+ * LAYOUT!REFERENCE}: one image out of an OCI layout, a folder or a tar file, that may hold several.
  */
-final class BaseImage implements Closeable {
+final class BaseImage {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final List<String> NAMES =
       List.of("io.containerd.image.name", "org.opencontainers.image.ref.name");
 
-  private final TarFile layout;
-  private final Map<String, TarArchiveEntry> entries;
+  private final Path layout;
   private final JsonNode config;
   private final List<JsonNode> layers = new ArrayList<>();
 
-  private BaseImage(Path file, String reference) throws IOException {
-    if (!Files.isRegularFile(file)) {
+  private BaseImage(Path source, String reference, Path work) throws IOException {
+    if (!Files.exists(source)) {
       throw new IOException(
-          "there is no file %s with the base image %s".formatted(file, reference));
+          "there is no file %s with the base image %s".formatted(source, reference));
     }
-    layout = new TarFile(file);
-    try {
-      entries =
-          layout.getEntries().stream()
-              .collect(
-                  Collectors.toMap(
-                      entry -> entry.getName().replaceFirst("^\\./", ""), entry -> entry));
-      var manifest = readBlob(findManifest(reference, file));
-      config = readBlob(manifest.get("config"));
-      manifest.get("layers").forEach(layers::add);
-    } catch (IOException | RuntimeException e) {
-      layout.close();
-      throw e;
-    }
+    layout = Files.isDirectory(source) ? source : unpack(source, work.resolve("base"));
+    var manifest = readBlob(findManifest(reference, source));
+    config = readBlob(manifest.get("config"));
+    manifest.get("layers").forEach(layers::add);
   }
 
   /**
-   * @param work where an image from a registry is kept meanwhile
+   * @param work where an image from a registry or a tar file is kept meanwhile
    */
   static BaseImage open(String base, Path work) throws Exception {
     int bang = base.indexOf('!');
     if (bang >= 0) {
-      return new BaseImage(Path.of(base.substring(0, bang)), base.substring(bang + 1));
+      return new BaseImage(Path.of(base.substring(0, bang)), base.substring(bang + 1), work);
     }
     var pulled = work.resolve("pulled.tar");
     Jib.from(RegistryImage.named(base))
@@ -70,7 +55,7 @@ final class BaseImage implements Closeable {
                 .setToolName("mandala")
                 .setBaseImageLayersCache(work.resolve("base-layers"))
                 .setApplicationLayersCache(work.resolve("layers")));
-    return new BaseImage(pulled, base);
+    return new BaseImage(pulled, base, work);
   }
 
   /** How it is run and for which machines. */
@@ -83,21 +68,28 @@ final class BaseImage implements Closeable {
     return List.copyOf(layers);
   }
 
-  InputStream open(JsonNode descriptor) throws IOException {
-    return open(ImageTar.blob(descriptor.get("digest").asText()));
+  Path blob(JsonNode descriptor) throws IOException {
+    return file(LayoutWriter.blob(descriptor.get("digest").asText()));
   }
 
-  private InputStream open(String name) throws IOException {
-    var entry = entries.get(name);
-    if (entry == null) {
+  private Path file(String name) throws IOException {
+    var file = layout.resolve(name);
+    if (!Files.isRegularFile(file)) {
       throw new IOException("the image layout has no " + name);
     }
-    return layout.getInputStream(entry);
+    return file;
+  }
+
+  private static Path unpack(Path tar, Path folder) throws IOException {
+    try (var archive = new TarFile(tar)) {
+      new Expander().expand(archive, folder);
+    }
+    return folder;
   }
 
   private JsonNode findManifest(String reference, Path file) throws IOException {
     var found = new ArrayList<String>();
-    try (var index = open("index.json")) {
+    try (var index = Files.newInputStream(file("index.json"))) {
       for (var manifest : JSON.readTree(index).get("manifests")) {
         for (var name : NAMES) {
           var annotation = manifest.path("annotations").path(name).asText();
@@ -114,13 +106,6 @@ final class BaseImage implements Closeable {
   }
 
   private JsonNode readBlob(JsonNode descriptor) throws IOException {
-    try (var bytes = open(descriptor)) {
-      return JSON.readTree(bytes);
-    }
-  }
-
-  @Override
-  public void close() throws IOException {
-    layout.close();
+    return JSON.readTree(blob(descriptor).toFile());
   }
 }

@@ -23,13 +23,13 @@ public final class Main {
 
   /**
    * @param args the folder for what is kept between runs and meanwhile; then for each image its
-   *     name, the file with its class path, its base ({@code FILE.tar!REFERENCE} or a reference),
-   *     its own reference, the tar file to write, and a program that its process starts (or
-   *     nothing)
+   *     name, the file with its class path, its base ({@code LAYOUT!REFERENCE} or a reference), its
+   *     own reference, the folder to write, and a program that its process starts (or nothing)
    */
   public static void main(String[] args) throws Exception {
     if (args.length <= WORDS || args.length % WORDS != 1) {
-      System.err.println("usage: Main FOLDER (NAME CLASS_PATH_FILE BASE REFERENCE TAR PROGRAM)...");
+      System.err.println(
+          "usage: Main FOLDER (NAME CLASS_PATH_FILE BASE REFERENCE LAYOUT PROGRAM)...");
       System.exit(2);
     }
     try {
@@ -60,7 +60,7 @@ public final class Main {
       List<Path> jars,
       String base,
       String reference,
-      Path archive,
+      Path layout,
       List<Path> executables) {
     static Order of(List<String> words) throws IOException {
       var jars = Files.readString(Path.of(words.get(1))).strip().split(":");
@@ -97,16 +97,14 @@ public final class Main {
         stage.addExecutable(executable);
       }
       train(order.image(), program, stage, own);
-      var unfinished = own.resolve("image.tar");
-      try (var base = BaseImage.open(order.base(), own)) {
-        ImageTar.write(
-            base,
-            stage.layers(runtimeLayer, own),
-            order.image().environment(),
-            order.reference(),
-            unfinished);
-      }
-      Files.move(unfinished, order.archive(), StandardCopyOption.ATOMIC_MOVE);
+      var unfinished = own.resolve("image");
+      LayoutWriter.write(
+          BaseImage.open(order.base(), own),
+          stage.layers(runtimeLayer, own),
+          order.image().environment(),
+          order.reference(),
+          unfinished);
+      Files.move(unfinished, order.layout(), StandardCopyOption.ATOMIC_MOVE);
       delete(own);
       return null;
     }

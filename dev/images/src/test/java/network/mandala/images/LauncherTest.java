@@ -88,7 +88,7 @@ class LauncherTest {
     assertThat(run.exitCode()).isZero();
     assertThat(notes())
         .contains("start.sh ", "compile.sh images operator builder cli")
-        .contains("build.sh operator builder");
+        .contains("build.sh --layouts operator builder");
   }
 
   @Test

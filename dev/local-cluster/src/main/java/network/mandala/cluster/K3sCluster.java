@@ -43,8 +43,8 @@ record K3sCluster(String provider, String container, Path kubeconfig, int ingres
           .withRemotePath("/tmp")
           .exec();
       var inside = "/tmp/" + archive.getFileName();
-      run("ctr", "--namespace", "k8s.io", "images", "import", inside);
-      run("rm", inside);
+      run("sh", "-c", "tar -c -C \"$0\" . | ctr --namespace k8s.io images import -", inside);
+      run("rm", "-r", inside);
     }
   }
 

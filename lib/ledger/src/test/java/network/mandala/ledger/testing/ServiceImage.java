@@ -36,10 +36,10 @@ public final class ServiceImage {
                   StandardOpenOption.CREATE,
                   StandardOpenOption.WRITE);
           var held = lock.lock()) {
-        var archive = archive(images, name);
-        var root = cache().resolve(name + "-root").resolve(archive.getFileName().toString());
+        var layout = layout(images, name);
+        var root = cache().resolve(name + "-root").resolve(layout.getFileName().toString());
         if (!held.isValid() || !Files.exists(root)) {
-          unpack(archive, root);
+          unpack(layout, root);
         }
         return root;
       }
@@ -54,11 +54,11 @@ public final class ServiceImage {
   }
 
   private static Path link(Path images, String name) {
-    return images.resolve("service-" + name + ".tar");
+    return images.resolve("service-" + name);
   }
 
-  /** The file that the link names: its name tells the version. */
-  private static Path archive(Path images, String name) throws IOException {
+  /** The folder that the link names: its name tells the version. */
+  private static Path layout(Path images, String name) throws IOException {
     var link = link(images, name);
     if (!Files.exists(link)) {
       run(
@@ -68,13 +68,12 @@ public final class ServiceImage {
     return link.toRealPath();
   }
 
-  private static void unpack(Path archive, Path root) throws IOException {
+  private static void unpack(Path layout, Path root) throws IOException {
     Files.createDirectories(root.getParent());
     var work = Files.createTempDirectory(root.getParent(), ".unpack-");
     try {
-      run(List.of("tar", "-xf", archive.toString(), "-C", work.toString()));
       var unpacked = Files.createDirectory(work.resolve("root"));
-      for (var layer : layers(work)) {
+      for (var layer : layers(layout)) {
         run(
             List.of(
                 "tar",

@@ -21,12 +21,11 @@ import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
-import org.apache.commons.compress.archivers.tar.TarFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ImageTarTest {
+class LayoutWriterTest {
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String BASE = "example.test/base:1";
@@ -89,6 +88,15 @@ class ImageTarTest {
   }
 
   @Test
+  void takesItsBaseFromAFolderAsFromATarFile() throws Exception {
+    var first = build("one");
+
+    var second = build("two", folder.resolve("one/image") + "!example.test/hello:1");
+
+    assertThat(second.layers()).hasSize(7).startsWith(first.layers().getFirst());
+  }
+
+  @Test
   void namesWhatALayoutHoldsWhenTheBaseIsNotInIt() {
     assertThatThrownBy(() -> BaseImage.open(layout + "!example.test/other:1", folder))
         .isInstanceOf(IOException.class)
@@ -98,32 +106,31 @@ class ImageTarTest {
   private record Image(JsonNode config, JsonNode digests, List<Map<String, Integer>> layers) {}
 
   private Image build(String name) throws Exception {
+    return build(name, layout + "!" + BASE);
+  }
+
+  private Image build(String name, String base) throws Exception {
     var work = Files.createDirectories(folder.resolve(name));
     var runtime = work.resolve("runtime-files");
     Files.createDirectories(runtime.resolve("bin"));
     var java = Files.writeString(runtime.resolve("bin/java"), "a launcher");
     assertThat(java.toFile().setExecutable(true)).isTrue();
     var stage = Stage.create(work.resolve("opt"), runtime, program);
-    var tar = work.resolve("image.tar");
-    try (var base = BaseImage.open(layout + "!" + BASE, work)) {
-      var runtimeLayer = JavaRuntime.layer(runtime, work);
-      ImageTar.write(
-          base,
-          stage.layers(runtimeLayer, work),
-          Map.of("KIND", "small"),
-          "example.test/hello:1",
-          tar);
+    var written = work.resolve("image");
+    LayoutWriter.write(
+        BaseImage.open(base, work),
+        stage.layers(JavaRuntime.layer(runtime, work), work),
+        Map.of("KIND", "small"),
+        "example.test/hello:1",
+        written);
+    var index = JSON.readTree(written.resolve("index.json").toFile());
+    var manifest = JSON.readTree(blob(written, index.at("/manifests/0")));
+    var image = JSON.readTree(blob(written, manifest.get("config")));
+    var layers = new ArrayList<Map<String, Integer>>();
+    for (var layer : manifest.get("layers")) {
+      layers.add(modes(blob(written, layer), layer.get("mediaType").asText().endsWith("+gzip")));
     }
-    try (var file = new TarFile(tar)) {
-      var manifest = blob(file, JSON.readTree(read(file, "index.json")).at("/manifests/0"));
-      var image = JSON.readTree(read(file, name(manifest.get("config"))));
-      var layers = new ArrayList<Map<String, Integer>>();
-      for (var layer : manifest.get("layers")) {
-        var type = layer.get("mediaType").asText();
-        layers.add(modes(read(file, name(layer)), type.endsWith("+gzip")));
-      }
-      return new Image(image.get("config"), image.at("/rootfs/diff_ids"), layers);
-    }
+    return new Image(image.get("config"), image.at("/rootfs/diff_ids"), layers);
   }
 
   private static Map<String, Integer> modes(byte[] layer, boolean isCompressed) throws IOException {
@@ -139,21 +146,9 @@ class ImageTarTest {
     return modes;
   }
 
-  private static JsonNode blob(TarFile file, JsonNode descriptor) throws IOException {
-    return JSON.readTree(read(file, name(descriptor)));
-  }
-
-  private static String name(JsonNode descriptor) {
-    return "blobs/" + descriptor.get("digest").asText().replace(':', '/');
-  }
-
-  private static byte[] read(TarFile file, String name) throws IOException {
-    for (var entry : file.getEntries()) {
-      if (entry.getName().equals(name)) {
-        return file.getInputStream(entry).readAllBytes();
-      }
-    }
-    throw new IOException("no " + name + " in " + file.getEntries());
+  private static byte[] blob(Path layout, JsonNode descriptor) throws IOException {
+    return Files.readAllBytes(
+        layout.resolve("blobs/" + descriptor.get("digest").asText().replace(':', '/')));
   }
 
   /** An OCI layout of one image with one layer of one file. */

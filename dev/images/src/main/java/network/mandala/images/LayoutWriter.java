@@ -8,18 +8,19 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Puts layers on a base image, as an OCI layout in a tar file. */
-final class ImageTar {
+/** Puts layers on a base image, as a folder in the OCI image layout. */
+final class LayoutWriter {
   private static final ObjectMapper JSON =
       new ObjectMapper().enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS);
   private static final String MANIFEST = "application/vnd.oci.image.manifest.v1+json";
 
-  private ImageTar() {}
+  private LayoutWriter() {}
 
   /**
    * @param environment of the program, beside what every one of our images sets
@@ -29,7 +30,7 @@ final class ImageTar {
       List<Layer> layers,
       Map<String, String> environment,
       String reference,
-      Path tar)
+      Path folder)
       throws IOException {
     var config = JSON.writeValueAsBytes(config(base.config(), layers, environment));
     var descriptors = new ArrayList<Object>(base.layers());
@@ -47,24 +48,24 @@ final class ImageTar {
                 descriptors));
     var listed = new TreeMap<String, Object>(descriptor(MANIFEST, manifest));
     listed.put("annotations", Map.of("io.containerd.image.name", reference));
-    try (var out = new TarWriter(tar)) {
-      out.add("oci-layout", JSON.writeValueAsBytes(Map.of("imageLayoutVersion", "1.0.0")));
-      out.add(
-          "index.json",
-          JSON.writeValueAsBytes(Map.of("schemaVersion", 2, "manifests", List.of(listed))));
-      out.add(blob(Layer.digest(manifest)), manifest);
-      out.add(blob(Layer.digest(config)), config);
-      for (var layer : base.layers()) {
-        try (var bytes = base.open(layer)) {
-          out.add(blob(layer.get("digest").asText()), layer.get("size").asLong(), bytes);
-        }
-      }
-      for (var layer : layers) {
-        try (var bytes = Files.newInputStream(layer.file())) {
-          out.add(blob(layer.digest()), layer.size(), bytes);
-        }
-      }
+    Files.createDirectories(folder.resolve("blobs/sha256"));
+    JSON.writeValue(folder.resolve("oci-layout").toFile(), Map.of("imageLayoutVersion", "1.0.0"));
+    JSON.writeValue(
+        folder.resolve("index.json").toFile(),
+        Map.of("schemaVersion", 2, "manifests", List.of(listed)));
+    Files.write(folder.resolve(blob(Layer.digest(manifest))), manifest);
+    Files.write(folder.resolve(blob(Layer.digest(config))), config);
+    for (var layer : base.layers()) {
+      copy(base.blob(layer), folder, layer.get("digest").asText());
     }
+    for (var layer : layers) {
+      copy(layer.file(), folder, layer.digest());
+    }
+  }
+
+  /** An image may have one layer several times. */
+  private static void copy(Path layer, Path folder, String digest) throws IOException {
+    Files.copy(layer, folder.resolve(blob(digest)), StandardCopyOption.REPLACE_EXISTING);
   }
 
   /** Where a layout keeps what has this digest. */
