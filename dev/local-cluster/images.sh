@@ -92,7 +92,11 @@ make_current() { # name, folder
   keep_newest 2 "$1"
 }
 
+# A version that the existing cluster was given stays too: a cluster of an earlier release cannot make it again.
 keep_newest() { # how many, name of an image
-  find "$IMAGES" -maxdepth 1 -regextype posix-extended -regex ".*/$2-[0-9a-f]{12}(\.tar)?" -printf '%T@ %p\n' |
-    sort -rn | tail -n +$(($1 + 1)) | cut -d' ' -f2- | xargs -r -d '\n' rm -rf
+  local version
+  find "$IMAGES" -maxdepth 1 -regextype posix-extended -regex ".*/$2-[0-9a-f]{12}(\.tar)?" -printf '%T@ %f\n' |
+    sort -rn | tail -n +$(($1 + 1)) | while read -r _ version; do
+    grep --quiet --no-messages --fixed-strings "/$version" "$STATE/facts.properties" || rm -rf "${IMAGES:?}/$version"
+  done
 }

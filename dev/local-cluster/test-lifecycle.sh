@@ -177,6 +177,16 @@ chosen_archive() ( # version in the mirror, version in the snapshot; "pinned" is
 
 chooses() { [ "$(chosen_archive "$2" "$3")" = "file:$work/$1" ]; } # archive, versions as above
 
+keeps_the_image_of_the_cluster() {
+  local images=$work/pruned/images
+  mkdir -p "$images"/a-00000000000{3,4}
+  touch -d '3 days ago' "$images"/a-00000000000{1,2}.tar
+  touch -d '2 days ago' "$images/a-000000000003"
+  echo "base.images=$images/a-000000000001.tar:$images/b-000000000002.tar" >"$work/pruned/facts.properties"
+  env CACHE="$work/pruned" STATE="$work/pruned" bash -euo pipefail -c ". '$HERE/images.sh'; make_current a a-000000000004" &&
+    diff <(printf '%s\n' a a-000000000001.tar a-00000000000{3,4}) <(ls "$images")
+}
+
 # What release 45642b3 left after a reboot, when its programs are gone: nothing of it may be touched.
 refuses_a_cluster_whose_programs_are_gone() {
   mkdir -p "$STATE/cilium" "$STATE/etcd"; echo /elsewhere >"$STATE/checkout"; echo data >"$STATE/etcd/data"
@@ -205,6 +215,7 @@ check "a missing network is named" refuses "conda-forge cannot be reached" witho
 check "a pinned package comes from the mirror that has it" chooses mirror pinned pinned
 check "and from the snapshot when the mirror has moved on" chooses snapshot 1:9.0-1 pinned
 check "another version is never taken" refuses "llama.cpp-tools .* is neither in" chosen_archive 1:9.0-1 1:0.1-1
+check "of old images the cache keeps the last one and the cluster's" keeps_the_image_of_the_cluster
 check "a cluster of an earlier release is never opened by programs that cannot read it" refuses_a_cluster_whose_programs_are_gone
 check "addresses that are taken are refused with their route" refuses_taken_addresses
 check "a port that is taken is refused with the name of its holder" refuses_a_taken_port

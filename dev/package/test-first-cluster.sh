@@ -8,6 +8,8 @@ set -euo pipefail
 MANDALA_CACHE=$(realpath --canonicalize-missing "$1"); export MANDALA_CACHE
 # shellcheck source=/dev/null
 . "$(dirname "${BASH_SOURCE[0]}")/upgrade.sh"
+# A cluster that is left would stop every later "up" with another cache.
+trap '"$HERE/stop.sh"; rm -rf "$WORK"' EXIT
 BIN=$CACHE/programs/bin
 DATABASES=(mysql mongo redis)
 
