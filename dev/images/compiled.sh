@@ -12,9 +12,10 @@ MAIN=network.mandala.suite.CheckoutMain
 JAVA_FLAGS=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dmandala.home="$REPOSITORY" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
 JAVA_FLAGS+=(-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching) # the cache may move to another processor: see JvmFlags
 
+# The cache's own path counts too: class paths name it, so a cache that was moved compiles again.
 sources_hash() { # modules
   (cd "$REPOSITORY" && { find "${@/%//src/main}" -type f -print0 | LC_ALL=C sort -z; printf '%s\0' pom.xml "${@/%//pom.xml}"; } |
-    xargs -0 sha256sum | cat - "$JDK/release" | sha256sum | cut -c1-16)
+    xargs -0 sha256sum | cat - "$JDK/release" <(echo "$CACHE") | sha256sum | cut -c1-16)
 }
 
 # Each folder has lib/ with jars and, for each program that is compiled, NAME.classpath and NAME.hash.

@@ -101,6 +101,16 @@ class LauncherTest {
     assertThat(folder.resolve("notes")).doesNotExist();
   }
 
+  @Test
+  void aCacheThatWasMovedCompilesAgain() throws Exception {
+    run(Map.of(), "status");
+    var moved = Files.move(folder.resolve("cache"), folder.resolve("moved"));
+
+    run(Map.of("MANDALA_CACHE", moved.toString()), "status");
+
+    assertThat(notes()).containsExactly("compile.sh cli", "compile.sh cli");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
