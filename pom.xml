@@ -35,8 +35,11 @@
     <module>gateway</module>
     <module>market</module>
     <module>runner-image</module>
-    <module>dev/local-cluster</module>
+    <module>cluster</module>
     <module>cli</module>
+    <module>admin</module>
+    <module>peer</module>
+    <module>tests</module>
     <module>dev/suite</module>
     <module>dev/images</module>
     <module>dev/benchmarks</module>
@@ -290,7 +293,29 @@
       </dependency>
       <dependency>
         <groupId>network.mandala</groupId>
-        <artifactId>mandala-local-cluster</artifactId>
+        <artifactId>mandala-cluster</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.mandala</groupId>
+        <artifactId>mandala-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.mandala</groupId>
+        <artifactId>mandala-cli</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>network.mandala</groupId>
+        <artifactId>mandala-admin</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.mandala</groupId>
+        <artifactId>mandala-peer</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -9,10 +9,6 @@
   <artifactId>mandala-cli</artifactId>
   <name>Mandala: the command line</name>
 
-  <properties>
-    <mandala.home>${project.basedir}/..</mandala.home>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>network.mandala</groupId>
@@ -56,15 +52,15 @@
     </dependency>
     <dependency>
       <groupId>network.mandala</groupId>
-      <artifactId>mandala-local-cluster</artifactId>
+      <artifactId>mandala-cluster</artifactId>
     </dependency>
     <dependency>
       <groupId>network.mandala</groupId>
-      <artifactId>mandala-llama</artifactId>
+      <artifactId>mandala-inference</artifactId>
     </dependency>
     <dependency>
       <groupId>network.mandala</groupId>
-      <artifactId>mandala-scheduler</artifactId>
+      <artifactId>mandala-runtime</artifactId>
     </dependency>
     <dependency>
       <groupId>network.mandala</groupId>
@@ -72,15 +68,7 @@
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.dataformat</groupId>
-      <artifactId>jackson-dataformat-toml</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-csv</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.bouncycastle</groupId>
-      <artifactId>bcpkix-jdk18on</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -107,46 +95,6 @@
   </dependencies>
 
   <profiles>
-    <profile>
-      <!-- The end to end tests need a cluster with Mandala in it, in KUBECONFIG: ./mandala test provides it. -->
-      <id>end-to-end</id>
-      <activation>
-        <property>
-          <name>mandala.e2e.skip</name>
-          <value>false</value>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <systemPropertyVariables>
-                <mandala.home>${mandala.home}</mandala.home>
-              </systemPropertyVariables>
-              <properties>
-                <!-- Each class has a project of its own; what disturbs the whole cluster is marked as isolated.
-                     Without max-pool-size, JUnit starts another class whenever one waits for a future. -->
-                <configurationParameters>
-                  junit.jupiter.execution.parallel.enabled = true
-                  junit.jupiter.execution.parallel.mode.default = same_thread
-                  junit.jupiter.execution.parallel.mode.classes.default = concurrent
-                  junit.jupiter.execution.parallel.config.strategy = fixed
-                  junit.jupiter.execution.parallel.config.fixed.parallelism = 4
-                  junit.jupiter.execution.parallel.config.fixed.max-pool-size = 4
-                  junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
-                  junit.jupiter.execution.timeout.test.method.default = 15 m
-                  junit.jupiter.execution.timeout.lifecycle.method.default = 15 m
-                  junit.jupiter.execution.timeout.thread.mode.default = SEPARATE_THREAD
-                  junit.jupiter.execution.timeout.threaddump.enabled = true
-                </configurationParameters>
-              </properties>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <profile>
       <!-- A build without tests makes no test jars, and so must not ask for one. -->
       <id>test-jars</id>
@@ -245,13 +193,16 @@
   <build>
     <plugins>
       <plugin>
+        <!-- Running commands, for the tests of the modules that add some. -->
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <excludes>
-            <exclude>**/e2e/**</exclude>
-          </excludes>
-        </configuration>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

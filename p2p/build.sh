@@ -3,7 +3,7 @@
 # Usage: p2p/build.sh [ARCH]      (amd64 or arm64; default: this machine's)
 set -euo pipefail
 SOURCE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-HERE=$(dirname "$SOURCE")/dev/local-cluster
+HERE=$(dirname "$SOURCE")/cluster
 for part in lib conda go; do
   # shellcheck source=/dev/null
   . "$HERE/$part.sh"

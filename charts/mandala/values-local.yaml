@@ -1,4 +1,4 @@
-# The local cluster: addresses that its parts agree on (dev/local-cluster/), no TLS, everything on one node.
+# The local cluster: addresses that its parts agree on (cluster/), no TLS, everything on one node.
 # `./mandala up` adds the references of the images that it built, the host's trust bundle and its package mirrors.
 domain: localhost
 # On one small node, an upgrade shall evict no agent.
@@ -10,7 +10,7 @@ images:
   registry: 10.43.0.20:5000/mandala/registry:3.1.2
   node: 10.43.0.20:5000/mandala/node:1
   python: 10.43.0.20:5000/mandala/python:1
-  # dev/local-cluster/provide-language.sh makes them when they are first wanted.
+  # cluster/provide-language.sh makes them when they are first wanted.
   languages:
     node-18: 10.43.0.20:5000/mandala/node:18
     node-20: 10.43.0.20:5000/mandala/node:20
@@ -67,7 +67,7 @@ ingress:
   className: traefik
   namespace: kube-system
   ports: [] # the registry is not behind it
-# Nobody answers at this address but an ACME server of a test (cli/src/test/resources/e2e/internet.yaml).
+# Nobody answers at this address but an ACME server of a test (tests/src/test/resources/e2e/internet.yaml).
 tls:
   acme:
     enabled: true

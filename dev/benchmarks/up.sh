@@ -22,13 +22,13 @@ rest_is_made() { while [[ $("$CHECKOUT/mandala" status || true) == *"still being
 kill_and_start() (
   for part in lib settings processes; do
     # shellcheck source=/dev/null
-    . "$CHECKOUT/dev/local-cluster/$part.sh"
+    . "$CHECKOUT/cluster/$part.sh"
   done
   end kubelet kube-apiserver etcd containerd
   "$CHECKOUT/mandala" up
 )
 
-"$CHECKOUT/dev/local-cluster/stop.sh" 2>/dev/null
+"$CHECKOUT/cluster/stop.sh" 2>/dev/null
 echo "load before: $(cut -d' ' -f1-3 /proc/loadavg), cores: $(nproc)"
 measure "up, empty caches" "$CHECKOUT/mandala" up
 measure_cache "the cache at READY"

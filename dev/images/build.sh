@@ -12,7 +12,7 @@
 #   IMAGES_PREFIX  what the references begin with (default: 10.43.0.20:5000/mandala/, the local registry)
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-for part in ../local-cluster/lib ../local-cluster/settings ../local-cluster/images java compiled; do
+for part in ../../cluster/lib ../../cluster/settings ../../cluster/images ../../cluster/java compiled; do
   # shellcheck source=/dev/null
   . "$HERE/$part.sh"
 done
@@ -48,8 +48,8 @@ make_bases() { # unless they are given or there
   local services=()
   [[ " ${names[*]} " != *" runner "* ]] || [ -n "${IMAGES_LLAMA_BASE:-}" ] || services+=(llama)
   [[ " ${names[*]} " != *" runner-gpu "* ]] || [ -n "${IMAGES_LLAMA_GPU_BASE:-}" ] || services+=(llama-gpu)
-  [ -n "${IMAGES_BASE:-}" ] || "$REPOSITORY/dev/local-cluster/base-images.sh" debian
-  [ "${#services[@]}" = 0 ] || "$REPOSITORY/dev/local-cluster/service-images.sh" "${services[@]}"
+  [ -n "${IMAGES_BASE:-}" ] || "$REPOSITORY/cluster/base-images.sh" debian
+  [ "${#services[@]}" = 0 ] || "$REPOSITORY/cluster/service-images.sh" "${services[@]}"
 }
 
 # A local base changes its name with its content; of another one we know the reference only.

@@ -3,7 +3,7 @@
 # Usage: dev/images/compile.sh MODULE...    cli: what ./mandala runs; the others: what dev/images/build.sh puts into images, and images, which does that
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-for part in ../local-cluster/lib java compiled; do
+for part in ../../cluster/lib ../../cluster/java compiled; do
   # shellcheck source=/dev/null
   . "$HERE/$part.sh"
 done

@@ -5,11 +5,12 @@ REPOSITORY=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 LIBRARIES=("$REPOSITORY"/lib/*)
 LIBRARIES=(crds "${LIBRARIES[@]#"$REPOSITORY"/}")
 PROCESSES=(operator builder activator billing bridge gateway market runner-image images) # images: the program that writes the images
-CLI_MODULES=(cli dev/suite dev/local-cluster "${LIBRARIES[@]}")
+CLI_MODULES=(cli admin peer dev/suite cluster "${LIBRARIES[@]}")
 PROCESS_MODULES=("${PROCESSES[@]/#images/dev/images}" webhook "${LIBRARIES[@]}")
 
 MAIN=network.mandala.suite.CheckoutMain
 JAVA_FLAGS=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dmandala.home="$REPOSITORY" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
+JAVA_FLAGS+=(-Dmandala.imageBuilder="$REPOSITORY/dev/images/build.sh")
 JAVA_FLAGS+=(-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching) # the cache may move to another processor: see JvmFlags
 
 # The cache's own path counts too: class paths name it, so a cache that was moved compiles again.

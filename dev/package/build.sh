@@ -3,7 +3,7 @@
 # Usage: dev/package/build.sh all|cli MAN_PAGE [SIGNING_KEY]
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-for part in ../local-cluster/lib ../images/java ../images/compiled; do
+for part in ../../cluster/lib ../../cluster/java ../images/compiled; do
   # shellcheck source=/dev/null
   . "$HERE/$part.sh"
 done
@@ -15,7 +15,7 @@ MODULES=java.base,java.logging,java.management,java.naming,java.net.http,java.se
 EPOCH=2026-01-01T00:00:00Z
 CYCLONEDX=org.cyclonedx:cyclonedx-maven-plugin:2.9.1
 # What "mandala up" and "mandala install" read, and the manual.
-SOURCES=(charts examples docs README.md CHANGELOG.md SECURITY.md dev/local-cluster ':!dev/local-cluster/src' ':!dev/local-cluster/pom.xml' dev/images/{java.sh,jobs.sh,JdkModules.java})
+SOURCES=(charts examples docs README.md CHANGELOG.md SECURITY.md cluster ':!cluster/src' ':!cluster/pom.xml')
 
 # The same files give the same bytes, whoever packs them and when.
 pack() { # folder, its name in the archive
@@ -80,7 +80,7 @@ add_sources() {
 write_sbom() {
   find_maven
   JAVA_HOME=$JDK MAVEN_OPTS="${MAVEN_OPTS:-} -XX:TieredStopAtLevel=1" "$MAVEN" -q -B -f "$REPOSITORY/pom.xml" -Dmaven.test.skip=true \
-    -pl '!dev/suite,!dev/images,!dev/benchmarks' "$CYCLONEDX:makeAggregateBom" -DoutputFormat=json -DoutputReactorProjects=false \
+    -pl '!tests,!dev/suite,!dev/images,!dev/benchmarks' "$CYCLONEDX:makeAggregateBom" -DoutputFormat=json -DoutputReactorProjects=false \
     -DoutputDirectory="$work/sbom" -DprojectType=application
   mv "$work/sbom/bom.json" "$out/mandala-$version.cdx.json"
 }
@@ -105,8 +105,8 @@ pack_everything() {
 [ -z "$key" ] || openssl dgst -sha256 -sign "$key" </dev/null >/dev/null 2>&1 || die "$key is not an unencrypted ECDSA or RSA private key in PEM form"
 find_jdk
 if [ "$scope" = all ]; then
-  "$HERE/../local-cluster/packages.sh"
-  "$HERE/../local-cluster/programs.sh" kubernetes
+  "$HERE/../../cluster/packages.sh"
+  "$HERE/../../cluster/programs.sh" kubernetes
   images=$(IMAGES_PREFIX="" "$HERE/../images/build.sh" --layouts)
 fi
 p2p=$("$REPOSITORY/p2p/build.sh" amd64)

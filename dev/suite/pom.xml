@@ -13,8 +13,11 @@
   <dependencies>
     <dependency>
       <groupId>network.mandala</groupId>
-      <artifactId>mandala-cli</artifactId>
-      <version>${project.version}</version>
+      <artifactId>mandala-admin</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-peer</artifactId>
     </dependency>
   </dependencies>
 </project>

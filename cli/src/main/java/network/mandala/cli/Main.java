@@ -3,9 +3,9 @@ package network.mandala.cli;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.ServiceLoader;
+import java.util.ArrayList;
 import network.mandala.cli.agent.AgentCommand;
-import network.mandala.cli.backup.BackupCommand;
 import network.mandala.cli.connection.DefaultProject;
 import network.mandala.cli.connection.WhoamiCommand;
 import network.mandala.cli.console.DurationConverter;
@@ -20,26 +20,18 @@ import network.mandala.cli.image.ImageCommand;
 import network.mandala.cli.infer.InferCommand;
 import network.mandala.cli.infer.KeysCommand;
 import network.mandala.cli.infer.ReceiptCommand;
-import network.mandala.cli.install.DownCommand;
-import network.mandala.cli.install.EnvCommand;
-import network.mandala.cli.install.InstallCommand;
-import network.mandala.cli.install.StatusCommand;
-import network.mandala.cli.install.UpCommand;
 import network.mandala.cli.job.JobCommand;
 import network.mandala.cli.key.KeyCommand;
 import network.mandala.cli.ledger.LedgerCommand;
 import network.mandala.cli.model.ModelCommand;
 import network.mandala.cli.network.OfferCommand;
 import network.mandala.cli.network.PayerKeyCommand;
-import network.mandala.cli.peer.NodeCommand;
 import network.mandala.cli.project.ProjectCommand;
 import network.mandala.cli.provider.ProvidersCommand;
 import network.mandala.cli.quote.QuoteCommand;
 import network.mandala.cli.remote.LoginCommand;
 import network.mandala.cli.remote.LogoutCommand;
-import network.mandala.cli.rotation.RotateCommand;
 import network.mandala.cli.runner.RunnerCommand;
-import network.mandala.cli.server.ServerCommand;
 import network.mandala.cli.spore.SporeCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -53,10 +45,6 @@ import picocli.CommandLine.Command;
 public final class Main {
   private static final List<Class<?>> COMMANDS =
       List.of(
-          UpCommand.class,
-          DownCommand.class,
-          StatusCommand.class,
-          EnvCommand.class,
           LoginCommand.class,
           LogoutCommand.class,
           WhoamiCommand.class,
@@ -74,11 +62,6 @@ public final class Main {
           ReceiptCommand.class,
           DatabaseCommand.class,
           LedgerCommand.class,
-          BackupCommand.class,
-          RotateCommand.class,
-          NodeCommand.class,
-          InstallCommand.class,
-          ServerCommand.class,
           QuoteCommand.class,
           OfferCommand.class,
           ProvidersCommand.class,
@@ -115,7 +98,9 @@ public final class Main {
     // The Kubernetes client passes the kubeconfig's key through a key store that never leaves
     // memory. Stretching that store's fixed password would take a fifth of a short run.
     System.setProperty("keystore.pkcs12.keyPbeIterationCount", "1");
-    var all = Stream.concat(COMMANDS.stream(), extraCommands.stream()).toList();
+    var all = new ArrayList<>(COMMANDS);
+    ServiceLoader.load(CommandProvider.class).forEach(module -> all.addAll(module.commands()));
+    all.addAll(extraCommands);
     var line = new CommandLine(new Main());
     boolean needsAll = arguments.length > 0 && arguments[0].equals("completion");
     CommandTree.add(line, all, needsAll ? List.of() : List.of(arguments));

@@ -22,7 +22,7 @@ class ServedOnGpuIT {
   static void needsTheImage() {
     assumeTrue(
         ServiceImage.isMade("llama-gpu"),
-        "no image: dev/local-cluster/service-images.sh llama-gpu makes it");
+        "no image: cluster/service-images.sh llama-gpu makes it");
   }
 
   @Test

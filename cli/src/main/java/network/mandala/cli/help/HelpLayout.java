@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 /** Adds groups of commands, examples and exit codes to the help. */
 public final class HelpLayout {
   private static final int EXAMPLES_OF_A_GROUP = 4;
-  private static final int NAME_WIDTH = 21;
+  private static final int NAME_WIDTH = 24;
   private static final List<Group> GROUPS =
       List.of(
           new Group("Applications", List.of("project", "agent", "domains", "database", "quote")),
@@ -61,7 +61,7 @@ public final class HelpLayout {
     var text = new StringBuilder();
     for (var group : GROUPS) {
       text.append(
-          section(root, group.title(), group.commands().stream().map(remaining::get).toList()));
+          section(root, group.title(), group.commands().stream().filter(remaining::containsKey).map(remaining::get).toList()));
       group.commands().forEach(remaining::remove);
     }
     return text + section(root, "Other", remaining.values());

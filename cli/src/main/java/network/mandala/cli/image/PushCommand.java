@@ -32,7 +32,7 @@ final class PushCommand implements Runnable {
       arity = "1..*",
       paramLabel = "FILE",
       description =
-          "Files as dev/images/build.sh, docker save and skopeo (oci-archive:) write them.")
+          "Files as docker save and skopeo (oci-archive:) write them.")
   private List<Path> files;
 
   @Option(

@@ -25,7 +25,7 @@ public record Checkout(Path root, Path cache) {
   }
 
   static Checkout of(String home, Map<String, String> environment) {
-    if (home == null || !Files.isDirectory(Path.of(home, "dev/local-cluster"))) {
+    if (home == null || !Files.isDirectory(Path.of(home, "cluster"))) {
       throw new Failure(
           "this command needs a checkout of Mandala or its full package: run it as ./mandala in that folder");
     }

@@ -24,7 +24,7 @@ class CheckoutTest {
 
   @Test
   void findsTheCacheWhereTheScriptsHaveIt() throws IOException {
-    Files.createDirectories(folder.resolve("dev/local-cluster"));
+    Files.createDirectories(folder.resolve("cluster"));
 
     assertThat(cache(Map.of("MANDALA_CACHE", "/m", "XDG_CACHE_HOME", "/x"))).isEqualTo("/m");
     assertThat(cache(Map.of("XDG_CACHE_HOME", "/x"))).isEqualTo("/x/mandala");
@@ -33,7 +33,7 @@ class CheckoutTest {
 
   @Test
   void findsTheProgramsOfTheCluster() throws IOException {
-    Files.createDirectories(folder.resolve("dev/local-cluster"));
+    Files.createDirectories(folder.resolve("cluster"));
 
     var checkout = Checkout.of(folder.toString(), Map.of("MANDALA_CACHE", "/m"));
 

@@ -4,7 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The programs of the control plane, as {@code dev/local-cluster/programs.sh} gets them. */
+/** The programs of the control plane, as {@code cluster/programs.sh} gets them. */
 public final class Programs {
   private Programs() {}
 
@@ -20,7 +20,7 @@ public final class Programs {
                 new IllegalStateException(
                     "There is no program "
                         + folder().resolve(name)
-                        + ". Run dev/local-cluster/programs.sh, which gets it, or set MANDALA_PROGRAMS to a folder that has it."));
+                        + ". Run cluster/programs.sh, which gets it, or set MANDALA_PROGRAMS to a folder that has it."));
   }
 
   /** The same, for tests that can do without. */
@@ -33,7 +33,7 @@ public final class Programs {
     Path folder = cache().resolve("packages").resolve(name);
     if (!Files.isDirectory(folder)) {
       throw new IllegalStateException(
-          "There is no folder " + folder + ". Run dev/local-cluster/programs.sh " + name);
+          "There is no folder " + folder + ". Run cluster/programs.sh " + name);
     }
     return folder;
   }

@@ -9,6 +9,6 @@ class ProgramsTest {
   void aMissingProgramIsRefusedWithWhatToDo() {
     assertThatThrownBy(() -> Programs.find("no-such-program"))
         .isInstanceOf(IllegalStateException.class)
-        .hasMessageContaining("no-such-program. Run dev/local-cluster/programs.sh");
+        .hasMessageContaining("no-such-program. Run cluster/programs.sh");
   }
 }

@@ -23,7 +23,7 @@ enum OwnImage {
   BRIDGE("network.mandala.bridge.Main", JvmFlags.SERVING, LedgerlessTraining::bridge),
   GATEWAY("network.mandala.gateway.Main", JvmFlags.SERVING, LedgerlessTraining::gateway),
   MARKET("network.mandala.market.Main", JvmFlags.WAITING, MarketTraining::new),
-  BACKUP("network.mandala.cli.backup.BackupJob", JvmFlags.WAITING, _ -> new UsageTraining()),
+  BACKUP("network.mandala.admin.backup.BackupJob", JvmFlags.WAITING, _ -> new UsageTraining()),
   RUNNER("network.mandala.runner.Main", JvmFlags.BESIDE_A_MODEL, _ -> new RunnerTraining()),
   RUNNER_GPU("network.mandala.runner.Main", JvmFlags.BESIDE_A_MODEL, _ -> new RunnerTraining()),
   RUNNER_CUDA("network.mandala.runner.Main", JvmFlags.BESIDE_A_MODEL, _ -> new RunnerTraining());

@@ -17,7 +17,7 @@ class JdkModulesTest {
     var modules = folder.resolve("jmods").toString();
     var runtime = folder.resolve("runtime");
 
-    run(TOOLS.resolve("java").toString(), "JdkModules.java", modules);
+    run(TOOLS.resolve("java").toString(), "../../cluster/JdkModules.java", modules);
 
     run(
         TOOLS.resolve("jlink").toString(),

@@ -35,16 +35,16 @@ class LauncherTest {
         List.of(
             "mandala",
             "pom.xml",
-            "dev/local-cluster/lib.sh",
-            "dev/images/java.sh",
+            "cluster/lib.sh",
+            "cluster/java.sh",
             "dev/images/compiled.sh",
-            "dev/images/jobs.sh")) {
+            "cluster/jobs.sh")) {
       Files.createDirectories(checkout.resolve(file).getParent());
       Files.copy(repository.resolve(file), checkout.resolve(file));
     }
     for (var module :
         """
-        cli crds builder lib/ledger dev/local-cluster dev/suite operator activator billing
+        cli admin peer crds builder lib/ledger cluster dev/suite operator activator billing
         bridge gateway market webhook runner-image dev/images
         """
             .strip()
@@ -54,7 +54,7 @@ class LauncherTest {
     }
     script("dev/images/compile.sh", NOTE + compiled());
     script("dev/images/build.sh", NOTE);
-    script("dev/local-cluster/start.sh", NOTE);
+    script("cluster/start.sh", NOTE);
     script("jdk/bin/javac", "");
     script("jdk/bin/jlink", "");
     script("bin/mvn", "#!/bin/sh\necho Apache Maven 3.9.16\n");
@@ -66,8 +66,8 @@ class LauncherTest {
   /** What the real one leaves for the launcher. */
   private static String compiled() {
     return """
-        . "$(dirname "$0")/../local-cluster/lib.sh"
-        . "$(dirname "$0")/java.sh"
+        . "$(dirname "$0")/../../cluster/lib.sh"
+        . "$(dirname "$0")/../../cluster/java.sh"
         . "$(dirname "$0")/compiled.sh"
         find_jdk
         mkdir -p "$(cli_folder)" "$(processes_folder)"
@@ -148,7 +148,7 @@ class LauncherTest {
   void whenTheClusterDoesNotStartMavenIsStoppedAndTheReasonIsSaidLast() throws Exception {
     script("dev/images/compile.sh", NOTE + "echo $$ >\"$NOTES.pid\"; sleep 600\n");
     script(
-        "dev/local-cluster/start.sh",
+        "cluster/start.sh",
         "until [ -s \"$NOTES.pid\" ]; do sleep 0.1; done\n"
             + "echo 'mandala: port 8080 is taken' >&2; echo 'taking it back' >&2; exit 1\n");
 
@@ -163,7 +163,7 @@ class LauncherTest {
   void whoInterruptsItEndsBoth() throws Exception {
     script("dev/images/compile.sh", "echo $$ >\"$NOTES.pid\"; sleep 600\n");
     script(
-        "dev/local-cluster/start.sh",
+        "cluster/start.sh",
         "trap 'echo all taken back' EXIT; touch \"$NOTES.started\"; sleep 600\n");
     var process = start(Map.of(), "up");
     while (!Files.exists(folder.resolve("notes.started")) || pidOfCompiler().isEmpty()) {

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import network.mandala.cli.console.Console;
 import network.mandala.cli.console.Failure;
-import network.mandala.cli.install.Installation;
+import network.mandala.admin.install.Installation;
 import network.mandala.cli.process.Checkout;
 import network.mandala.cli.process.Program;
 import network.mandala.cli.process.ProgramRunner;
@@ -27,7 +27,7 @@ final class Steps {
   private static final Duration PROGRAMS = Duration.ofHours(1);
   private static final Duration MAVEN = Duration.ofMinutes(65);
   private static final Duration CHECKS = Duration.ofMinutes(20);
-  private static final String END_TO_END = "network.mandala.cli.e2e.**";
+  private static final String END_TO_END = "network.mandala.tests.e2e.**";
 
   /**
    * Failsafe's tests, without the phases before them: those would make archives, and compile each
@@ -123,7 +123,7 @@ final class Steps {
     arguments.addAll(
         List.of(
             "-pl",
-            "cli",
+            "tests",
             "-am",
             "-Dmandala.e2e.skip=false",
             "-Dmandala.home=" + checkout.root(),
@@ -244,7 +244,7 @@ final class Steps {
         checkout.root(),
         timeout,
         "bash",
-        checkout.root().resolve("dev/local-cluster").resolve(name).toString());
+        checkout.root().resolve("cluster").resolve(name).toString());
   }
 
   private static TestReport tap(String name, Path log) {

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import network.mandala.cli.connection.ClusterOption;
 import network.mandala.cli.console.Console;
 import network.mandala.cli.console.Failure;
-import network.mandala.cli.install.Installation;
+import network.mandala.admin.install.Installation;
 import network.mandala.cli.process.Checkout;
 import network.mandala.cluster.Cluster;
 
@@ -95,7 +95,7 @@ final class TestRun {
   /** Set from the start, so that no test upgrades the release. A provider's is left as it is. */
   private List<Path> testValues(Cluster cluster) {
     return cluster.facts().ownNetwork()
-        ? List.of(checkout.root().resolve("cli/src/test/resources/e2e/network-values.yaml"))
+        ? List.of(checkout.root().resolve("tests/src/test/resources/e2e/network-values.yaml"))
         : List.of();
   }
 

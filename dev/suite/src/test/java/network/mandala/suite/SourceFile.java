@@ -33,6 +33,9 @@ record SourceFile(String module, String packageName, String name, String code) {
       for (var module :
           matches("<module>(.*)</module>", Files.readString(CHECKOUT.resolve("pom.xml")))) {
         var root = CHECKOUT.resolve(module).resolve("src/main/java");
+        if (!Files.isDirectory(root)) {
+ continue;
+}
         try (var files = Files.walk(root)) {
           for (var file : files.filter(Files::isRegularFile).toList()) {
             var packageName = root.relativize(file.getParent()).toString().replace('/', '.');

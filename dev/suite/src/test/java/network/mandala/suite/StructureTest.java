@@ -66,7 +66,7 @@ class StructureTest {
     assertThat(SOURCES).filteredOn(file -> !described.contains(file.packageName())).isEmpty();
   }
 
-  /** The operator serves the webhook, and {@code mandala up} starts the local cluster. */
+  /** The operator serves the webhook, {@code mandala up} starts the local cluster, and admin and peer add commands. */
   @Test
   void programsAndLibrariesUseOnlyLibrariesAndTheApi() {
     var moduleOf =
@@ -84,7 +84,7 @@ class StructureTest {
                         .map(used -> file.module() + " -> " + used))
             .collect(toSet());
 
-    assertThat(uses).isNotEmpty().isSubsetOf("operator -> webhook", "cli -> dev/local-cluster");
+    assertThat(uses).isNotEmpty().isSubsetOf("operator -> webhook", "cli -> cluster", "admin -> cluster", "admin -> cli", "peer -> cli");
   }
 
   private static List<Set<String>> classLoops(List<SourceFile> sources) {

@@ -80,7 +80,7 @@ public final class LocalRegistry implements BeforeAllCallback, AfterAllCallback 
   public void beforeAll(ExtensionContext context) throws IOException, InterruptedException {
     Assumptions.assumeTrue(
         Files.isExecutable(program()),
-        () -> "no registry program at " + program() + ": run dev/local-cluster/programs.sh first");
+        () -> "no registry program at " + program() + ": run cluster/programs.sh first");
     folder = Files.createTempDirectory("mandala-registry-");
     if (protection == Protection.TOKENS || transport == Transport.TLS) {
       certificate = TestCertificate.create(folder);

@@ -37,7 +37,7 @@ public final class Helm {
   static Outcome run(List<String> arguments) throws IOException, InterruptedException {
     var program = find();
     Assumptions.assumeTrue(
-        program.isPresent(), "no helm: run dev/local-cluster/programs.sh, or put it on the PATH");
+        program.isPresent(), "no helm: run cluster/programs.sh, or put it on the PATH");
     var command = new ArrayList<String>();
     command.add(program.orElseThrow().toString());
     command.addAll(arguments);

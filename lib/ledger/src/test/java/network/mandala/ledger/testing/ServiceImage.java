@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The root file system of an image of {@code dev/local-cluster/services}, unpacked once into the
- * cache: tests run the same program as the cluster. Where there is no image, {@code
- * dev/local-cluster/service-images.sh} makes it.
+ * The root file system of an image of {@code cluster/services}, unpacked once into the cache: tests
+ * run the same program as the cluster. Where there is no image, {@code cluster/service-images.sh}
+ * makes it.
  */
 public final class ServiceImage {
   private static final Pattern DIGEST = Pattern.compile("\"sha256:([0-9a-f]{64})\"");
@@ -61,9 +61,7 @@ public final class ServiceImage {
   private static Path layout(Path images, String name) throws IOException {
     var link = link(images, name);
     if (!Files.exists(link)) {
-      run(
-          List.of(
-              "bash", checkout().resolve("dev/local-cluster/service-images.sh").toString(), name));
+      run(List.of("bash", checkout().resolve("cluster/service-images.sh").toString(), name));
     }
     return link.toRealPath();
   }
@@ -127,12 +125,12 @@ public final class ServiceImage {
 
   private static Path checkout() {
     var folder = Path.of("").toAbsolutePath();
-    while (folder != null && !Files.isDirectory(folder.resolve("dev/local-cluster"))) {
+    while (folder != null && !Files.isDirectory(folder.resolve("cluster"))) {
       folder = folder.getParent();
     }
     if (folder == null) {
       throw new IllegalStateException(
-          "there is no such image in the cache: run dev/local-cluster/service-images.sh");
+          "there is no such image in the cache: run cluster/service-images.sh");
     }
     return folder;
   }

@@ -1,0 +1,18 @@
+package network.mandala.admin.backup;
+
+import picocli.CommandLine.Command;
+
+/** The group of commands about backups of a whole installation. */
+@Command(
+    name = "backup",
+    description = "Backs up and restores a whole installation.",
+    mixinStandardHelpOptions = true,
+    subcommands = {
+      CreateCommand.class,
+      VerifyCommand.class,
+      RestoreCommand.class,
+      RunCommand.class,
+      ListCommand.class,
+      FetchCommand.class
+    })
+public final class BackupCommand {}

@@ -1,0 +1,101 @@
+package network.mandala.admin.backup;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import javax.net.ssl.SSLContext;
+import network.mandala.admin.backup.BackupWriter.Scope;
+import network.mandala.cli.connection.NamespaceOption;
+import network.mandala.cli.console.Failure;
+import network.mandala.cli.console.FailureReport;
+import network.mandala.cli.console.OutputOption;
+import network.mandala.cli.ledger.LedgerAccess.Route;
+import network.mandala.http.Trust;
+import network.mandala.kubernetes.KubernetesClients;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.IExitCodeGenerator;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The program of the image {@code backup}, which the chart's CronJob runs. */
+@Command(
+    name = "backup",
+    description = "Adds a verified backup to a folder of backups, then deletes old ones.",
+    mixinStandardHelpOptions = true)
+public final class BackupJob implements Runnable, IExitCodeGenerator {
+  /** The CronJob does not retry after this, since each attempt would displace an older backup. */
+  private static final int LACKS_VOLUMES = 3;
+
+  @Mixin private OutputOption output;
+  @Mixin private NamespaceOption namespace;
+
+  @Parameters(paramLabel = "FOLDER", description = "Holds the backups.")
+  private Path path;
+
+  @Option(names = "--keep", required = true, description = "How many backups stay.")
+  private int keep;
+
+  @Option(names = "--no-volumes", description = "Leave out the files on tenants' volumes.")
+  private boolean withoutVolumes;
+
+  @Option(names = "--trust-bundle", description = "PEM roots for the registry's certificate.")
+  private Path trustBundle;
+
+  private int exitCode;
+
+  private BackupJob() {}
+
+  public static void main(String[] arguments) {
+    System.exit(
+        new CommandLine(new BackupJob())
+            .setExecutionExceptionHandler(new FailureReport())
+            .execute(arguments));
+  }
+
+  @Override
+  public void run() {
+    if (keep < 1) {
+      throw new Failure("--keep must be at least 1, was " + keep);
+    }
+    InstallationOption.explainFailure(
+        "the backup did not finish",
+        () -> {
+          if (trustBundle != null) {
+            SSLContext.setDefault(Trust.in(trustBundle));
+          }
+          try (var store = BackupStore.lock(path);
+              var client = KubernetesClients.create()) {
+            backUp(client, store);
+          }
+        });
+  }
+
+  @Override
+  public int getExitCode() {
+    return exitCode;
+  }
+
+  private void backUp(KubernetesClient client, BackupStore store)
+      throws IOException, InterruptedException {
+    if (new RestoreState(client, namespace.name()).isUnderWay()) {
+      throw new Failure("a restore is unfinished: backups resume after it");
+    }
+    var console = output.console();
+    var source = Installation.find(client, namespace.name(), Route.SERVICE);
+    var writer =
+        new BackupWriter(source, withoutVolumes ? Scope.WITHOUT_VOLUMES : Scope.ALL, console);
+    var uid = client.namespaces().withName(namespace.name()).require().getMetadata().getUid();
+    var now = Instant.now();
+    var name = BackupStore.name(now, uid);
+    var manifest = store.add(name, folder -> writer.write(folder, now));
+    store.prune(name, keep).forEach(old -> console.progress("deleted " + old));
+    console.answer(() -> "saved and verified %s: %s".formatted(name, manifest.summary()), manifest);
+    if (manifest.lacksVolumes()) {
+      console.progress("the backup can be restored, but lacks the volumes named above");
+      exitCode = LACKS_VOLUMES;
+    }
+  }
+}

@@ -1,0 +1,83 @@
+package network.mandala.admin.backup;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import network.mandala.admin.backup.BackupManifest.Volume;
+import network.mandala.cli.console.Console;
+import network.mandala.http.Json;
+import network.mandala.ledger.backup.JdbiBackup;
+
+/** Copies a running installation into a folder. */
+record BackupWriter(Installation source, Scope scope, Console console) {
+  enum Scope {
+    ALL,
+    WITHOUT_VOLUMES
+  }
+
+  /** Resources come first, so that the ledger and the registry have all that they refer to. */
+  BackupManifest write(BackupFolder folder, Instant now) throws IOException, InterruptedException {
+    var createdAt = now.truncatedTo(ChronoUnit.SECONDS);
+    console.progress("saving resources and keys");
+    var resources = new ResourceExport(source.client(), source.registryHost());
+    try (var out = folder.writeCompressed(BackupFolder.RESOURCES)) {
+      resources.writeTo(out);
+    }
+    saveSettings(folder);
+    int ledgerSchema = source.hasLedger() ? saveLedger(folder) : 0;
+    console.progress("saving the registry");
+    int images =
+        source
+            .registry(console)
+            .save(folder.registry(), resources.projects(), resources.pinnedImages());
+    var volumes = saveVolumes(folder, resources.claims());
+    var manifest =
+        new BackupManifest(
+            BackupManifest.FORMAT,
+            createdAt.toString(),
+            source.domain(),
+            source.registryHost(),
+            ledgerSchema,
+            resources.counts(),
+            images,
+            volumes,
+            folder.checksums());
+    folder.complete(manifest);
+    manifest.warnings().forEach(warning -> console.progress("Warning: " + warning));
+    return manifest;
+  }
+
+  private void saveSettings(BackupFolder folder) throws IOException {
+    Files.write(folder.file(BackupFolder.KEYS), Json.bytes(source.keys().read()));
+    var values = source.helmValues();
+    if (values.isPresent()) {
+      Files.writeString(folder.file(BackupFolder.VALUES), values.get());
+    }
+  }
+
+  private int saveLedger(BackupFolder folder) throws IOException {
+    console.progress("saving the ledger");
+    try (var access = source.openLedger();
+        var out = folder.writeCompressed(BackupFolder.LEDGER)) {
+      return new JdbiBackup(access.ledger().database()).dump(out);
+    }
+  }
+
+  private List<Volume> saveVolumes(BackupFolder folder, List<ResourceExport.Claim> claims)
+      throws IOException, InterruptedException {
+    var copier = source.volumes(folder);
+    var volumes = new ArrayList<Volume>();
+    for (var claim : claims) {
+      if (scope == Scope.WITHOUT_VOLUMES) {
+        volumes.add(new Volume(claim.namespace(), claim.name(), 0, false, Volume.LEFT_OUT));
+      } else {
+        console.progress("saving volume %s/%s".formatted(claim.namespace(), claim.name()));
+        volumes.add(copier.save(claim.namespace(), claim.name()));
+      }
+    }
+    return volumes;
+  }
+}

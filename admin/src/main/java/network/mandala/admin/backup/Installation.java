@@ -1,0 +1,89 @@
+package network.mandala.admin.backup;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Optional;
+import java.util.zip.GZIPInputStream;
+import network.mandala.cli.console.Console;
+import network.mandala.cli.image.InstallationRegistry;
+import network.mandala.cli.ledger.LedgerAccess;
+import network.mandala.http.Json;
+
+/** The installation that is backed up, or restored into. */
+record Installation(
+    KubernetesClient client,
+    String namespace,
+    String domain,
+    String registryHost,
+    boolean hasLedger,
+    LedgerAccess.Route ledgerRoute) {
+
+  static Installation find(
+      KubernetesClient client, String namespace, LedgerAccess.Route ledgerRoute) {
+    var configuration = InstallationRegistry.operatorConfiguration(client, namespace);
+    return new Installation(
+        client,
+        namespace,
+        configuration.path("domain").asText(),
+        configuration.at("/registry/host").asText(),
+        LedgerAccess.isEnabled(client, namespace),
+        ledgerRoute);
+  }
+
+  IdentityKeys keys() {
+    return new IdentityKeys(client, namespace);
+  }
+
+  RegistryBackup registry(Console console) {
+    return new RegistryBackup(client, namespace, registryHost, console);
+  }
+
+  /** The operator's image is the one that nodes can pull while the operator is stopped. */
+  VolumeBackup volumes(BackupFolder folder) {
+    return new VolumeBackup(
+        client, operatorPod(client, namespace).getContainers().getFirst().getImage(), folder);
+  }
+
+  LedgerAccess openLedger() {
+    return LedgerAccess.open(client, namespace, ledgerRoute);
+  }
+
+  /** The values that Helm was given, as YAML. Empty if another tool installed the chart. */
+  Optional<String> helmValues() throws IOException {
+    var releases =
+        client
+            .secrets()
+            .inNamespace(namespace)
+            .withLabels(Map.of("owner", "helm", "name", "mandala", "status", "deployed"))
+            .list()
+            .getItems();
+    if (releases.isEmpty()) {
+      return Optional.empty();
+    }
+    // Helm stores gzipped JSON in Base64, which the Secret encodes once more.
+    var base64 = Base64.getDecoder();
+    var stored = base64.decode(base64.decode(releases.getFirst().getData().get("release")));
+    try (var in = new GZIPInputStream(new ByteArrayInputStream(stored))) {
+      JsonNode values = Json.PLAIN.readTree(in).path("config");
+      return Optional.of(Serialization.asYaml(Json.PLAIN.convertValue(values, Object.class)));
+    }
+  }
+
+  static PodSpec operatorPod(KubernetesClient client, String namespace) {
+    return client
+        .apps()
+        .deployments()
+        .inNamespace(namespace)
+        .withName("mandala-operator")
+        .require()
+        .getSpec()
+        .getTemplate()
+        .getSpec();
+  }
+}

@@ -1,0 +1,46 @@
+package network.mandala.admin.backup;
+
+import java.util.List;
+import network.mandala.admin.backup.StoredBackups.Entry;
+import network.mandala.cli.console.OutputOption;
+import network.mandala.cli.console.Table;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Lists the scheduled backups. */
+@Command(
+    name = "list",
+    aliases = "ls",
+    description = "Lists the scheduled backups in the cluster, oldest first.",
+    mixinStandardHelpOptions = true)
+final class ListCommand implements Runnable {
+  @Mixin private OutputOption output;
+  @Mixin private InstallationOption installation;
+  @Mixin private ClaimOption claim;
+
+  @Override
+  public void run() {
+    installation.use(
+        "the backups cannot be listed",
+        found -> claim.in(found).read(backups -> show(backups.list())));
+  }
+
+  private void show(List<Entry> backups) {
+    output.console().answer(() -> table(backups), backups);
+  }
+
+  static String table(List<Entry> backups) {
+    if (backups.isEmpty()) {
+      return "no backups yet: 'mandala backup run' makes one now";
+    }
+    var table = new Table("NAME", "SIZE", "WARNINGS", "CONTENT");
+    for (var backup : backups) {
+      table.row(
+          backup.name(),
+          Math.ceilDiv(backup.sizeBytes(), 1 << 20) + " MiB",
+          Integer.toString(backup.warnings().size()),
+          backup.content());
+    }
+    return table.toString();
+  }
+}

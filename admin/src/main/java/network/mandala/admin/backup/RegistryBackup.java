@@ -1,0 +1,120 @@
+package network.mandala.admin.backup;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import network.mandala.cli.console.Console;
+import network.mandala.cli.image.InstallationRegistry;
+import network.mandala.registry.Progress;
+import network.mandala.registry.Reference;
+import network.mandala.registry.RegistryClient;
+import network.mandala.registry.RegistryFault;
+import network.mandala.registry.layout.ImageLayout;
+import network.mandala.registry.layout.ImagePush;
+
+/**
+ * Copies the registry's content through its API, so its storage may be of any kind. A grant lasts
+ * an hour, so each project gets its own.
+ */
+record RegistryBackup(KubernetesClient client, String namespace, String host, Console console) {
+  /** The owner of the images that all projects may pull. */
+  private static final String SHARED = "mandala";
+
+  /** Returns the number of images. */
+  int save(Path folder, Set<String> projects, Collection<Reference> pinned) throws IOException {
+    var layout = ImageLayout.create(folder);
+    var pinnedByOwner = byOwner(pinned);
+    for (var owned : byOwner(repositories()).entrySet()) {
+      var owner = owned.getKey();
+      if (!owner.equals(SHARED) && !projects.contains(owner)) {
+        continue;
+      }
+      try (var registry = open(owner)) {
+        for (var repository : owned.getValue()) {
+          for (var tag : registry.tags(repository.repository())) {
+            pull(layout, registry, repository.with(tag));
+          }
+        }
+        // A release still names an image whose tag has moved on.
+        for (var image : pinnedByOwner.getOrDefault(owner, List.of())) {
+          pull(layout, registry, image);
+        }
+      }
+    }
+    layout.save();
+    return layout.images().size();
+  }
+
+  /** Shared tags that the new installation has already are kept. */
+  void restore(Path folder) throws IOException {
+    var layout = ImageLayout.load(folder);
+    var owners = byOwner(layout.images().keySet());
+    try (var shared = open(SHARED)) {
+      var sharedPush = layout.pushTo(shared, Progress.SILENT);
+      var missing =
+          owners.getOrDefault(SHARED, List.of()).stream()
+              .filter(image -> !shared.tags(image.repository()).contains(image.selector()))
+              .toList();
+      push(layout, sharedPush, missing);
+      owners.remove(SHARED);
+      for (var owned : owners.entrySet()) {
+        try (var registry = open(owned.getKey())) {
+          push(layout, sharedPush.continuedBy(registry), owned.getValue());
+        }
+      }
+    }
+  }
+
+  private List<Reference> repositories() {
+    try (var registry = open(SHARED)) {
+      return registry.repositories().stream()
+          .filter(name -> !name.matches("[^/]+/build_cache(/.*)?"))
+          .map(name -> new Reference(host, name, ""))
+          .toList();
+    }
+  }
+
+  private void pull(ImageLayout layout, RegistryClient registry, Reference image)
+      throws IOException {
+    try {
+      layout.pull(registry, image);
+    } catch (RegistryFault fault) {
+      switch (fault.kind()) {
+        // It was deleted since it was listed, or a resource names an image that never existed.
+        case NOT_FOUND -> {}
+        // What one tenant has pushed must not prevent a backup.
+        case CORRUPT, TOO_LARGE ->
+            console.progress("Warning: left out: " + fault.getMessage().replaceAll("\\p{Cc}", " "));
+        case UNAVAILABLE, DENIED, UNEXPECTED -> throw fault;
+      }
+    }
+  }
+
+  private static void push(ImageLayout layout, ImagePush push, List<Reference> images)
+      throws IOException {
+    for (var image : images) {
+      push.push(layout.images().get(image), image);
+    }
+  }
+
+  private RegistryClient open(String owner) {
+    var access = InstallationRegistry.accessTo(client, namespace, owner, Instant.now());
+    return new RegistryClient(access.host(), access.credentials(), access.transport());
+  }
+
+  private static Map<String, List<Reference>> byOwner(Collection<Reference> references) {
+    return references.stream()
+        .collect(
+            Collectors.groupingBy(
+                reference -> reference.repository().replaceFirst("/.*", ""),
+                TreeMap::new,
+                Collectors.toList()));
+  }
+}

@@ -1,0 +1,145 @@
+package network.mandala.admin.backup;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import network.mandala.crds.project.Namespaces;
+import network.mandala.crds.project.Project;
+import network.mandala.http.Json;
+import network.mandala.registry.Reference;
+
+/** Writes the Projects and what is in their namespaces as JSON lines. One instance per backup. */
+final class ResourceExport {
+  private static final int PAGE = 500;
+
+  private final KubernetesClient client;
+  private final Pattern pinnedImage;
+  private final Set<String> projects = new HashSet<>();
+  private final Set<String> uids = new HashSet<>();
+  private final Map<String, Integer> counts = new TreeMap<>();
+  private final Set<Reference> pinnedImages = new LinkedHashSet<>();
+  private final List<Claim> claims = new ArrayList<>();
+
+  record Claim(String namespace, String name) {}
+
+  ResourceExport(KubernetesClient client, String registryHost) {
+    this.client = client;
+    pinnedImage =
+        Pattern.compile(Pattern.quote(registryHost) + "/[a-z0-9._/-]{1,255}@sha256:[0-9a-f]{64}");
+  }
+
+  void writeTo(OutputStream out) throws IOException {
+    for (var kind : ResourceKind.values()) {
+      var spores = new ArrayList<ObjectNode>();
+      var next = "";
+      do {
+        var query =
+            "?limit=%d&continue=%s"
+                .formatted(PAGE, URLEncoder.encode(next, StandardCharsets.UTF_8));
+        var page = Json.PLAIN.readTree(client.raw(kind.path("") + query));
+        for (var item : page.path("items")) {
+          var object =
+              ((ObjectNode) item).put("apiVersion", kind.apiVersion()).put("kind", kind.kind());
+          if (kind == ResourceKind.SPORE) {
+            spores.add(object);
+          } else {
+            write(kind, object, out);
+          }
+        }
+        next = page.at("/metadata/continue").asText();
+      } while (!next.isEmpty());
+      // The oldest Spore of a name owns its path, so they are restored by age.
+      spores.sort(Comparator.comparing(spore -> spore.at("/metadata/creationTimestamp").asText()));
+      for (var spore : spores) {
+        write(kind, spore, out);
+      }
+    }
+  }
+
+  Set<String> projects() {
+    return projects;
+  }
+
+  Map<String, Integer> counts() {
+    return counts;
+  }
+
+  /** What the resources name by digest in the installation's registry. */
+  Set<Reference> pinnedImages() {
+    return pinnedImages;
+  }
+
+  /** The claims that have a volume. */
+  List<Claim> claims() {
+    return claims;
+  }
+
+  private void write(ResourceKind kind, ObjectNode object, OutputStream out) throws IOException {
+    if (!isWanted(kind, object)) {
+      return;
+    }
+    var metadata = object.path("metadata");
+    var name = metadata.path("name").asText();
+    if (kind == ResourceKind.PROJECT) {
+      projects.add(name);
+    }
+    if (kind == ResourceKind.CLAIM && object.at("/status/phase").asText().equals("Bound")) {
+      claims.add(new Claim(metadata.path("namespace").asText(), name));
+    }
+    uids.add(metadata.path("uid").asText());
+    counts.merge(kind.kind(), 1, Integer::sum);
+    var line = Json.text(object);
+    if (kind.isCustom()) {
+      pinnedImage.matcher(line).results().forEach(image -> addPinned(image.group()));
+    }
+    out.write((line + "\n").getBytes(StandardCharsets.UTF_8));
+  }
+
+  private void addPinned(String text) {
+    try {
+      pinnedImages.add(Reference.parse(text));
+    } catch (IllegalArgumentException _) {
+      // It only looks like a reference, so the registry cannot have it.
+    }
+  }
+
+  private boolean isOfProject(String namespace) {
+    return Namespaces.projectOf(namespace).filter(projects::contains).isPresent();
+  }
+
+  private boolean isWanted(ResourceKind kind, JsonNode object) {
+    var metadata = object.path("metadata");
+    var name = metadata.path("name").asText();
+    boolean ownersAreIncluded =
+        metadata
+            .path("ownerReferences")
+            .valueStream()
+            .allMatch(o -> uids.contains(o.path("uid").asText()));
+    if (metadata.has("deletionTimestamp") || !ownersAreIncluded) {
+      return false;
+    }
+    boolean inProject = isOfProject(metadata.path("namespace").asText());
+    // Every cluster and every installation makes its own of what is left out here.
+    return switch (kind) {
+      case PROJECT -> !name.equals(Project.CANARY);
+      case NAMESPACE -> isOfProject(name);
+      case SECRET -> inProject && !object.path("type").asText().endsWith("/service-account-token");
+      case CONFIG_MAP -> inProject && !name.equals("kube-root-ca.crt");
+      case SERVICE_ACCOUNT -> inProject && !name.equals("default");
+      case AGENT, SPORE, RUNNER, INFERENCE_JOB, REVISION, CLAIM, ROLE, ROLE_BINDING -> inProject;
+    };
+  }
+}

@@ -1,0 +1,158 @@
+package network.mandala.admin.backup;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import network.mandala.admin.backup.RestoreState.Phase;
+import network.mandala.cli.console.ConfirmOption;
+import network.mandala.cli.console.Console;
+import network.mandala.cli.console.Failure;
+import network.mandala.cli.console.OutputOption;
+import network.mandala.http.Json;
+import network.mandala.ledger.backup.JdbiBackup;
+import network.mandala.ledger.database.LedgerUnavailable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Restores a backup. */
+@Command(
+    name = "restore",
+    description =
+        "Restores a backup into a new installation, which is stopped meanwhile. If it is"
+            + " interrupted, run it again.",
+    mixinStandardHelpOptions = true)
+final class RestoreCommand implements Runnable {
+  private static final int LEDGER_ATTEMPTS = 3;
+  private static final Duration LEDGER_PAUSE = Duration.ofSeconds(5);
+
+  @Mixin private OutputOption output;
+  @Mixin private InstallationOption installation;
+  @Mixin private ConfirmOption confirm;
+
+  @Parameters(paramLabel = "FOLDER", description = "The backup.")
+  private Path path;
+
+  @Option(
+      names = "--skip-volume",
+      paramLabel = "NAMESPACE/CLAIM",
+      description = "Leave this volume empty, if it cannot be restored; may be repeated.")
+  private List<String> skipped = List.of();
+
+  @Override
+  public void run() {
+    installation.use("the restore did not finish", this::restore);
+  }
+
+  private void restore(Installation target) throws IOException, InterruptedException {
+    var console = output.console();
+    var folder = new BackupFolder(path);
+    console.progress("verifying the backup");
+    var manifest = folder.verify();
+    var state = new RestoreState(target.client(), target.namespace());
+    var phase = state.phaseOf(manifest);
+    if (phase == Phase.NOT_STARTED) {
+      requireFit(target, folder, manifest);
+      confirm.require(
+          "Restore %s into %s, and replace its keys?"
+              .formatted(manifest.summary(), target.client().getMasterUrl()));
+      // Before the operator stops, because it issues the registry's tokens.
+      console.progress("restoring the registry");
+      target.registry(console).restore(folder.registry());
+      // Again, since that may have taken hours.
+      requireFit(target, folder, manifest);
+      state.begin(manifest);
+    }
+    var rejected = new ArrayList<String>();
+    if (phase != Phase.WRITTEN) {
+      console.progress("stopping the installation");
+      state.stopProcesses();
+      rejected.addAll(write(target, folder, manifest, console));
+      state.markWritten();
+    }
+    console.progress("starting the installation");
+    state.startProcesses();
+    manifest.warnings().forEach(warning -> console.progress("Warning: " + warning));
+    console.answer(
+        () ->
+            "restored %s. Workloads are starting: kubectl get agents.mandala.network -A"
+                .formatted(manifest.summary()),
+        manifest);
+    if (!rejected.isEmpty()) {
+      throw new Failure("this cluster rejected some objects:\n" + String.join("\n", rejected));
+    }
+  }
+
+  private static void requireFit(Installation target, BackupFolder folder, BackupManifest manifest)
+      throws IOException {
+    var obstacles = new ArrayList<>(RestoreTarget.observe(target).obstacles(manifest));
+    obstacles.addAll(target.keys().obstacles(keys(folder)));
+    if (!obstacles.isEmpty()) {
+      throw new Failure("nothing was restored: " + String.join("; ", obstacles));
+    }
+  }
+
+  /** Returns a line for each object that was rejected. */
+  private List<String> write(
+      Installation target, BackupFolder folder, BackupManifest manifest, Console console)
+      throws IOException, InterruptedException {
+    target.keys().write(keys(folder));
+    if (manifest.ledgerSchema() > 0) {
+      restoreLedger(target, folder, manifest.ledgerSchema(), console);
+    }
+    console.progress("restoring resources");
+    List<String> rejected;
+    try (var in = folder.readCompressed(BackupFolder.RESOURCES)) {
+      rejected = new ResourceImport(target.client()).readFrom(in);
+    }
+    var copier = target.volumes(folder);
+    for (var volume : manifest.volumes()) {
+      var claim =
+          target
+              .client()
+              .persistentVolumeClaims()
+              .inNamespace(volume.namespace())
+              .withName(volume.claim());
+      var name = volume.namespace() + "/" + volume.claim();
+      if (volume.copied() && !skipped.contains(name) && claim.get() != null) {
+        console.progress("restoring volume " + name);
+        copier.restore(volume);
+      }
+    }
+    return rejected;
+  }
+
+  /** A connection through the API server can break. Each attempt begins with empty tables. */
+  private static void restoreLedger(
+      Installation target, BackupFolder folder, int schemaVersion, Console console)
+      throws IOException, InterruptedException {
+    for (int attempt = 1; ; attempt++) {
+      console.progress("restoring the ledger");
+      try (var access = target.openLedger();
+          var in = folder.readCompressed(BackupFolder.LEDGER)) {
+        new JdbiBackup(access.ledger().database()).restore(schemaVersion, in);
+        return;
+      } catch (LedgerUnavailable e) {
+        var why =
+            e.getMessage()
+                + " ("
+                + Failure.words(e.getCause()).lines().findFirst().orElse("")
+                + ")";
+        if (attempt == LEDGER_ATTEMPTS) {
+          throw new Failure("the restore did not finish, run it again: " + why, e);
+        }
+        console.progress("trying again: " + why);
+        Thread.sleep(LEDGER_PAUSE);
+      }
+    }
+  }
+
+  private static Map<String, String> keys(BackupFolder folder) throws IOException {
+    return Json.PLAIN.readValue(folder.file(BackupFolder.KEYS).toFile(), new TypeReference<>() {});
+  }
+}

@@ -1,0 +1,33 @@
+package network.mandala.admin.backup;
+
+import java.util.Map;
+import network.mandala.cli.console.OutputOption;
+import network.mandala.cli.console.TimeoutOption;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Runs the scheduled backup out of turn. */
+@Command(
+    name = "run",
+    description = "Runs the scheduled backup in the cluster now, and waits for it.",
+    mixinStandardHelpOptions = true)
+final class RunCommand implements Runnable {
+  @Mixin private OutputOption output;
+  @Mixin private InstallationOption installation;
+  @Mixin private TimeoutOption timeout = new TimeoutOption("6h");
+
+  @Override
+  public void run() {
+    installation.use("the backup did not start", this::runJob);
+  }
+
+  private void runJob(Installation source) {
+    var console = output.console();
+    var schedule = new BackupSchedule(source.client(), source.namespace());
+    var job = schedule.start();
+    var name = job.getMetadata().getName();
+    console.progress("started: kubectl -n %s logs -f job/%s".formatted(source.namespace(), name));
+    schedule.await(job, timeout.duration());
+    console.answer(() -> "saved and verified: see 'mandala backup list'", Map.of("job", name));
+  }
+}

@@ -1,0 +1,76 @@
+package network.mandala.admin.backup;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import java.util.Map;
+
+/** The pod that mounts a tenant's volume while it is copied. Pure. */
+final class VolumePod {
+  static final String LABEL = "mandala.network/volume-copy";
+  static final String MOUNT = "/volume";
+
+  /** Ends the pod if the command line is killed. */
+  private static final long LIFETIME_SECONDS = 6 * 3600;
+
+  enum Access {
+    READ,
+    WRITE
+  }
+
+  private VolumePod() {}
+
+  /**
+   * @param node where the volume is mounted already; null if nowhere
+   */
+  static Pod desired(
+      String namespace, String claim, String image, long user, String node, Access access) {
+    return new PodBuilder()
+        .withNewMetadata()
+        .withGenerateName("mandala-volume-copy-")
+        .withNamespace(namespace)
+        .addToLabels(LABEL, "true")
+        .endMetadata()
+        .withNewSpec()
+        .withNodeName(node)
+        .withRestartPolicy("Never")
+        .withAutomountServiceAccountToken(false)
+        .withEnableServiceLinks(false)
+        .withTerminationGracePeriodSeconds(0L)
+        .withNewSecurityContext()
+        .withRunAsNonRoot(true)
+        .withRunAsUser(user)
+        .withRunAsGroup(user)
+        .withFsGroup(access == Access.WRITE ? user : null)
+        .withNewSeccompProfile(null, "RuntimeDefault")
+        .endSecurityContext()
+        .addNewContainer()
+        .withName("copy")
+        .withImage(image)
+        .withImagePullPolicy("IfNotPresent")
+        .withCommand("sleep", Long.toString(LIFETIME_SECONDS))
+        .withNewResources()
+        .withRequests(Map.of("cpu", new Quantity("1m"), "memory", new Quantity("16Mi")))
+        .withLimits(Map.of("memory", new Quantity("128Mi")))
+        .endResources()
+        .withNewSecurityContext()
+        .withAllowPrivilegeEscalation(false)
+        .withReadOnlyRootFilesystem(true)
+        .withNewCapabilities()
+        .withDrop("ALL")
+        .endCapabilities()
+        .endSecurityContext()
+        .addNewVolumeMount()
+        .withName("volume")
+        .withMountPath(MOUNT)
+        .withReadOnly(access == Access.READ)
+        .endVolumeMount()
+        .endContainer()
+        .addNewVolume()
+        .withName("volume")
+        .withNewPersistentVolumeClaim(claim, null)
+        .endVolume()
+        .endSpec()
+        .build();
+  }
+}

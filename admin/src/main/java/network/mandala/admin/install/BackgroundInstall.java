@@ -1,0 +1,119 @@
+package network.mandala.admin.install;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import network.mandala.cli.process.Checkout;
+import network.mandala.cli.process.ProgramRunner;
+
+/**
+ * The process that adds what the first agent did not wait for: {@code mandala up --complete}, in
+ * the background, after {@code mandala up} has ended.
+ */
+final class BackgroundInstall {
+  static final String OPTION = "--complete";
+
+  /** How a command begins to say why it failed. */
+  private static final String PROBLEM = "mandala: ";
+
+  private static final int LINES = 100;
+  private static final String NAME = "models, databases, metrics";
+
+  private final Checkout checkout;
+
+  BackgroundInstall(Checkout checkout) {
+    this.checkout = checkout;
+  }
+
+  /** Where it says what it does, and why it failed if it did. */
+  Path log() {
+    return checkout.logs().resolve("complete.log");
+  }
+
+  /** Starts it with these options of {@code mandala up}. */
+  void start(List<String> options) {
+    // A session of its own: it goes on when the terminal is closed.
+    var command =
+        new ArrayList<>(
+            List.of("setsid", checkout.root().resolve("mandala").toString(), "up", OPTION));
+    command.addAll(options);
+    try {
+      Files.createDirectories(checkout.logs());
+      var process =
+          new ProcessBuilder(command)
+              .redirectInput(Path.of("/dev/null").toFile())
+              .redirectErrorStream(true)
+              .redirectOutput(log().toFile())
+              .start();
+      Files.writeString(pidFile(), identity(process.toHandle()));
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot start the background installation", e);
+    }
+  }
+
+  /** For {@code mandala status}; empty when there is nothing to say any more. */
+  Optional<StatusLine> part() {
+    if (isRunning()) {
+      return Optional.of(StatusLine.healthy(NAME, "still being made, see " + log()));
+    }
+    if (!Files.exists(log())) {
+      return Optional.empty();
+    }
+    return ProgramRunner.lastLines(log(), LINES)
+        .lines()
+        .filter(line -> line.startsWith(PROBLEM))
+        .findFirst()
+        .map(line -> StatusLine.unhealthy(NAME, line.substring(PROBLEM.length()), "mandala up"));
+  }
+
+  boolean isRunning() {
+    return process().isPresent();
+  }
+
+  /** After its work was done by somebody else. */
+  void forgetProblem() {
+    try {
+      Files.deleteIfExists(log());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Ends it with all that it started. */
+  void stop() {
+    process()
+        .ifPresent(
+            process -> {
+              process.descendants().forEach(ProcessHandle::destroy);
+              process.destroy();
+              process.onExit().join();
+            });
+  }
+
+  private Optional<ProcessHandle> process() {
+    try {
+      if (!Files.exists(pidFile())) {
+        return Optional.empty();
+      }
+      var known = Files.readString(pidFile());
+      return ProcessHandle.of(Long.parseLong(known.replaceFirst(" .*", "")))
+          .filter(process -> identity(process).equals(known));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The number alone does not do, since numbers are used again. */
+  private static String identity(ProcessHandle process) {
+    return process.pid() + " " + process.info().startInstant().orElse(Instant.EPOCH);
+  }
+
+  private Path pidFile() {
+    return checkout.cache().resolve("complete.pid");
+  }
+}

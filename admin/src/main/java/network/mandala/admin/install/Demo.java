@@ -1,0 +1,176 @@
+package network.mandala.admin.install;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.Map;
+import network.mandala.cli.agent.AgentPush;
+import network.mandala.cli.console.Console;
+import network.mandala.cli.console.Failure;
+import network.mandala.cli.follow.Progress;
+import network.mandala.cli.follow.ResourceWaiter;
+import network.mandala.cli.ledger.LedgerAccess;
+import network.mandala.cli.ledger.LedgerFailure;
+import network.mandala.cli.model.Models;
+import network.mandala.admin.preflight.ChartValues;
+import network.mandala.cli.process.Checkout;
+import network.mandala.cli.project.Projects;
+import network.mandala.cli.runner.RequestedRunner;
+import network.mandala.cli.runner.Runners;
+import network.mandala.cluster.Cluster;
+import network.mandala.crds.project.Project;
+import network.mandala.crds.runner.Backend;
+import network.mandala.crds.runner.Runner;
+import network.mandala.ledger.money.Satoshis;
+import network.mandala.model.BigramModel;
+
+/**
+ * The first agent, {@code examples/hello-node} as {@code hello} in the project {@code demo}; and
+ * the first model, {@code tiny} in the project {@code models}, whose runners serve all projects.
+ */
+final class Demo {
+  /** It pays for the calls of who installed the cluster. */
+  static final String PROJECT = "demo";
+
+  static final String MODEL = "tiny";
+
+  private static final String AGENT = "hello";
+  private static final String MODELS = "models";
+  private static final Satoshis CREDIT = Satoshis.of(100_000);
+  private static final long MSAT_IN = 100;
+  private static final long MSAT_OUT = 500;
+  private static final Duration PROJECT_TIMEOUT = Duration.ofMinutes(1);
+  private static final Duration AGENT_TIMEOUT = Duration.ofMinutes(5);
+  private static final Duration RUNNER_TIMEOUT = Duration.ofMinutes(3);
+
+  private final Checkout checkout;
+  private final Console console;
+
+  Demo(Checkout checkout, Console console) {
+    this.checkout = checkout;
+    this.console = console;
+  }
+
+  /** Runs the first agent, and returns the URL at which it answers. */
+  String runAgent(Cluster cluster) {
+    try (var client = Installation.client(cluster)) {
+      createProject(client);
+      return pushAgent(client);
+    }
+  }
+
+  /** The same where new projects may get no welcome credit. The project is credited once. */
+  String runFundedAgent(KubernetesClient client) {
+    createProject(client);
+    if (LedgerAccess.isEnabled(client, HelmRelease.NAMESPACE)) {
+      try (var access = LedgerAccess.open(client, HelmRelease.NAMESPACE)) {
+        var id = access.project(PROJECT).projectId();
+        access
+            .ledger()
+            .journal()
+            .adjust(id, CREDIT, "install:" + id, "sample agent", access.actor());
+      } catch (RuntimeException e) {
+        throw LedgerFailure.inWords(e);
+      }
+      awaitFunded(client);
+    }
+    return pushAgent(client);
+  }
+
+  static boolean hasTenants(KubernetesClient client) {
+    return client.resources(Project.class).list().getItems().stream()
+        .map(project -> project.getMetadata().getName())
+        .anyMatch(name -> !name.equals(PROJECT) && !name.equals(Project.CANARY));
+  }
+
+  private void awaitFunded(KubernetesClient client) {
+    new ResourceWaiter(console)
+        .follow(
+            client.resources(Project.class).withName(PROJECT),
+            project ->
+                project != null
+                        && project.getStatus().balance() != null
+                        && project.getStatus().balance().satoshis() > 0
+                    ? new Progress.Arrived()
+                    : new Progress.Underway("waiting for the balance of project " + PROJECT),
+            PROJECT_TIMEOUT);
+  }
+
+  private void createProject(KubernetesClient client) {
+    var projects = new Projects(client, console);
+    console.progress("creating the project " + PROJECT);
+    projects.awaitReady(projects.apply(PROJECT, Map.of()), PROJECT_TIMEOUT);
+  }
+
+  private String pushAgent(KubernetesClient client) {
+    console.progress("running examples/hello-node as its agent " + AGENT);
+    var url =
+        new AgentPush(client, console)
+            .run(PROJECT, AGENT, checkout.root().resolve("examples/hello-node"), AGENT_TIMEOUT);
+    tellBalance(new Projects(client, console).get(PROJECT));
+    return url;
+  }
+
+  /** Creates the project on whose balance the market runs the jobs of unknown payers, if any. */
+  void createPostpaidProject(KubernetesClient client, ChartValues values) {
+    var name = values.text("network.policy.postpaidProject");
+    if (values.at("network.enabled").asBoolean(false)
+        && !name.isEmpty()
+        && client.resources(Project.class).withName(name).get() == null) {
+      var projects = new Projects(client, console);
+      console.progress("creating the project " + name);
+      projects.awaitReady(projects.apply(name, Map.of()), PROJECT_TIMEOUT);
+    }
+  }
+
+  /** Serves the first model. */
+  void serveModel(Cluster cluster) {
+    try (var client = Installation.client(cluster)) {
+      var projects = new Projects(client, console);
+      projects.awaitReady(projects.apply(MODELS, Map.of()), PROJECT_TIMEOUT);
+      new Runners(client, console).awaitReady(serve(client), RUNNER_TIMEOUT);
+    }
+  }
+
+  /** A model so small that it is made here; what it writes makes no sense. */
+  private Runner serve(KubernetesClient client) {
+    console.progress("serving a small model as " + MODEL);
+    try {
+      var file = Files.createTempFile("mandala-tiny-", ".gguf");
+      try {
+        BigramModel.write(file);
+        var pushed = new Models(client, console).push(file, MODELS, MODEL);
+        var requested =
+            new RequestedRunner(
+                Backend.LLAMA_CPP,
+                MODEL,
+                pushed.source(),
+                pushed.sha256(),
+                "100m",
+                "512Mi",
+                null,
+                MSAT_IN,
+                MSAT_OUT,
+                pushed.jobType(),
+                null,
+                null);
+        return new Runners(client, console).apply(MODELS, MODEL, requested);
+      } finally {
+        Files.delete(file);
+      }
+    } catch (IOException e) {
+      throw new Failure("cannot write the small model: " + e.getMessage(), e);
+    }
+  }
+
+  /** Where there is a ledger. */
+  private void tellBalance(Project project) {
+    var balance = project.getStatus().balance();
+    if (balance != null && balance.satoshis() != null) {
+      console.progress(
+          "the project %s has %d satoshis left: mandala ledger show %1$s"
+              .formatted(PROJECT, balance.satoshis()));
+    }
+  }
+}

@@ -1,0 +1,94 @@
+package network.mandala.admin.install;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.TreeMap;
+import network.mandala.cli.console.Console;
+import network.mandala.cli.console.Failure;
+import network.mandala.registry.Progress;
+import network.mandala.registry.PushAccess;
+import network.mandala.registry.Reference;
+import network.mandala.registry.RegistryClient;
+import network.mandala.registry.RegistryFault;
+import network.mandala.registry.layout.ImageLayout;
+
+/**
+ * Brings the images of a package to where a cluster's nodes find them.
+ *
+ * @param prefix registry and path of their new references, without a slash at the end
+ */
+record ImageDelivery(ImageLayout layout, String prefix, Console console) {
+
+  /** The chart's values that name the images, by dotted path. */
+  Map<String, String> values() {
+    var values = new TreeMap<String, String>();
+    layout
+        .images()
+        .keySet()
+        .forEach(
+            image -> values.put("images." + OwnImages.nameOf(image), renamed(image).toString()));
+    return values;
+  }
+
+  void push(PushAccess access) {
+    try (var registry =
+        new RegistryClient(access.host(), access.credentials(), access.transport())) {
+      var push = layout.pushTo(registry, Progress.SILENT);
+      for (var image : layout.images().entrySet()) {
+        var target = renamed(image.getKey());
+        console.progress("pushing " + target);
+        push.push(image.getValue(), target);
+      }
+    } catch (IOException | RegistryFault e) {
+      throw new Failure("the images were not pushed: " + e.getMessage(), e);
+    }
+  }
+
+  /** Runs a shell command with one archive of all images on its standard input. */
+  void importWith(String command) {
+    console.progress("importing the images with: " + command);
+    try {
+      var process =
+          new ProcessBuilder("sh", "-c", command)
+              .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+              .redirectError(ProcessBuilder.Redirect.INHERIT)
+              .start();
+      var unread = writeTo(process);
+      if (process.waitFor() != 0) {
+        throw new Failure(
+            "--image-import failed with exit code %d: %s".formatted(process.exitValue(), command));
+      }
+      if (unread != null) {
+        throw new Failure(
+            "--image-import did not read the images from its standard input: " + command, unread);
+      }
+    } catch (IOException e) {
+      throw new Failure("--image-import could not start: " + e.getMessage(), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new Failure("--image-import was interrupted", e);
+    }
+  }
+
+  /** Returns a failure instead of throwing it, because the exit code explains more. */
+  private IOException writeTo(Process process) {
+    try (var out = process.getOutputStream()) {
+      layout.writeArchive(out, this::renamed);
+      return null;
+    } catch (IOException e) {
+      return e;
+    }
+  }
+
+  private Reference renamed(Reference image) {
+    try {
+      return Reference.parse(
+          "%s/%s:%s".formatted(prefix, OwnImages.nameOf(image), image.selector()));
+    } catch (IllegalArgumentException e) {
+      throw new Failure(
+          "\"%s\" is not a registry and path, such as registry.example.com/mandala"
+              .formatted(prefix),
+          e);
+    }
+  }
+}

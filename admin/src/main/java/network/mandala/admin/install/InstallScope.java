@@ -1,0 +1,68 @@
+package network.mandala.admin.install;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import network.mandala.admin.preflight.ChartValues;
+
+/** How much of Mandala an installation has. */
+enum InstallScope {
+  /** What it takes to build and run an agent: a first start waits for nothing else. */
+  FIRST_AGENT(
+      List.of("operator", "builder"),
+      List.of("debian:1", "node:1"),
+      Map.of(
+          "operator", Map.of("replicas", 1),
+          "activator", Map.of("enabled", false),
+          "edge", Map.of("enabled", false),
+          "billing", Map.of("prometheus", Map.of("url", "")),
+          "backup", Map.of("schedule", ""),
+          "bridge", Map.of("enabled", false),
+          "gateway", Map.of("enabled", false),
+          "network", Map.of("enabled", false))),
+
+  ALL(
+      List.of("operator", "builder", "activator", "billing", "bridge", "gateway", "runner"),
+      List.of("debian:1", "node:1", "python:1", "jre:1", "nginx:1"),
+      Map.of()),
+
+  /** A server makes only the images that Mandala needs to start, and pulls public ones. */
+  SERVER(ALL.images, List.of("debian:1", "node:1", "mysql:9"), Map.of());
+
+  private final List<String> images;
+  private final List<String> baseImages;
+  private final Map<String, Object> values;
+
+  InstallScope(List<String> images, List<String> baseImages, Map<String, Object> values) {
+    this.images = images;
+    this.baseImages = baseImages;
+    this.values = values;
+  }
+
+  /** The names of our own images that it needs. */
+  List<String> images() {
+    return images;
+  }
+
+  /** The same with those that only some values need: the market's takes minutes to compile. */
+  List<String> images(ChartValues given) {
+    var needed = new ArrayList<>(images);
+    if (this != FIRST_AGENT && given.at("network.enabled").asBoolean(false)) {
+      needed.add("market");
+    }
+    if (this != FIRST_AGENT && !given.text("backup.schedule").isEmpty()) {
+      needed.add("backup");
+    }
+    return needed;
+  }
+
+  /** What agents and frontends are built on, as cluster/ names it. */
+  List<String> baseImages() {
+    return baseImages;
+  }
+
+  /** Values of the chart that leave out what is not part of it. */
+  Map<String, Object> chartValues() {
+    return values;
+  }
+}

@@ -1,0 +1,160 @@
+package network.mandala.admin.install;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import network.mandala.cli.connection.ClusterOption;
+import network.mandala.cli.console.Console;
+import network.mandala.cli.console.Failure;
+import network.mandala.cli.console.OutputOption;
+import network.mandala.admin.preflight.ChartValues;
+import network.mandala.cli.process.Checkout;
+import network.mandala.cluster.Cluster;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/**
+ * Starts the local cluster where no other is named, installs Mandala in it, and runs the first
+ * agent and the first model.
+ */
+@Command(
+    name = "up",
+    description =
+        "Starts a local cluster and installs Mandala with a sample agent and model. On "
+            + "a cluster that you name, it only installs Mandala.",
+    mixinStandardHelpOptions = true)
+public final class UpCommand implements Runnable {
+  @Mixin private OutputOption output;
+
+  @Mixin private ClusterOption cluster;
+
+  @Option(
+      names = {"-f", "--values"},
+      paramLabel = "FILE",
+      description = "Additional chart values; may be repeated.")
+  private List<Path> valueFiles = List.of();
+
+  @Option(
+      names = "--set",
+      paramLabel = "KEY=VALUE",
+      description = "One chart value, such as network.enabled=true; may be repeated.")
+  private List<String> assignments = List.of();
+
+  @Option(names = "--no-demo", description = "Skip the sample agent and model.")
+  private boolean withoutDemo;
+
+  @Option(
+      names = BackgroundInstall.OPTION,
+      hidden = true,
+      description = "Install the remaining components; up does this in the background.")
+  private boolean completes;
+
+  @Override
+  public void run() {
+    var checkout = Checkout.find();
+    requireFiles(valueFiles);
+    try (var values = new ReleaseValues()) {
+      valueFiles.forEach(values::add);
+      if (!assignments.isEmpty()) {
+        values.add("set.yaml", ChartValues.parse(assignments).asMap());
+      }
+      up(checkout, values.files());
+    }
+  }
+
+  private void up(Checkout checkout, List<Path> values) {
+    var console = output.console();
+    var installation = new Installation(checkout, console);
+    var cluster = installation.cluster(this.cluster.select(checkout));
+    if (completes) {
+      installation.install(cluster, values);
+      new Demo(checkout, console).serveModel(cluster);
+      cluster.provideLanguages(List.of(), console::progressOfScript);
+    } else if (withoutDemo || !cluster.facts().importsImages()) {
+      installation.install(cluster, values);
+      tellNextStep(console, cluster);
+    } else {
+      tellReady(
+          console, cluster, installWithDemo(checkout, console, installation, cluster, values));
+    }
+  }
+
+  /** What runs at the end. */
+  private record Result(String url, BackgroundInstall completion) {}
+
+  private Result installWithDemo(
+      Checkout checkout,
+      Console console,
+      Installation installation,
+      Cluster cluster,
+      List<Path> values) {
+    var demo = new Demo(checkout, console);
+    var completion = new BackgroundInstall(checkout);
+    if (installation.isInstalled(cluster)) {
+      if (!completion.isRunning()) {
+        installation.install(cluster, values);
+        demo.serveModel(cluster);
+        completion.forgetProblem();
+      }
+      return new Result(demo.runAgent(cluster), completion);
+    }
+    installation.installForFirstAgent(cluster, values);
+    var url = demo.runAgent(cluster);
+    completion.start(valueOptions());
+    return new Result(url, completion);
+  }
+
+  private List<String> valueOptions() {
+    return Stream.concat(
+            valueFiles.stream().map(file -> "--values=" + file.toAbsolutePath()),
+            assignments.stream().map(assignment -> "--set=" + assignment))
+        .toList();
+  }
+
+  private static void tellNextStep(Console console, Cluster cluster) {
+    console.answer(
+        () ->
+            "Mandala is installed. Next: mandala project create NAME; mandala agent push DIR"
+                + " --project NAME --name AGENT",
+        Map.of("kubeconfig", cluster.kubeconfig().toString()));
+  }
+
+  private static void tellReady(Console console, Cluster cluster, Result result) {
+    boolean isComplete = !result.completion().isRunning();
+    var facts = new LinkedHashMap<String, Object>();
+    facts.put("url", result.url());
+    if (cluster.facts().bridgePort() != 0) {
+      facts.put("bridge", HelmRelease.bridgeUrl(cluster.facts()));
+    }
+    facts.put("model", Demo.MODEL);
+    facts.put("kubeconfig", cluster.kubeconfig().toString());
+    facts.put("complete", isComplete);
+    var rest =
+        isComplete
+            ? "Ask a model:       ./mandala infer --model %s \"hello\"".formatted(Demo.MODEL)
+            : "Still being made:  models, databases, metrics; ./mandala status, or the log "
+                + result.completion().log();
+    console.answer(
+        () ->
+            String.join(
+                System.lineSeparator(),
+                "Run your own:      ./mandala agent push FOLDER --name NAME --project "
+                    + Demo.PROJECT,
+                rest,
+                "READY " + result.url()),
+        facts);
+  }
+
+  /** Helm would say so after minutes. */
+  private static void requireFiles(List<Path> values) {
+    for (Path file : values) {
+      if (!Files.isReadable(file)) {
+        throw new Failure("there is no file " + file + ": check --values");
+      }
+    }
+  }
+}

@@ -1,0 +1,138 @@
+package network.mandala.admin.server;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import network.mandala.cli.console.Failure;
+import network.mandala.cli.console.OutputOption;
+import network.mandala.admin.install.DomainChoice;
+import network.mandala.admin.install.Installation;
+import network.mandala.admin.preflight.ChartValues;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Makes this machine a server, or upgrades it. Everything is checked before the first change. */
+@Command(
+    name = "up",
+    description =
+        "Installs or upgrades Kubernetes and Mandala on this machine. It serves ports 80 and 443,"
+            + " starts at boot, and accepts the certificate authority's terms for you. Later runs"
+            + " remember the options.",
+    mixinStandardHelpOptions = true)
+final class UpCommand implements Runnable {
+  private static final int MAX_CA_BYTES = 512 * 1024;
+
+  @Mixin private OutputOption output;
+
+  @Option(
+      names = "--domain",
+      paramLabel = "DOMAIN",
+      description =
+          "Agents answer at AGENT.PROJECT.DOMAIN. DOMAIN and *.DOMAIN must lead to this machine.")
+  private String domain;
+
+  @Option(
+      names = "--email",
+      paramLabel = "ADDRESS",
+      description = "Your contact for the certificate authority.")
+  private String email = "";
+
+  @Option(
+      names = "--public-address",
+      paramLabel = "IPV4",
+      description = "The domain's address, if NAT leads from it to this machine, as on AWS.")
+  private String publicAddress = "";
+
+  @Option(
+      names = "--acme-directory",
+      paramLabel = "URL",
+      description = "Another ACME server than Let's Encrypt.")
+  private String acmeDirectory = "";
+
+  @Option(
+      names = "--acme-ca",
+      paramLabel = "FILE",
+      description =
+          "PEM roots of that server's own certificate, at most 512 KiB (default: the system's).")
+  private Path acmeCa;
+
+  @Override
+  public void run() {
+    var console = output.console();
+    var server = new Server(console);
+    server.requireSuitable();
+    var settings = settings(server.findSettings().orElse(ServerSettings.NONE));
+    var values = server.values(settings);
+    var installation = server.installation();
+    requireAccepted(installation, values);
+
+    var cluster = server.start(settings);
+    installation.installOnServer(cluster, values);
+    console.progress("waiting for certificates");
+    try (var client = Installation.client(cluster)) {
+      new Certificates(client, InstantSource.system()).await();
+    }
+    var bridge = "https://bridge." + settings.domain();
+    console.answer(
+        () -> summary(bridge, values),
+        Map.of(
+            "bridge",
+            bridge,
+            "values",
+            Server.VALUES.toString(),
+            "kubeconfig",
+            cluster.kubeconfig().toString()));
+  }
+
+  private ServerSettings settings(ServerSettings kept) {
+    var name = DomainChoice.onTerminal().choose(domain, kept.domain());
+    var settings =
+        kept.updatedWith(new ServerSettings(name, email, acmeDirectory, readCa(), publicAddress));
+    return settings.at(DomainCheck.ofThisMachine().requireAddress(name, settings.address()));
+  }
+
+  private static void requireAccepted(Installation installation, ChartValues values) {
+    try {
+      installation.checkOnServer(values);
+    } catch (Failure e) {
+      throw new Failure(
+          "the chart rejects the values, for the reason above: correct " + Server.VALUES, e);
+    }
+  }
+
+  private String readCa() {
+    if (acmeCa == null) {
+      return "";
+    }
+    try (var in = Files.newInputStream(acmeCa)) {
+      var bytes = in.readNBytes(MAX_CA_BYTES + 1);
+      if (bytes.length == 0 || bytes.length > MAX_CA_BYTES) {
+        throw new Failure(acmeCa + " is empty or larger than 512 KiB: check --acme-ca");
+      }
+      return new String(bytes, StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new Failure("cannot read " + acmeCa + ": check --acme-ca", e);
+    }
+  }
+
+  private static String summary(String bridge, ChartValues values) {
+    var lines =
+        new ArrayList<>(
+            List.of(
+                "Mandala runs, and starts again after a reboot.",
+                "Tenants log in with: mandala login --remote " + bridge,
+                "Your settings go into %s; run this command again to apply them."
+                    .formatted(Server.VALUES)));
+    if (values.text("bridge.payments.main.arcUrl").isEmpty()) {
+      lines.add(
+          "Payments are off until you set bridge.payments.main. Until then: mandala ledger credit PROJECT SATOSHIS --reason TEXT");
+    }
+    return String.join("\n", lines);
+  }
+}

@@ -1,0 +1,197 @@
+package network.mandala.admin.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import network.mandala.admin.backup.BackupManifest.Volume;
+import network.mandala.admin.backup.StoredBackups.Entry;
+import network.mandala.cli.console.Failure;
+import network.mandala.registry.layout.ImageLayout;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Scheduled backups in a folder: adding, pruning, and reading them through a real shell. */
+class BackupStoreTest {
+  private static final Instant FIRST = Instant.parse("2026-03-01T03:00:00Z");
+  private static final String UID = "0123abcd-0000";
+  private static final Volume COPIED = new Volume("n", "data", 1, true, "");
+  private static final Volume FAILED = new Volume("n", "data", 1, false, "was not copied: quota");
+  private static final Volume LEFT_OUT = new Volume("n", "data", 0, false, Volume.LEFT_OUT);
+
+  @TempDir Path root;
+  @TempDir Path copy;
+
+  private BackupStore store;
+  private final StoredBackups stored = new StoredBackups(this::shell);
+
+  @BeforeEach
+  void lock() throws IOException {
+    store = BackupStore.lock(root);
+  }
+
+  @AfterEach
+  void unlock() throws IOException {
+    store.close();
+  }
+
+  @Test
+  void theNewestStayAndOtherFilesAreLeftAlone() throws Exception {
+    Files.createDirectory(root.resolve("lost+found"));
+    var foreign = BackupStore.name(FIRST, "ffffffff");
+    store.add(foreign, folder -> write(folder, COPIED));
+
+    for (int day = 1; day <= 4; day++) {
+      run(day, COPIED, 2);
+    }
+
+    assertThat(root.toFile().list())
+        .containsExactlyInAnyOrder(".lock", "lost+found", foreign, name(3), name(4));
+  }
+
+  @Test
+  void backupsThatLackAVolumeDoNotDisplaceTheLastWholeOne() throws Exception {
+    run(1, COPIED, 1);
+    run(2, FAILED, 1);
+    run(3, FAILED, 1);
+    assertThat(stored.list()).map(Entry::name).containsExactly(name(1), name(3));
+
+    run(4, LEFT_OUT, 1);
+    assertThat(stored.list()).map(Entry::name).containsExactly(name(4));
+  }
+
+  @Test
+  void theNewBackupStaysWhenTheClockWentBack() throws Exception {
+    run(9, COPIED, 1);
+    run(1, COPIED, 1);
+
+    assertThat(stored.list()).map(Entry::name).containsExactly(name(1));
+  }
+
+  @Test
+  void aBackupThatFailsItsVerificationIsRemoved() throws Exception {
+    run(1, COPIED, 1);
+
+    assertThatThrownBy(
+            () ->
+                store.add(
+                    name(2),
+                    folder -> {
+                      write(folder, COPIED);
+                      Files.writeString(folder.file(COPIED.path()), "damaged");
+                    }))
+        .hasMessageEndingWith("data.tar.gz is damaged");
+
+    assertThat(root.toFile().list()).containsExactlyInAnyOrder(".lock", name(1));
+  }
+
+  @Test
+  void whatAKilledRunLeftIsNotListedAndIsRemovedByTheNext() throws Exception {
+    write(BackupFolder.create(root.resolve(".partial")), COPIED);
+    assertThat(ListCommand.table(stored.list())).startsWith("no backups yet");
+
+    run(1, COPIED, 1);
+
+    assertThat(root.toFile().list()).containsExactlyInAnyOrder(".lock", name(1));
+  }
+
+  @Test
+  void theListShowsWhatEachBackupHoldsEvenIfOneIsDamaged() throws Exception {
+    run(1, COPIED, 2);
+    run(2, FAILED, 2);
+    Files.writeString(root.resolve(name(1)).resolve(BackupFolder.MANIFEST), "{");
+
+    assertThat(ListCommand.table(stored.list()).lines().skip(1))
+        .satisfiesExactly(
+            line -> assertThat(line).matches("20260302-030000-0123abcd +1 MiB +1 +-"),
+            line ->
+                assertThat(line).contains(name(2), "2 projects, 0 agents, 0 images, 0 volumes"));
+  }
+
+  @Test
+  void theLatestIsFetchedAndVerified() throws Exception {
+    run(1, FAILED, 2);
+    run(2, COPIED, 2);
+
+    var manifest = stored.fetch(stored.get("latest"), BackupFolder.create(copy));
+
+    assertThat(manifest.volumes()).containsExactly(COPIED);
+    assertThat(copy.resolve(COPIED.path()))
+        .hasSameBinaryContentAs(root.resolve(name(2)).resolve(COPIED.path()));
+    assertThatThrownBy(() -> stored.get("../x")).hasMessageStartingWith("there is no backup ../x");
+  }
+
+  @Test
+  void fetchingFailsForADamagedOrVanishedBackup() throws Exception {
+    run(1, COPIED, 1);
+    var vanished = stored.get(name(1));
+    run(2, COPIED, 1);
+    Files.writeString(root.resolve(name(2)).resolve(COPIED.path()), "damaged");
+
+    assertThatThrownBy(() -> stored.fetch(vanished, BackupFolder.create(copy)))
+        .hasMessageContaining("No such file");
+    assertThatThrownBy(() -> stored.fetch(stored.get("latest"), BackupFolder.create(copy)))
+        .hasMessageEndingWith("is damaged");
+  }
+
+  @Test
+  void aLinkIsNotFetched() throws Exception {
+    run(1, COPIED, 1);
+    Files.createSymbolicLink(root.resolve(name(1)).resolve("link"), Path.of("backup.json"));
+
+    assertThatThrownBy(() -> stored.fetch(stored.get("latest"), BackupFolder.create(copy)))
+        .hasMessageContaining("holds a link");
+  }
+
+  private void run(int day, Volume volume, int keep) throws Exception {
+    store.add(name(day), folder -> write(folder, volume));
+    store.prune(name(day), keep);
+  }
+
+  private static String name(int day) {
+    return BackupStore.name(FIRST.plus(Duration.ofDays(day)), UID);
+  }
+
+  private static void write(BackupFolder folder, Volume volume) throws IOException {
+    var largerThanAPipe = new byte[300_000];
+    new Random().nextBytes(largerThanAPipe);
+    Files.createDirectories(folder.file(volume.path()).getParent());
+    Files.write(folder.file(volume.path()), largerThanAPipe);
+    ImageLayout.create(folder.registry()).save();
+    folder.complete(
+        new BackupManifest(
+            1,
+            FIRST.toString(),
+            "a.example",
+            "r.example",
+            0,
+            Map.of("Project", 2),
+            0,
+            List.of(volume),
+            folder.checksums()));
+  }
+
+  private void shell(String script, OutputStream out) throws IOException, InterruptedException {
+    var builder = new ProcessBuilder("sh", "-c", script).directory(root.toFile());
+    builder.environment().put("LC_ALL", "C");
+    var process = builder.start();
+    try {
+      process.getInputStream().transferTo(out);
+      if (process.waitFor() != 0) {
+        throw new Failure(process.errorReader().readAllAsString());
+      }
+    } finally {
+      process.destroy();
+    }
+  }
+}

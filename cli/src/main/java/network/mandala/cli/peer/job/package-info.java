@@ -1,2 +1,0 @@
-/** Admits, queues, runs and remembers a peer's jobs. Start at {@code LocalExecutor}. */
-package network.mandala.cli.peer.job;

@@ -1,2 +1,0 @@
-/** The machine's memory and processor load, and whether it allows another job. */
-package network.mandala.cli.peer.load;

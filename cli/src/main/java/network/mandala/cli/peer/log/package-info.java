@@ -1,2 +1,0 @@
-/** A peer's log lines, as text or JSON. Other commands do not log. */
-package network.mandala.cli.peer.log;

@@ -1,2 +1,0 @@
-/** A peer's GGUF file, and the llama-server that runs it. */
-package network.mandala.cli.peer.model;

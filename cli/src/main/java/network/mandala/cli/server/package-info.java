@@ -1,4 +1,0 @@
-/**
- * One Linux machine as a provider: Kubernetes, certificates and Mandala, kept running by systemd.
- */
-package network.mandala.cli.server;

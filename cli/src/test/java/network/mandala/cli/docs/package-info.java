@@ -1,2 +1,0 @@
-/** Checks the links, commands and examples of all Markdown files against the product. */
-package network.mandala.cli.docs;

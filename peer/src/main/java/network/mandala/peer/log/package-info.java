@@ -1,0 +1,2 @@
+/** A peer's log lines, as text or JSON. Other commands do not log. */
+package network.mandala.peer.log;

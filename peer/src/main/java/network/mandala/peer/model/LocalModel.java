@@ -1,0 +1,116 @@
+package network.mandala.peer.model;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.Consumer;
+import network.mandala.cli.console.Failure;
+import network.mandala.peer.job.ServedModel;
+import network.mandala.http.HttpClients;
+import network.mandala.inference.client.RunnerApiKey;
+import network.mandala.llama.LlamaProgram;
+import network.mandala.llama.LlamaServer;
+import network.mandala.llama.MemoryBudget;
+import network.mandala.llama.ModelLoadException;
+import network.mandala.network.job.Capacity;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A model in a llama-server that only this process can call. Thread-safe. */
+public final class LocalModel implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(LocalModel.class);
+  private static final Duration MAX_SILENCE = Duration.ofMinutes(2);
+
+  private final ModelChoice choice;
+  private final LlamaServer server;
+  private final RunnerApiKey apiKey;
+  private volatile List<Capacity.Gpu> gpus = List.of();
+
+  /**
+   * How a model is run.
+   *
+   * @param slots jobs at the same time
+   */
+  public record Resources(int slots, int threads, long availableBytes) {}
+
+  private LocalModel(ModelChoice choice, LlamaServer server, RunnerApiKey apiKey) {
+    this.choice = choice;
+    this.server = server;
+    this.apiKey = apiKey;
+  }
+
+  /**
+   * Waits until the model is loaded.
+   *
+   * @param giveUp called if llama-server has ended and cannot be started again
+   * @throws Failure if it cannot be loaded
+   */
+  public static LocalModel start(
+      ModelChoice choice,
+      LlamaLocator locator,
+      Path program,
+      Resources resources,
+      Consumer<Failure> giveUp)
+      throws InterruptedException {
+    var secret = new byte[16];
+    new SecureRandom().nextBytes(secret);
+    var apiKey = HexFormat.of().formatHex(secret);
+    var header = choice.header();
+    try {
+      long cacheBytes = header.cacheBytesPerToken() * choice.contextLength() * resources.slots();
+      MemoryBudget.ofMachine(Math.max(0, resources.availableBytes() - cacheBytes)).require(header);
+      var server =
+          new LlamaServer(
+              HttpClients.local(Duration.ofSeconds(5)),
+              locator.prepare(program, apiKey),
+              new LlamaProgram.Load(
+                  choice.file(),
+                  header,
+                  choice.name(),
+                  choice.contextLength(),
+                  resources.slots(),
+                  resources.threads(),
+                  List.of()),
+              MAX_SILENCE,
+              problem -> giveUp.accept(ModelProblem.of(problem)));
+      server.start();
+      log.info(
+          "Loaded the model {}: {} parameters, a context of {} tokens",
+          choice.name(),
+          header.parameters(),
+          choice.contextLength());
+      var model = new LocalModel(choice, server, new RunnerApiKey(apiKey));
+      // Drivers can take seconds to answer, and jobs need not wait for that.
+      Thread.ofPlatform().name("gpus").daemon().start(() -> model.findGpus(locator, program));
+      return model;
+    } catch (ModelLoadException e) {
+      throw ModelProblem.of(e);
+    } catch (IOException e) {
+      throw ModelProblem.of("%s cannot be started: %s".formatted(program, Failure.words(e)));
+    }
+  }
+
+  private void findGpus(LlamaLocator locator, Path program) {
+    try {
+      gpus = locator.findGpus(program);
+      gpus.forEach(gpu -> log.info("Found the GPU {} with {} GiB", gpu.name(), gpu.memoryGb()));
+    } catch (IOException e) {
+      log.warn("Cannot ask {} for its GPUs, so none is announced: {}", program, Failure.words(e));
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  public ServedModel served() {
+    return new ServedModel(
+        choice.name(), choice.contextLength(), server.address().orElse(null), apiKey, gpus);
+  }
+
+  @Override
+  public void close() {
+    server.close();
+  }
+}

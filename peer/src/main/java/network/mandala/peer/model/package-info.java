@@ -1,0 +1,2 @@
+/** A peer's GGUF file, and the llama-server that runs it. */
+package network.mandala.peer.model;

@@ -1,0 +1,2 @@
+/** A peer's health and metrics, over HTTP. */
+package network.mandala.peer.monitor;

@@ -1,0 +1,36 @@
+package network.mandala.peer.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LlamaLocatorTest {
+  @TempDir Path folder;
+
+  @Test
+  void theOptionComesFirstThenThePathThenTheCheckout() throws IOException {
+    var locator = new LlamaLocator(Map.of("PATH", folder.resolve("bin").toString()), folder);
+    assertThatThrownBy(() -> locator.locate(null))
+        .hasMessageContainingAll("there is no llama-server", "Install llama.cpp");
+    assertThatThrownBy(() -> locator.locate(folder)).hasMessageContaining("is no program");
+
+    var script = program("cluster/llama-server.sh");
+    assertThat(locator.locate(null)).isEqualTo(script);
+    var installed = program("bin/llama-server");
+    assertThat(locator.locate(null)).isEqualTo(installed);
+    assertThat(locator.locate(script)).isEqualTo(script);
+  }
+
+  private Path program(String name) throws IOException {
+    Files.createDirectories(folder.resolve(name).getParent());
+    var file = Files.createFile(folder.resolve(name));
+    assertThat(file.toFile().setExecutable(true)).isTrue();
+    return file;
+  }
+}

@@ -1,0 +1,27 @@
+package network.mandala.peer.model;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.util.Map;
+import network.mandala.model.ModelFile;
+import org.junit.jupiter.api.Test;
+
+class LocalModelTest {
+  @Test
+  void aModelThatFitsOnlyWithoutItsContextsIsRefusedBeforeItIsLoaded() {
+    var header = new ModelFile("llama", 1, "Q8_0", 4096, false, 128 << 10, 1L << 30);
+    var choice = new ModelChoice("large", Path.of("large.gguf"), header, 4096);
+    var resources = new LocalModel.Resources(2, 1, 2L << 30);
+
+    assertThatThrownBy(
+            () ->
+                LocalModel.start(
+                    choice,
+                    new LlamaLocator(Map.of(), null),
+                    Path.of("/missing"),
+                    resources,
+                    _ -> {}))
+        .hasMessageStartingWith("Resource exhausted: memory\n");
+  }
+}

@@ -1,0 +1,79 @@
+#!/usr/bin/env bash
+# Proves the package: it backs up the running local cluster, installs into an empty one, and restores. The first cluster is deleted.
+# Usage: tests/release/test-restore.sh          prints one line per check; exit code 0 when all hold.
+set -euo pipefail
+# shellcheck source=/dev/null
+. "$(dirname "${BASH_SOURCE[0]}")/installation.sh"
+
+is_signed() (cd "$DIST" && sha256sum --check SHA256SUMS && openssl dgst -sha256 -verify "$WORK/release.pub" -signature SHA256SUMS.sig SHA256SUMS)
+
+back_up() { identity >identity.before && mandala ledger export kept >receipts && mandala backup create backup; }
+
+refuses_damage() {
+  cp -al backup damaged && rm damaged/ledger.jsonl.gz && head -c 1000 backup/ledger.jsonl.gz >damaged/ledger.jsonl.gz &&
+    refuses "ledger.jsonl.gz is damaged" mandala backup verify damaged
+}
+
+nothing_is_installed() { [ ! -e mandala.yaml ] && kubectl get namespace default && ! kubectl get namespace mandala-system; }
+
+# The node's firewall lets everything pass while these rules come first.
+refuses_a_network_without_policies() {
+  local rule=(nsenter "--net=/run/netns/$NETNS" iptables -w) firewall result=0
+  firewall=$(pid_of network-policies) && kill -STOP "$firewall" || return 1
+  "${rule[@]}" -I FORWARD -j ACCEPT && "${rule[@]}" -t mangle -I PREROUTING -j ACCEPT &&
+    refuses "NetworkPolicies are not enforced" install || result=1
+  "${rule[@]}" -D FORWARD -j ACCEPT; "${rule[@]}" -t mangle -D PREROUTING -j ACCEPT; kill -CONT "$firewall"
+  return $result
+}
+
+kill_a_restore() {
+  JAVA_HOME=/nonexistent package/mandala backup restore backup >restore.log 2>&1 & local restore=$!
+  while kill -0 "$restore" && ! grep -q "restoring volume" restore.log; do sleep 0.2; done
+  cat restore.log; kill -9 "$restore"
+}
+
+# Unlike a provider's registry of these images, the installation's own lets nobody pull without a login.
+add_pull_secret() {
+  printf '{"auths": {"%s": {"username": "mandala", "password": "%s"}}}' "$REGISTRY" "$(login)" |
+    kubectl -n mandala-system create secret generic pull --type kubernetes.io/dockerconfigjson --from-file .dockerconfigjson=/dev/stdin &&
+    echo 'images: {pullSecrets: [pull]}' >pull.yaml && install -f pull.yaml
+}
+
+# The installation's own registry stands for a provider's.
+installs_again_from_a_registry() {
+  add_pull_secret && echo "# a comment" >>mandala.yaml &&
+    MANDALA_REGISTRY_PASSWORD=$(login) mandala install --image-registry "$REGISTRY/mandala/again" --registry-user mandala --plain-http &&
+    kubectl -n mandala-system get deployment mandala-operator -o yaml | grep "image: $REGISTRY/mandala/again/operator:" &&
+    grep "# a comment" mandala.yaml && answers guestbook.kept.localhost/entries "written before the backup"
+}
+
+can_be_changed() {
+  mandala agent env unset guestbook REMOVED && ! mandala agent env list guestbook | grep REMOVED &&
+    answers guestbook.kept.localhost/entries "written before the backup"
+}
+
+require "the package is built" build_package
+check "its checksums and signature hold" is_signed
+check "it lists its libraries" grep -q 'pkg:maven/io.fabric8/kubernetes-client@' "$DIST"/*.cdx.json
+check "and its Debian packages and Go modules" jq -e '[.components[].name] | contains(["libc6", "github.com/libp2p/go-libp2p"])' "$DIST"/*-system.cdx.json
+check "its chart passes Helm's linter" package/tools/helm lint "$DIST"/mandala-chart-*.tgz --set domain=example.com --kube-version 1.31.0
+check "both Linux archives have p2p" test -x cli/tools/p2p -a -x package/tools/p2p
+check "its command line needs no JDK" env JAVA_HOME=/nonexistent cli/mandala agent plan package/examples/hello-python
+require "it runs the sample agent and model" mandala up
+require "a tenant gets an agent with MySQL, a spore, a job and a key" create_tenant package/examples
+require "a backup is made while they run" back_up
+check "a damaged backup is refused" refuses_damage
+check "a restore into a used installation is refused" refuses "has or had projects" mandala backup restore backup
+require "an empty cluster starts" start_empty_cluster
+check "a dry run passes" install --dry-run
+check "a network that ignores policies is refused" refuses_a_network_without_policies
+check "neither changed anything" nothing_is_installed
+require "Mandala is installed from the package" install
+check "a restore is killed" kill_a_restore
+require "and finishes when it is run again" mandala backup restore backup
+check_tenant "after the restore"
+check "project ID, release, field managers, job receipt and keys are the same" has_the_same_identity
+check "nothing was built again" test -z "$(kubectl -n mandala-project-kept get jobs -o name)"
+check "the agent can be changed" can_be_changed
+check "it is upgraded with images from a registry" installs_again_from_a_registry
+end_checks

@@ -1,0 +1,216 @@
+#!/usr/bin/env bash
+# Proves "mandala server" from the package, on a throwaway machine in a container. The local cluster may run meanwhile, and is not touched.
+# Needs root, ./mandala package, and the downloads of a complete ./mandala up.
+# Usage: tests/release/test-server.sh          prints one line per check; exit code 0 when all hold.
+# shellcheck disable=SC2016 # the machine expands them
+set -euo pipefail
+CHECKOUT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+HERE=$CHECKOUT/cluster
+for part in lib conda debian ../tests/cluster/checks ../tests/release/machine; do
+  # shellcheck source=/dev/null
+  . "$HERE/$part.sh"
+done
+DOMAIN=agents.test
+UP=(/root/first/mandala server up --domain "$DOMAIN" --email admin@example.com --acme-directory https://acme.test:14000/dir --acme-ca /root/acme.crt)
+NODE=(nsenter --net=/run/netns/mandala)
+
+mandala() { on_machine mandala "$@"; }
+
+kubectl() { on_machine /var/lib/mandala-server/cache/bin/kubectl --kubeconfig /var/lib/mandala-cluster/pki/admin.kubeconfig "$@"; }
+
+project() { cat "$work/project"; } # the ID of the tenant's project, which is also its name in the cluster
+
+agent() { echo "hello.$(project).$DOMAIN"; }
+
+# A tenant's own computer, which trusts Pebble and nobody else.
+tenant() {
+  on_internet env -i HOME="$work/tenant" XDG_CONFIG_HOME="$work/tenant" PATH="$PATH" \
+    JAVA_TOOL_OPTIONS="-Djdk.net.hosts.file=$work/tenant/hosts -Djavax.net.ssl.trustStore=$work/tenant/roots -Djavax.net.ssl.trustStorePassword=public" \
+    "$work/package/mandala" "$@" --remote "https://bridge.$DOMAIN"
+}
+
+visit() { on_internet curl -sS --max-time 10 --noproxy '*' --cacert "$work/roots.pem" --connect-to "::$MACHINE_IP:" "$@"; }
+
+eventually() { within 420 "$@" || { kubectl get pods -A; return 1; }; }
+
+machine_refuses() { # sentence of the last line, command on the machine...
+  local sentence=$1 said; shift
+  if said=$(on_machine "$@" 2>&1); then echo "it did not fail: $said"; return 1; fi
+  echo "$said"; tail -1 <<<"$said" | grep -q "$sentence"
+}
+
+# kubectl first: on a small machine, starting Java again and again would slow the pods down.
+is_healthy() { kubectl -n mandala-system wait pods --all --for condition=Ready --timeout 30s && mandala server status; }
+
+prepare() {
+  mkdir -p "$work"/{package,tenant} && tar -xf "$CHECKOUT"/target/dist/mandala-[0-9]*-linux-x64.tar -C "$work/package" --strip-components 1 &&
+    start_internet && cp -al "$work/package" "$work/root/root/first" && cp "$work/acme.crt" "$work/root/root" &&
+    mkdir "$work/root/root/first/tests" && cp -R "$CHECKOUT/tests/cluster" "$work/root/root/first/tests" &&
+    echo "$MACHINE_IP bridge.$DOMAIN" >"$work/tenant/hosts" &&
+    "$work/package/runtime/bin/keytool" -importcert -noprompt -file "$work/roots.pem" -keystore "$work/tenant/roots" -storepass public
+}
+
+look() { # at what a server changes
+  on_machine sh -c 'find /etc/systemd/system /usr/local/bin /var/lib /opt -maxdepth 2 -name "*mandala*"; ls /sys/class/net; ip netns list
+    iptables-save | grep ^-A; ss -Hltn "( sport = 80 or sport = 443 )"; ps -e -o comm | grep -E "kube|etcd|containerd|java|socat|mysql"; true'
+}
+
+is_unchanged() { look | diff "$work/before" -; }
+
+refuses_without() { # sentence, file or folder
+  local result=0
+  on_machine mv "$2" "$2.away" || return 1
+  machine_refuses "$1" "${UP[@]}" || result=1
+  on_machine mv "$2.away" "$2"; return $result
+}
+
+refuses_beside() { # sentence, command that makes the obstacle, command that removes it
+  local result=0
+  on_machine sh -c "$2" || return 1
+  machine_refuses "$1" "${UP[@]}" || result=1
+  on_machine sh -c "$3"; return $result
+}
+
+refuses_other_users() {
+  on_machine cp -al /root/first /tmp/first && machine_refuses "needs root" setpriv --reuid 65534 /tmp/first/mandala server up && on_machine rm -r /tmp/first
+}
+
+explains_a_closed_port() {
+  local result=0 rule=(OUTPUT -d "$MACHINE_IP" -p tcp --dport 443 -j REJECT)
+  copy_downloads && on_internet iptables -w -A "${rule[@]}" || return 1
+  machine_refuses "has no certificate for .*acme:error.*port 443" "${UP[@]}" || result=1
+  on_internet iptables -w -D "${rule[@]}"; return $result
+}
+
+push_agent() {
+  mkdir -p "$work/tenant/hello" && echo '{"name": "hello", "main": "index.js"}' >"$work/tenant/hello/package.json" &&
+    echo 'require("http").createServer((request, response) => response.end("hello, " + request.headers["x-forwarded-for"])).listen(process.env.PORT)' \
+      >"$work/tenant/hello/index.js" &&
+    tenant login && tenant project create shop && tenant project list -o json | grep -oEm1 '[0-9a-f]{32}' >"$work/project" &&
+    echo "$MACHINE_IP $(agent)" >>"$work/tenant/hosts" && mandala ledger credit "$(project)" 424242 --reason test &&
+    tenant agent push "$work/tenant/hello" --project shop --name hello
+}
+
+answers() { visit --fail "https://${1:-$(agent)}/" | grep -Fx "hello, $INTERNET_IP"; }
+
+redirects() { [ "$(visit -o /dev/null -w '%{redirect_url}' "http://bridge.$DOMAIN/a")" = "https://bridge.$DOMAIN/a" ]; }
+
+add_custom_domain() {
+  write_zone 2 "own A $MACHINE_IP" "mandala_project.own TXT mandala-project-verification=$(project):agent" &&
+    eventually tenant domains add own.test --project shop &&
+    kubectl -n "mandala-project-$(project)" wait agent/hello --for condition=Certified --timeout 3m && eventually answers own.test
+}
+
+connects() { on_internet timeout 2 bash -c ": </dev/tcp/$1/$2"; }
+
+# Also for a neighbor in the same network, who can route the cluster's addresses to the machine.
+has_only_two_ports() {
+  local target
+  on_internet ip route replace 10.40.0.0/14 via "$MACHINE_IP" && connects "$MACHINE_IP" 443 || return 1
+  for target in "$MACHINE_IP "{6443,7777,8080,8443,10250} "10.40.0.2 "{6443,8080,10250} "10.43.0.20 5000"; do
+    # shellcheck disable=SC2086 # address and port
+    if connects $target; then echo "$target is open"; return 1; fi
+  done
+}
+
+keeps_pods_from_the_machine() {
+  on_machine systemd-run --unit private socat TCP-LISTEN:2222,fork,reuseaddr SYSTEM:true && eventually connects "$MACHINE_IP" 2222 &&
+    ! on_machine "${NODE[@]}" timeout 2 bash -c ": </dev/tcp/$MACHINE_IP/2222" && on_machine systemctl stop private &&
+    on_machine "${NODE[@]}" curl -sS --fail --insecure --max-time 10 --resolve "$(agent):443:$MACHINE_IP" "https://$(agent)/"
+}
+
+node_resolves_names() { on_machine sh -c 'nsenter --target "$(cut -d" " -f1 /run/mandala/pids/containerd)" --net --mount getent hosts acme.test'; }
+
+has_no_shortcuts() {
+  ! kubectl -n mandala-system get configmaps -o yaml | grep -E 'trusted-test|(allowMock|anybody): true|welcomeSatoshis: "?[1-9]' &&
+    ! on_machine pgrep -af unsafe-no-fsync && ! kubectl get projects,runners -A -o name | grep -E '/(demo|models|tiny)$'
+}
+
+is_metered() { mandala ledger entries "$(project)" --kind debit -o json | grep -i debit; }
+
+back_up() { on_machine rm -rf /root/backup && mandala backup create /root/backup && mandala backup verify /root/backup; }
+
+mends_itself() {
+  on_machine sh -c 'kill -9 "$(cut -d" " -f1 /run/mandala/pids/kube-scheduler)"; iptables -t nat -F' && eventually answers && eventually is_healthy
+}
+
+certificate() { on_internet openssl s_client -connect "$MACHINE_IP:443" -servername "$(agent)" </dev/null 2>/dev/null | openssl x509 -noout -serial; }
+
+is_as_before() {
+  eventually answers && certificate | diff "$work/certificate" - && eventually is_healthy &&
+    eventually tenant ledger show shop && mandala ledger entries "$(project)" --kind top-up | grep 424242
+}
+
+reboot_machine() { certificate >"$work/certificate" && on_machine rm -r /root/first && shut_down && boot; }
+
+# The same programs, with another name for the operator's image and a change in the cluster's scripts.
+upgrade() {
+  local newer=$work/root/root/newer
+  cp -al "$work/package" "$newer" && sed -i 's|\(/operator:\)[^"]*|\1newer|' "$newer/images/index.json" &&
+    sed -i '$a # newer' "$newer/cluster/start.sh" &&
+    echo 'funding: {topUpText: ask us}' >>"$work/root/etc/mandala/values.yaml" && on_machine /root/newer/mandala server up &&
+    kubectl -n mandala-system get deployment mandala-operator -o yaml | grep operator:newer &&
+    kubectl -n mandala-system get configmaps -o yaml | grep "ask us" && on_machine grep -x "# newer" /var/lib/mandala-server/package/cluster/start.sh
+}
+
+refuses_bad_input() {
+  look >"$work/before"
+  check "who is not root is refused" refuses_other_users
+  check "a machine without systemd is refused" refuses_without "does not run systemd" /run/systemd/system
+  check "a missing micromamba is named" refuses_without "micromamba is missing" /usr/local/bin/micromamba
+  check "a port that is taken is refused" refuses_beside "port 80 is taken by socat" \
+    "systemd-run --unit web socat TCP-LISTEN:80,bind=$MACHINE_IP,fork SYSTEM:true; until ss -Hltn 'sport = 80' | grep -q .; do sleep 0.1; done" "systemctl stop web"
+  check "a development cluster is refused" refuses_beside "a development cluster is on this machine" "ip netns add mandala" "ip netns del mandala"
+  check "values that the chart rejects are refused" refuses_beside "the chart rejects the values" "mkdir /etc/mandala; echo 'unknown: 1' >/etc/mandala/values.yaml" "rm -r /etc/mandala"
+  check "a malformed email is refused" machine_refuses "is not an email address" "${UP[@]:0:5}" --email admin
+  check "a domain without records is refused" machine_refuses "does not resolve" "${UP[@]:0:3}" --domain nowhere.test --email admin@example.com
+  check "a domain of another machine is refused" machine_refuses "resolves to $INTERNET_IP" "${UP[@]:0:3}" --domain elsewhere.test --email admin@example.com
+  require "none of them changed anything" is_unchanged
+}
+
+installs() {
+  require "it installs, and explains a port that the authority cannot reach" explains_a_closed_port
+  require "a second run needs no options and gets the certificates" mandala server up
+  check "its status is healthy" eventually is_healthy
+}
+
+serves() {
+  require "a tenant pushes an agent over HTTPS" push_agent
+  require "the agent has a certificate, and sees the visitor's address" eventually answers
+  check "HTTP is redirected" redirects
+  check "a custom domain gets a certificate" add_custom_domain
+  check "only ports 80 and 443 are open" has_only_two_ports
+  check "the cluster reaches public URLs, and no other port of the machine" keeps_pods_from_the_machine
+  check "the node resolves names, to pull images" node_resolves_names
+  check "nothing of development is on" has_no_shortcuts
+  check "mandala down refuses" machine_refuses "this machine is a server" mandala down
+  check "mandala up refuses" machine_refuses "this machine is a server" mandala up
+  check "the test of the lifecycle refuses" machine_refuses "this machine is a server" /root/first/tests/cluster/test-lifecycle.sh
+  check "a killed program and flushed firewall rules come back" mends_itself
+}
+
+lasts() {
+  require "the machine reboots, without the unpacked package" reboot_machine
+  require "agent, certificate and balance are the same" is_as_before
+  check "a newer package upgrades it, with the provider's values" upgrade
+  check "agent, certificate and balance are still the same" is_as_before
+  check "usage is charged" eventually is_metered
+  check "a backup is made" eventually back_up
+  check "removal needs a confirmation" machine_refuses "confirm it with --yes" mandala server down
+  check "the server is removed" mandala server down --yes
+  check "which leaves nothing" is_unchanged
+}
+
+[ "${BASH_SOURCE[0]}" = "$0" ] || return 0 # sourced, to repeat single steps
+[ "$(id -u)" = 0 ] || die "this test needs root: run it with sudo"
+ls "$CHECKOUT"/target/dist/mandala-[0-9]*-linux-x64.tar >/dev/null 2>&1 || die "there is no package: run ./mandala package"
+"$HERE/programs.sh" pebble
+work=$(mktemp -d "$CHECKOUT/target/server-XXXXXX"); trap remove_machine EXIT
+require "a bare machine is made" make_machine
+require "it gets the package, DNS and an ACME server" prepare
+require "it boots" boot
+refuses_bad_input
+installs
+serves
+lasts
+end_checks

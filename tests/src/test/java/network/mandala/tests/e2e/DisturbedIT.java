@@ -1,0 +1,355 @@
+package network.mandala.tests.e2e;
+
+import static network.mandala.tests.e2e.CommandLine.mandala;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import network.mandala.crds.project.Project;
+import network.mandala.crds.project.ProjectStatus;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** Whatever dies or is away for a while: the end state is the one that was asked for. */
+@Isolated("it kills what all tests need")
+class DisturbedIT {
+
+  @RegisterExtension static final TestProject PROJECT = new TestProject("disturbed");
+
+  @TempDir private Path folder;
+
+  @BeforeEach
+  @AfterEach
+  void leaveTheClusterWhole() {
+    TestCluster.client()
+        .apps()
+        .deployments()
+        .inNamespace(TestCluster.SYSTEM)
+        .withName("mandala-registry")
+        .scale(1);
+    TestCluster.awaitDeployment("mandala-registry");
+    TestCluster.replaceKilledOperators();
+    TestCluster.awaitDeployment("mandala-operator");
+  }
+
+  @Test
+  void theOperatorIsKilledInTheMiddleOfABuild() {
+    var url = pushWithoutWaiting("build", "built all the same");
+    awaitJob("build");
+
+    TestCluster.killOperator();
+
+    assertThat(awaitRunning("build")).isEqualTo(url);
+    Web.awaitWords(url, "built all the same");
+    assertThat(PROJECT.agent("build").get().getStatus().releases()).hasSize(1);
+    assertThat(jobs("build")).as("it was built once").hasSizeLessThanOrEqualTo(1);
+  }
+
+  @Test
+  void theOperatorIsKilledInTheMiddleOfARollout() {
+    var url = pushWithoutWaiting("rollout", "first");
+    awaitRunning("rollout");
+    var calm = kinds("rollout");
+    pushWithoutWaiting("rollout", "second");
+    TestCluster.await().until(() -> pods("rollout") > 1);
+
+    TestCluster.killOperator();
+
+    Web.awaitWords(url, "second");
+    awaitRunning("rollout");
+    TestCluster.await().untilAsserted(() -> assertThat(kinds("rollout")).isEqualTo(calm));
+    assertThat(PROJECT.agent("rollout").get().getStatus().releases()).hasSize(2);
+    assertThat(mandala("ledger", "audit").ok()).contains("the ledger is consistent");
+  }
+
+  @Test
+  void aRestartedOperatorWritesNothing() throws InterruptedException {
+    pushWithoutWaiting("still", "still here");
+    awaitRunning("still");
+    TestCluster.await().until(() -> jobs("still").stream().allMatch(DisturbedIT::isOver));
+    var last = new AtomicReference<Map<String, String>>();
+    var before =
+        TestCluster.await()
+            .alias("the cluster's controllers have finished")
+            .pollInterval(Duration.ofSeconds(3))
+            .until(DisturbedIT::versions, now -> now.equals(last.getAndSet(now)));
+
+    TestCluster.killOperator();
+    TestCluster.awaitDeployment("mandala-operator");
+    Thread.sleep(Duration.ofSeconds(15)); // nothing is to happen: there is no event to wait for
+
+    var written = versions();
+    before.keySet().forEach(object -> written.putIfAbsent(object, "is gone"));
+    written.entrySet().removeAll(before.entrySet());
+    assertThat(written).isEmpty();
+  }
+
+  @Test
+  void withoutAnyOperatorReplicaAgentsAnswerAndCanBeWrittenAndDeleted() {
+    var spec =
+        """
+    source: {image: 10.43.0.20:5000/mandala/node:1}
+    command: [node, -e, "require('http').createServer((q, a) => a.end('alone')).listen(8080)"]
+    """;
+    PROJECT.apply("alone", spec);
+    var url = awaitRunning("alone");
+    Web.awaitWords(url, "alone");
+    var operator =
+        TestCluster.client()
+            .apps()
+            .deployments()
+            .inNamespace(TestCluster.SYSTEM)
+            .withName("mandala-operator");
+    int replicas = operator.get().getSpec().getReplicas();
+
+    try {
+      TestCluster.killOperator();
+      operator.scale(0);
+      TestCluster.await().until(() -> TestCluster.operatorPods().isEmpty());
+
+      assertThat(Web.get(url).body()).isEqualTo("alone");
+      PROJECT.apply("unchecked", spec + "resources: {cpu: 64}");
+      PROJECT
+          .agent("alone")
+          .subresource("status")
+          .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"status\": {\"replicas\": 7}}");
+      PROJECT.agent("alone").delete();
+    } finally {
+      operator.scale(replicas);
+    }
+
+    assertThat(PROJECT.awaitReason("unchecked", "Ready", "QuotaExceeded").getMessage())
+        .startsWith("spec.resources.cpu: Needs 64 CPU");
+    PROJECT.agent("unchecked").delete();
+    TestCluster.await()
+        .until(
+            () -> PROJECT.agent("alone").get() == null && PROJECT.agent("unchecked").get() == null);
+  }
+
+  @Test
+  void theRegistryIsDownForAWhile() {
+    var artifact = Registry.push(PROJECT, "patient", Sources.answering(folder, "worth the wait"));
+    var registry =
+        TestCluster.client()
+            .apps()
+            .deployments()
+            .inNamespace(TestCluster.SYSTEM)
+            .withName("mandala-registry");
+    registry.scale(0);
+    TestCluster.await()
+        .until(
+            () ->
+                registry.get().getStatus().getReplicas() == null
+                    || registry.get().getStatus().getReplicas() == 0);
+
+    PROJECT.apply("patient", "source: {artifact: '" + artifact + "'}\nruntime: node");
+    var told =
+        TestCluster.await()
+            .until(
+                () -> PROJECT.condition("patient", "Ready"),
+                condition ->
+                    condition != null && condition.getReason().equals("RegistryUnavailable"));
+    registry.scale(1);
+
+    assertThat(told.getMessage()).contains("Registry").contains("is tried again");
+    Web.awaitWords(awaitRunning("patient"), "worth the wait");
+  }
+
+  @Test
+  void theApiServerIsDownForAWhile() throws InterruptedException {
+    var apiServer = Processes.ofLocalCluster("kube-apiserver");
+    assumeTrue(apiServer.isPresent(), "only the local cluster's API server is ours to kill");
+    var url = pushWithoutWaiting("offline", "before");
+    awaitRunning("offline");
+    Web.awaitWords(url, "before");
+    pushWithoutWaiting("offline", "after");
+
+    apiServer.get().destroyForcibly();
+    Thread.sleep(Duration.ofSeconds(10)); // long enough for every watch to break
+    assertThat(Web.get(url).statusCode()).as("agents serve meanwhile").isEqualTo(200);
+    startAgain();
+
+    awaitRunning("offline");
+    Web.awaitWords(url, "after");
+  }
+
+  @Test
+  void aProjectIsDeletedWhileABuildRuns() {
+    var name = PROJECT.name() + "-x";
+    mandala("project", "create", name).ok();
+    mandala(
+            "agent",
+            "push",
+            Sources.answering(folder, "never").toString(),
+            "--project",
+            name,
+            "--name",
+            "late",
+            "--wait=false")
+        .ok();
+    TestCluster.await()
+        .until(
+            () ->
+                !TestCluster.client()
+                    .batch()
+                    .v1()
+                    .jobs()
+                    .inNamespace("mandala-project-" + name)
+                    .list()
+                    .getItems()
+                    .isEmpty());
+
+    mandala("project", "delete", name).ok();
+
+    assertThat(TestCluster.client().namespaces().withName("mandala-project-" + name).get())
+        .isNull();
+    assertThat(TestCluster.client().resources(Project.class).withName(name).get()).isNull();
+  }
+
+  private static void startAgain() {
+    CommandLine.run("bash", CommandLine.CHECKOUT.resolve("cluster/start.sh").toString())
+        .ok();
+  }
+
+  /** Returns the URL at which it will answer. */
+  private String pushWithoutWaiting(String agent, String words) {
+    mandala(
+            "agent",
+            "push",
+            Sources.answering(folder.resolve(agent), words).toString(),
+            "--project",
+            PROJECT.name(),
+            "--name",
+            agent,
+            "--wait=false")
+        .ok();
+    return TestCluster.await()
+        .until(
+            () -> PROJECT.agent(agent).get(),
+            found -> found.getStatus() != null && found.getStatus().url() != null)
+        .getStatus()
+        .url();
+  }
+
+  /** Returns the URL. */
+  private static String awaitRunning(String agent) {
+    var resource = PROJECT.agent(agent);
+    return TestCluster.await()
+        .alias(agent + " runs what it was asked for")
+        .until(
+            resource::get,
+            found ->
+                found.getStatus() != null
+                    && found
+                        .getMetadata()
+                        .getGeneration()
+                        .equals(found.getStatus().observedGeneration())
+                    && found.getStatus().conditions().stream()
+                        .allMatch(condition -> condition.getStatus().equals("True")))
+        .getStatus()
+        .url();
+  }
+
+  private static void awaitJob(String agent) {
+    TestCluster.await()
+        .until(
+            () ->
+                jobs(agent).stream()
+                    .anyMatch(
+                        job -> job.getStatus() != null && job.getStatus().getActive() != null));
+  }
+
+  private static List<Job> jobs(String agent) {
+    return TestCluster.client()
+        .batch()
+        .v1()
+        .jobs()
+        .inNamespace(PROJECT.namespace())
+        .withLabel("mandala.network/agent", agent)
+        .list()
+        .getItems();
+  }
+
+  private static boolean isOver(Job job) {
+    return job.getStatus().getCompletionTime() != null;
+  }
+
+  private static int pods(String agent) {
+    return TestCluster.client()
+        .pods()
+        .inNamespace(PROJECT.namespace())
+        .withLabel("mandala.network/agent", agent)
+        .withLabel("mandala.network/component", "agent")
+        .list()
+        .getItems()
+        .size();
+  }
+
+  /** What comes and goes by itself; of a pod that has ended the network forgets when it likes. */
+  private static final Set<String> PASSING =
+      Set.of("Job", "ReplicaSet", "ControllerRevision", "CiliumEndpoint");
+
+  /** How many objects of each kind it has, but those of its releases and builds. */
+  private static Map<String, Long> kinds(String agent) {
+    var kinds = new TreeMap<String, Long>();
+    Remains.of(PROJECT, agent).stream()
+        .map(object -> object.substring(0, object.indexOf('/')))
+        .filter(kind -> !PASSING.contains(kind))
+        .forEach(kind -> kinds.merge(kind, 1L, Long::sum));
+    return kinds;
+  }
+
+  /**
+   * Every object of the project, its own and its agents', with its version. Not pods: of those the
+   * kubelet says what it likes, and the operator may not write them. Of the Project what the ledger
+   * says is left out: its agents are charged all the time.
+   */
+  private static Map<String, String> versions() {
+    var versions = new TreeMap<String, String>();
+    Remains.objects(PROJECT)
+        .filter(object -> !object.getKind().equals("Pod"))
+        .forEach(
+            object ->
+                versions.put(
+                    object.getKind() + "/" + object.getMetadata().getName(), version(object)));
+    var project = TestCluster.client().resources(Project.class).withName(PROJECT.name()).get();
+    var status = project.getStatus();
+    var withoutBalance =
+        new ProjectStatus(
+            status.observedGeneration(),
+            status.projectId(),
+            status.namespace(),
+            status.registry(),
+            null,
+            status.agents(),
+            status.conditions());
+    versions.put("Project", project.getMetadata().getGeneration() + " " + withoutBalance);
+    return versions;
+  }
+
+  private static String version(HasMetadata object) {
+    var writers = object.getMetadata().getManagedFields();
+    var last =
+        writers.stream()
+            .max(Comparator.comparing(ManagedFieldsEntry::getTime))
+            .map(writer -> writer.getManager() + " at " + writer.getTime())
+            .orElse("nobody");
+    return object.getMetadata().getResourceVersion() + " by " + last;
+  }
+}

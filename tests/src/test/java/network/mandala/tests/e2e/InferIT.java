@@ -1,0 +1,89 @@
+package network.mandala.tests.e2e;
+
+import static network.mandala.tests.e2e.CommandLine.mandala;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import network.mandala.crds.runner.Runner;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Who has just installed a cluster asks a model, and sees what it cost. */
+class InferIT {
+  @RegisterExtension static final TinyModel TINY = new TinyModel();
+
+  private static final String MINILM =
+      "https://huggingface.co/Xenova/all-MiniLM-L6-v2/resolve/main/onnx/model_quantized.onnx";
+
+  @Test
+  void aModelAnswersAndTheProjectOfTheCallerPays() throws IOException {
+    long before = newest().path("id").asLong();
+
+    var answer = mandala("infer", "--model", TinyModel.ID, "hello");
+
+    assertThat(answer.ok()).isNotBlank();
+    assertThat(answer.err()).contains("tokens read").contains(" sat").contains("signed by npub1");
+    var entry = newest();
+    assertThat(entry.path("id").asLong()).isGreaterThan(before);
+    assertThat(mandala("ledger", "entries", TinyModel.PAYER, "--kind", "capture").ok())
+        .contains(TinyModel.ID);
+  }
+
+  @Test
+  void aModelThatNobodyServesIsRefusedInWords() {
+    assertThat(mandala("infer", "--model", "nothing", "hello").failed())
+        .contains("model-not-found")
+        .contains("mandala runner list");
+  }
+
+  @Test
+  void aModelOfAHubIsFetchedByTheClusterAndMakesVectors() throws IOException {
+    assumeTrue(
+        CommandLine.run("curl", "--silent", "--fail", "--head", "--max-time", "20", MINILM)
+                .exitCode()
+            == 0,
+        "huggingface.co is not reached from here, so no model is fetched");
+    try {
+      mandala(
+              "runner",
+              "create",
+              "hub-minilm",
+              "--project",
+              TinyModel.PROJECT,
+              "--model-id",
+              "hub-minilm",
+              "--backend",
+              "onnx",
+              "--model",
+              MINILM,
+              "--sha256",
+              "afdb6f1a0e45b715d0bb9b11772f032c399babd23bfc31fed1c170afc848bdb1",
+              "--cpu",
+              "100m",
+              "--memory",
+              "512Mi")
+          .ok();
+
+      var vector =
+          new ObjectMapper().readTree(mandala("infer", "--model", "hub-minilm", "hello").ok());
+
+      assertThat(vector.isArray()).isTrue();
+      assertThat(vector).hasSize(384);
+    } finally {
+      TestCluster.client()
+          .resources(Runner.class)
+          .inNamespace("mandala-project-" + TinyModel.PROJECT)
+          .withName("hub-minilm")
+          .delete();
+    }
+  }
+
+  private static JsonNode newest() throws IOException {
+    return new ObjectMapper()
+        .readTree(mandala("ledger", "entries", TinyModel.PAYER, "--limit", "1", "-o", "json").ok())
+        .path(0);
+  }
+}
