@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import network.mandala.runtime.config.ConfigKey;
+import network.mandala.runtime.config.ConfigReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,6 +18,17 @@ class MarketConfigTest {
 
   /** The chart's tests keep it current. */
   private static final Path FILE = Path.of("src", "test", "resources", "chart", "market.yaml");
+
+  @Test
+  void everyKeyThatWasOfferedIsStillRead() throws IOException {
+    var offered = Files.readAllLines(Path.of("src/test/resources/compatibility/configuration.txt"));
+    var reader = new ConfigReader("", Map.of());
+
+    MarketConfig.read(reader);
+
+    assertThat(offered).isNotEmpty();
+    assertThat(reader.keys()).extracting(ConfigKey::name).containsAll(offered);
+  }
 
   @Test
   void readsWhatTheChartWrites() throws IOException {

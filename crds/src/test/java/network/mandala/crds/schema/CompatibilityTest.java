@@ -6,25 +6,28 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
 
 class CompatibilityTest {
-  /** The schemas of the last release; a release puts them there. */
+  /** The schemas of each release; a release puts them there. */
   private static final Path RELEASED = Path.of("src/test/resources/released");
 
   @ParameterizedTest
   @FieldSource("network.mandala.crds.schema.Crds#KINDS")
-  void objectsOfTheLastReleaseStayValid(Class<? extends CustomResource<?, ?>> kind)
+  void objectsOfEveryReleaseStayValid(Class<? extends CustomResource<?, ?>> kind)
       throws IOException {
     var crd = Crds.generate(kind);
-    Path released = RELEASED.resolve(Crds.fileName(crd));
 
-    var before = (ObjectNode) Crds.YAML.readTree(released.toFile());
-
-    assertThat(Compatibility.breaks(before, SchemaTree.root(crd))).isEmpty();
+    for (var release : List.of("45642b3", "4ab611b0")) {
+      var before =
+          (ObjectNode)
+              Crds.YAML.readTree(RELEASED.resolve(release).resolve(Crds.fileName(crd)).toFile());
+      assertThat(Compatibility.breaks(before, SchemaTree.root(crd))).as(release).isEmpty();
+    }
   }
 
   @ParameterizedTest

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ChartIT {
 
-  private static final Path OLDEST_VALUES = Path.of("src/test/resources/compatibility/values.yaml");
+  private static final Path RELEASED = Path.of("src/test/resources/compatibility");
 
   /** A provider's least, the local cluster's, and everything that can be switched on. */
   enum Installation {
@@ -159,12 +159,18 @@ class ChartIT {
             + "billing.prometheus.url=http://p.example,build.dockerfile.enabled=true,"
             + "metrics.serviceMonitor.enabled=true,backup.schedule=@daily"
       })
-  void isUpgradedWithTheReusedValuesOfTheOldestChart(String set, @TempDir Path folder)
+  void isUpgradedWithTheReusedValuesOfEveryRelease(String set, @TempDir Path folder)
       throws Exception {
-    var chart = folder.resolve("mandala");
+    for (var release : List.of("45642b3", "4ab611b0")) {
+      assertRendersWith(
+          RELEASED.resolve("values-" + release + ".yaml"), set, folder.resolve(release));
+    }
+  }
+
+  private static void assertRendersWith(Path values, String set, Path chart) throws Exception {
     try (var files = Files.walk(Helm.CHART)) {
       for (var file : files.toList()) {
-        var source = file.endsWith("values.yaml") ? OLDEST_VALUES : file;
+        var source = file.endsWith("values.yaml") ? values : file;
         Files.copy(source, chart.resolve(Helm.CHART.relativize(file)));
       }
     }
