@@ -12,9 +12,13 @@ final class SporeProfile {
 
   private SporeProfile() {}
 
-  /** Empty if the profile is not installed. An empty name means the default profile. */
+  /**
+   * Empty if the profile is not installed. No name means the default profile, and so does the name
+   * in Mycelium's examples, unless the provider has mapped it.
+   */
   static Optional<String> find(String named, Map<String, String> profiles) {
-    return named.isEmpty() ? Optional.of("") : Optional.ofNullable(profiles.get(named));
+    boolean isDefault = named.isEmpty() || (named.equals("demo") && !profiles.containsKey(named));
+    return isDefault ? Optional.of("") : Optional.ofNullable(profiles.get(named));
   }
 
   static void apply(String profile, ContainerBuilder container) {

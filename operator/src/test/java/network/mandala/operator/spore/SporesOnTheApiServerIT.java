@@ -268,10 +268,10 @@ class SporesOnTheApiServerIT {
         "cpu_milli 1001");
     refuse(
         publisher.pack(
-            "{\"name\": \"bad\", \"command\": \"x\", \"security\": {\"lsm_profile\": \"demo\"}}",
+            "{\"name\": \"bad\", \"command\": \"x\", \"security\": {\"lsm_profile\": \"strict\"}}",
             FIRST),
         SporeReason.PROFILE_UNSUPPORTED,
-        "profile demo");
+        "profile strict");
     tenant.apply("bad", "bundle: {digest: %s}".formatted("0".repeat(64)));
     assertThat(tenant.awaitReason("bad", SporeReason.BUNDLE_NOT_FOUND)).contains("0".repeat(64));
     tenant.apply(
