@@ -460,6 +460,19 @@
         </exclusions>
       </dependency>
       <dependency>
+        <groupId>io.javaoperatorsdk</groupId>
+        <artifactId>operator-framework-junit-5</artifactId>
+        <version>${josdk.version}</version>
+        <scope>test</scope>
+        <exclusions>
+          <exclusion>
+            <!-- The JDK's own HTTP client is used. -->
+            <groupId>io.fabric8</groupId>
+            <artifactId>kubernetes-httpclient-vertx</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-registry-prometheus</artifactId>
         <version>${micrometer.version}</version>

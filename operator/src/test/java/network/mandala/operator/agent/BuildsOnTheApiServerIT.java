@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -16,35 +15,35 @@ import network.mandala.crds.project.Quota;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.operator.reconcile.Conditions;
 import network.mandala.operator.reconcile.Labels;
-import network.mandala.operator.testing.TestOperator;
-import network.mandala.operator.testing.Writes;
+import network.mandala.operator.testing.AgentControllers;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
 class BuildsOnTheApiServerIT {
 
-  @RegisterExtension static final ApiServer api = ApiServer.sharedWithControllers();
+  @Order(0)
+  @RegisterExtension
+  static final ApiServer api = ApiServer.sharedWithControllers();
 
   private static final Duration SOON = Duration.ofSeconds(40);
   private static final String IMAGE = "127.0.0.1:1/builds/app@sha256:" + "b".repeat(64);
 
-  @TempDir private static Path folder;
-  private static TestOperator operator;
+  @RegisterExtension
+  static final AgentControllers controllers = new AgentControllers(api, Map.of());
+
   private static Tenant tenant;
 
   @BeforeAll
   static void start() {
-    operator = TestOperator.start(api, folder, Map.of(), Writes.unlimited());
     tenant = Tenant.withProject(api.client(), "builds");
   }
 
   @AfterAll
   static void stop() {
     tenant.leave();
-    operator.close();
   }
 
   @Test

@@ -6,43 +6,39 @@ import static org.awaitility.Awaitility.await;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.operator.reconcile.Labels;
-import network.mandala.operator.testing.TestOperator;
-import network.mandala.operator.testing.Writes;
+import network.mandala.operator.testing.AgentControllers;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Builds of Dockerfiles, in the namespace for builds of their project. */
 class DockerfilesOnTheApiServerIT {
 
-  @RegisterExtension static final ApiServer api = ApiServer.sharedWithControllers();
+  @Order(0)
+  @RegisterExtension
+  static final ApiServer api = ApiServer.sharedWithControllers();
 
   private static final Duration SOON = Duration.ofSeconds(40);
   private static final String BUILDS = "mandala-build-dockerfiles";
   private static final String IMAGE = "127.0.0.1:1/dockerfiles/app@sha256:" + "b".repeat(64);
 
-  @TempDir private static Path folder;
-  private static TestOperator operator;
+  @RegisterExtension
+  static final AgentControllers controllers =
+      new AgentControllers(api, Map.of("MANDALA_CONFIG_BUILD_DOCKERFILE_ENABLED", "true"));
+
   private static Tenant tenant;
   private static FakeKubelet kubelet;
 
   @BeforeAll
   static void start() {
-    operator =
-        TestOperator.start(
-            api,
-            folder,
-            Map.of("MANDALA_CONFIG_BUILD_DOCKERFILE_ENABLED", "true"),
-            Writes.unlimited());
     tenant = Tenant.withProject(api.client(), "dockerfiles");
     kubelet = new FakeKubelet(api.client(), BUILDS);
   }
@@ -50,7 +46,6 @@ class DockerfilesOnTheApiServerIT {
   @AfterAll
   static void stop() {
     tenant.leave();
-    operator.close();
   }
 
   @Test

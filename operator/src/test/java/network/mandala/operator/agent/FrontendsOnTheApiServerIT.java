@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.apps.Deployment;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -13,39 +12,35 @@ import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.operator.agent.observed.LiveDeployment;
 import network.mandala.operator.reconcile.Labels;
-import network.mandala.operator.testing.TestOperator;
-import network.mandala.operator.testing.Writes;
+import network.mandala.operator.testing.AgentControllers;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
 class FrontendsOnTheApiServerIT {
 
-  @RegisterExtension static final ApiServer api = ApiServer.sharedWithControllers();
+  @Order(0)
+  @RegisterExtension
+  static final ApiServer api = ApiServer.sharedWithControllers();
 
   private static final Duration SOON = Duration.ofSeconds(40);
 
-  @TempDir private static Path folder;
-  private static TestOperator operator;
+  @RegisterExtension
+  static final AgentControllers controllers =
+      new AgentControllers(api, Map.of("MANDALA_CONFIG_RECONCILE_ROLLOUT_TIMEOUT", "5s"));
+
   private static Tenant tenant;
 
   @BeforeAll
   static void start() {
-    operator =
-        TestOperator.start(
-            api,
-            folder,
-            Map.of("MANDALA_CONFIG_RECONCILE_ROLLOUT_TIMEOUT", "5s"),
-            Writes.unlimited());
     tenant = Tenant.withProject(api.client(), "fronts");
   }
 
   @AfterAll
   static void stop() {
     tenant.leave();
-    operator.close();
   }
 
   @Test

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.ResourceQuota;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import network.mandala.crds.agent.AgentCondition;
@@ -16,40 +15,36 @@ import network.mandala.crds.project.ProjectSpec;
 import network.mandala.crds.project.Quota;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.operator.reconcile.Labels;
-import network.mandala.operator.testing.TestOperator;
-import network.mandala.operator.testing.Writes;
+import network.mandala.operator.testing.AgentControllers;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Stalled rollouts, with a short timeout. */
 class RolloutsOnTheApiServerIT {
 
-  @RegisterExtension static final ApiServer api = ApiServer.sharedWithControllers();
+  @Order(0)
+  @RegisterExtension
+  static final ApiServer api = ApiServer.sharedWithControllers();
 
   private static final Duration SOON = Duration.ofSeconds(60);
 
-  @TempDir private static Path folder;
-  private static TestOperator operator;
+  @RegisterExtension
+  static final AgentControllers controllers =
+      new AgentControllers(api, Map.of("MANDALA_CONFIG_RECONCILE_ROLLOUT_TIMEOUT", "3s"));
+
   private static Tenant tenant;
 
   @BeforeAll
   static void start() {
-    operator =
-        TestOperator.start(
-            api,
-            folder,
-            Map.of("MANDALA_CONFIG_RECONCILE_ROLLOUT_TIMEOUT", "3s"),
-            Writes.unlimited());
     tenant = Tenant.withProject(api.client(), "rollouts");
   }
 
   @AfterAll
   static void stop() {
     tenant.leave();
-    operator.close();
   }
 
   @Test

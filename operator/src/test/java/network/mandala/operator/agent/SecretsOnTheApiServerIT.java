@@ -5,42 +5,41 @@ import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import network.mandala.crds.agent.SecretLabels;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.operator.agent.release.AgentSecrets;
 import network.mandala.operator.reconcile.Labels;
-import network.mandala.operator.testing.TestOperator;
-import network.mandala.operator.testing.Writes;
+import network.mandala.operator.testing.AgentControllers;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Secrets that clients made for variables of agents. */
 class SecretsOnTheApiServerIT {
 
-  @RegisterExtension static final ApiServer api = ApiServer.sharedWithControllers();
+  @Order(0)
+  @RegisterExtension
+  static final ApiServer api = ApiServer.sharedWithControllers();
 
   private static final Duration SOON = Duration.ofSeconds(40);
 
-  @TempDir private static Path folder;
-  private static TestOperator operator;
+  @RegisterExtension
+  static final AgentControllers controllers = new AgentControllers(api, Map.of());
+
   private static Tenant tenant;
 
   @BeforeAll
   static void start() {
-    operator = TestOperator.start(api, folder, Map.of(), Writes.unlimited());
     tenant = Tenant.withProject(api.client(), "secrets");
   }
 
   @AfterAll
   static void stop() {
     tenant.leave();
-    operator.close();
   }
 
   @Test
