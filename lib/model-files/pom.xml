@@ -12,6 +12,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-http</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.code-intelligence</groupId>
       <artifactId>jazzer-junit</artifactId>
     </dependency>

@@ -13,10 +13,10 @@ import network.mandala.crds.runner.JobType;
 import network.mandala.model.InvalidModel;
 import network.mandala.model.ModelFile;
 import network.mandala.model.OnnxFile;
-import network.mandala.registry.Digest;
 import network.mandala.registry.RegistryClient;
 import network.mandala.registry.RegistryFault;
 import network.mandala.registry.artifact.ModelLayer;
+import network.mandala.registry.artifact.ModelParts;
 import network.mandala.registry.artifact.ModelStore;
 import network.mandala.registry.download.DownloadFault;
 import network.mandala.registry.download.ModelDownload;
@@ -63,19 +63,36 @@ public final class Models {
 
   /** As above, of a model of the web, which goes through this machine. */
   Pushed push(WebModel model, String project, String name) {
+    var named = Path.of(model.file().modelName());
+    var backend = model.file().isOnnx() ? Backend.ONNX : Backend.LLAMA_CPP;
+    return pushDownloaded(
+        (web, folder) -> new ModelFiles(backend, named, model.download(web, folder, console)),
+        project,
+        name);
+  }
+
+  /** As above, of a model of the hub. */
+  public Pushed push(HubModel model, String project, String name) {
+    return pushDownloaded(
+        (web, folder) ->
+            new ModelFiles(
+                Backend.LLAMA_CPP,
+                Path.of(model.name()),
+                ModelParts.ofGguf(model.download(web, folder, console))),
+        project,
+        name);
+  }
+
+  /** Writes a model into a temporary folder. */
+  private interface Source {
+    ModelFiles download(ModelDownload web, Path folder) throws IOException;
+  }
+
+  private Pushed pushDownloaded(Source source, String project, String name) {
     try {
       var folder = Files.createTempDirectory("mandala-model-");
       try (var web = new ModelDownload(System.getenv())) {
-        var files =
-            web.fetch(
-                model.file(),
-                new Digest("sha256:" + model.sha256()),
-                folder,
-                Long.MAX_VALUE,
-                TransferProgress.downloading(console));
-        var named = Path.of(model.file().modelName());
-        var backend = model.file().isOnnx() ? Backend.ONNX : Backend.LLAMA_CPP;
-        return push(new ModelFiles(backend, named, files), project, name);
+        return push(source.download(web, folder), project, name);
       } finally {
         delete(folder);
       }

@@ -26,7 +26,8 @@ final class PushCommand implements Runnable {
       paramLabel = "FILE",
       description =
           "A GGUF file (text generation), an ONNX file (embeddings or classification), a "
-              + "folder with one of them, or the https:// address of such a file.")
+              + "folder with one of them, the https:// address of such a file, or "
+              + "hf://OWNER/NAME of a chat model on Hugging Face.")
   private String file;
 
   @Parameters(
@@ -56,12 +57,17 @@ final class PushCommand implements Runnable {
   public void run() {
     var console = output.console();
     try (var client = kubeconfig.client()) {
-      var models = new Models(client, console);
-      var pushed =
-          WebModel.isMeantBy(file)
-              ? models.push(WebModel.find(file, sha256), project.name(), name)
-              : models.push(ModelFiles.find(Path.of(file), tokenizer), project.name(), name);
+      var pushed = push(new Models(client, console));
       console.answer(pushed::source, pushed);
     }
+  }
+
+  private Models.Pushed push(Models models) {
+    if (HubModel.isMeantBy(file)) {
+      return models.push(HubModel.parse(file, sha256), project.name(), name);
+    }
+    return WebModel.isMeantBy(file)
+        ? models.push(WebModel.find(file, sha256), project.name(), name)
+        : models.push(ModelFiles.find(Path.of(file), tokenizer), project.name(), name);
   }
 }

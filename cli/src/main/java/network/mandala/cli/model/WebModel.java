@@ -1,7 +1,12 @@
 package network.mandala.cli.model;
 
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.SequencedMap;
+import network.mandala.cli.agent.TransferProgress;
+import network.mandala.cli.console.Console;
 import network.mandala.cli.console.Failure;
+import network.mandala.registry.Digest;
 import network.mandala.registry.download.DownloadFault;
 import network.mandala.registry.download.ModelDownload;
 import network.mandala.registry.download.WebFile;
@@ -32,6 +37,17 @@ public record WebModel(WebFile file, String sha256) {
               .formatted(address.replaceFirst("\\?.*", ""), e.getMessage()),
           e);
     }
+  }
+
+  /** Writes its files into a folder; the model itself is the first. */
+  SequencedMap<String, Path> download(ModelDownload web, Path folder, Console console)
+      throws IOException {
+    return web.fetch(
+        file,
+        new Digest("sha256:" + sha256),
+        folder,
+        Long.MAX_VALUE,
+        TransferProgress.downloading(console));
   }
 
   private static String require(String sha256) {

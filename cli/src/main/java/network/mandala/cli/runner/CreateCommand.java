@@ -8,6 +8,7 @@ import network.mandala.cli.console.CpuConverter;
 import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.SizeConverter;
 import network.mandala.cli.console.TimeoutOption;
+import network.mandala.cli.model.HubModel;
 import network.mandala.cli.model.Models;
 import network.mandala.cli.project.ProjectOption;
 import network.mandala.cli.project.Projects;
@@ -44,7 +45,8 @@ final class CreateCommand implements Runnable {
       names = "--model",
       paramLabel = "FILE|ADDRESS",
       description =
-          "A GGUF or ONNX file, or its folder; https://... of such a file; one that was pushed:"
+          "A GGUF or ONNX file, or its folder; https://... of such a file;"
+              + " hf://OWNER/NAME of a chat model on Hugging Face; one that was pushed:"
               + " oci:///..., as mandala model push prints it; or one in a PersistentVolumeClaim of"
               + " the project: pvc://CLAIM/FOLDER/FILE.")
   private String model;
@@ -129,12 +131,17 @@ final class CreateCommand implements Runnable {
     }
   }
 
+  private ServedModel served(Models models) {
+    if (model != null && HubModel.isMeantBy(model)) {
+      return ServedModel.of(models.push(HubModel.parse(model, sha256), project.name(), name));
+    }
+    return model == null || model.contains("://")
+        ? ServedModel.at(model, sha256)
+        : ServedModel.of(models.push(Path.of(model), project.name(), name));
+  }
+
   private RequestedRunner requested(KubernetesClient client, Console console) {
-    var served =
-        model == null || model.contains("://")
-            ? ServedModel.at(model, sha256)
-            : ServedModel.of(
-                new Models(client, console).push(Path.of(model), project.name(), name));
+    var served = served(new Models(client, console));
     return new RequestedRunner(
         backend == null ? served.backend() : backend,
         modelId,

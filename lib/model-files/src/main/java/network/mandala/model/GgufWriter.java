@@ -1,5 +1,6 @@
 package network.mandala.model;
 
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -7,17 +8,22 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 
-/** Builds a small GGUF version 3 file in memory. */
+/** Writes a GGUF version 3 file. Only its header and one row of a tensor are in memory. */
 final class GgufWriter {
   private static final int ALIGNMENT = 32;
 
   private final ByteArrayOutputStream metadata = new ByteArrayOutputStream();
   private final ByteArrayOutputStream tensors = new ByteArrayOutputStream();
-  private final ByteArrayOutputStream data = new ByteArrayOutputStream();
+  private final List<Rows> data = new ArrayList<>();
   private long entries;
-  private long tensorCount;
+  private long dataBytes;
+
+  /** The encoded rows of a tensor, and the zero bytes before them. */
+  private record Rows(int padding, int count, IntFunction<byte[]> row) {}
 
   GgufWriter put(String key, String value) {
     key(key, ValueType.STRING);
@@ -70,21 +76,20 @@ final class GgufWriter {
 
   /** Adds an unquantized vector. */
   GgufWriter vector(String name, float[] values) {
-    tensor(name, TensorType.F32, values.length);
-    for (float value : values) {
-      int32(data, Float.floatToIntBits(value));
-    }
+    var bytes = buffer(values.length * Float.BYTES);
+    bytes.asFloatBuffer().put(values);
+    tensor(name, TensorType.F32, _ -> bytes.array(), values.length);
     return this;
   }
 
   /** Adds a matrix with 8-bit quantization. The row length must be a multiple of 32. */
   GgufWriter matrix(String name, float[][] rows) {
-    tensor(name, TensorType.Q8_0, rows[0].length, rows.length);
-    for (var row : rows) {
-      for (int at = 0; at < row.length; at += TensorType.Q8_0.block) {
-        quantize(row, at);
-      }
-    }
+    return matrix(name, rows.length, index -> rows[index]);
+  }
+
+  /** The same with rows that are read when the file is written. */
+  GgufWriter matrix(String name, int rows, IntFunction<float[]> row) {
+    tensor(name, TensorType.Q8_0, index -> quantize(row.apply(index)), row.apply(0).length, rows);
     return this;
   }
 
@@ -92,42 +97,55 @@ final class GgufWriter {
     var head = new ByteArrayOutputStream();
     head.writeBytes("GGUF".getBytes(StandardCharsets.US_ASCII));
     int32(head, 3);
-    int64(head, tensorCount);
+    int64(head, data.size());
     int64(head, entries);
     head.writeBytes(metadata.toByteArray());
     head.writeBytes(tensors.toByteArray());
     pad(head);
-    try (var out = Files.newOutputStream(file)) {
+    try (var out = new BufferedOutputStream(Files.newOutputStream(file), 1 << 20)) {
       head.writeTo(out);
-      data.writeTo(out);
+      for (var rows : data) {
+        out.write(new byte[rows.padding()]);
+        for (int index = 0; index < rows.count(); index++) {
+          out.write(rows.row().apply(index));
+        }
+      }
     }
   }
 
+  private static byte[] quantize(float[] row) {
+    var out = buffer(row.length + row.length / TensorType.Q8_0.block * Short.BYTES);
+    for (int at = 0; at < row.length; at += TensorType.Q8_0.block) {
+      quantize(row, at, out);
+    }
+    return out.array();
+  }
+
   /** Writes one block: a scale, then 32 integers from -127 to 127. */
-  private void quantize(float[] row, int from) {
+  private static void quantize(float[] row, int from, ByteBuffer out) {
     float max = 0;
     for (int i = from; i < from + TensorType.Q8_0.block; i++) {
       max = Math.max(max, Math.abs(row[i]));
     }
     float scale = max / 127;
-    short half = Float.floatToFloat16(scale);
-    data.write(half);
-    data.write(half >> 8);
+    out.putShort(Float.floatToFloat16(scale));
     for (int i = from; i < from + TensorType.Q8_0.block; i++) {
-      data.write(scale == 0 ? 0 : Math.round(row[i] / scale));
+      out.put((byte) (scale == 0 ? 0 : Math.round(row[i] / scale)));
     }
   }
 
-  private void tensor(String name, TensorType type, int... shape) {
-    pad(data);
+  private void tensor(String name, TensorType type, IntFunction<byte[]> row, int... shape) {
+    int padding = Math.floorMod(-dataBytes, ALIGNMENT);
+    int count = shape.length == 1 ? 1 : shape[1];
     string(tensors, name);
     int32(tensors, shape.length);
     for (int length : shape) {
       int64(tensors, length);
     }
     int32(tensors, type.id);
-    int64(tensors, data.size());
-    tensorCount++;
+    int64(tensors, dataBytes + padding);
+    data.add(new Rows(padding, count, row));
+    dataBytes += padding + (long) count * row.apply(0).length;
   }
 
   private void key(String key, ValueType type) {

@@ -82,11 +82,16 @@ public final class ModelDownload implements AutoCloseable {
         : ModelParts.ofGguf(file);
   }
 
-  private Optional<Path> beside(WebFile other, Path folder) throws IOException {
+  /** Downloads a tokenizer, configuration or list of files into a new file of the folder. */
+  public Path fetchMetadata(WebFile metadata, Path folder) throws IOException {
     var file = Files.createTempFile(folder, "beside-", "");
+    Download.run(http, pause, metadata, file, MOST_BYTES_BESIDE, Progress.SILENT);
+    return file;
+  }
+
+  private Optional<Path> beside(WebFile other, Path folder) throws IOException {
     try {
-      Download.run(http, pause, other, file, MOST_BYTES_BESIDE, Progress.SILENT);
-      return Optional.of(file);
+      return Optional.of(fetchMetadata(other, folder));
     } catch (DownloadFault fault) {
       if (fault.kind() == Kind.NOT_FOUND) {
         return Optional.empty();
