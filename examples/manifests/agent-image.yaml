@@ -1,7 +1,10 @@
 # An agent from an existing image: any HTTP server that runs without root.
+# On a local cluster that cannot reach Docker Hub, change the image to 10.43.0.20:5000/mandala/node:22.
 #
-#   kubectl apply -f examples/manifests/project.yaml -f examples/manifests/agent-image.yaml
-#   kubectl get agents -n mandala-project-shop
+#   kubectl apply -f examples/manifests/project.yaml
+#   kubectl wait --for=condition=Ready project/shop
+#   kubectl apply -f examples/manifests/agent-image.yaml
+#   kubectl wait --for=condition=Ready agent/greeter -n mandala-project-shop --timeout 5m
 apiVersion: mandala.network/v1alpha1
 kind: Agent
 metadata:

@@ -1,7 +1,8 @@
-# A project and its agent in one file:
+# A project and its agent in one file.
+# On a local cluster that cannot reach Docker Hub, change the image to 10.43.0.20:5000/mandala/node:22.
 #
 #   kubectl apply -f examples/manifests/project-with-agent.yaml
-#   kubectl wait --for=condition=Ready agent/stall -n mandala-project-market
+#   kubectl wait --for=condition=Ready agent/stall -n mandala-project-market --timeout 5m
 apiVersion: v1
 kind: Namespace # first, because the Agent's namespace must exist
 metadata:
@@ -22,6 +23,7 @@ metadata:
   namespace: mandala-project-market
 spec:
   source:
-    image: 10.43.0.20:5000/mandala/node:1 # the local cluster's Node.js; see agent-image.yaml for a public image
+    image: docker.io/library/node:22-slim
+  runAsUser: 1000 # this image would run as root
   command: [node, -e]
   args: ["require('http').createServer((request, response) => response.end('open')).listen(process.env.PORT)"]

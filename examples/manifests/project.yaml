@@ -10,10 +10,10 @@ metadata:
 spec:
   displayName: The corner shop
   quota: # totals, including builds
-    cpu: "2"
-    memory: 4Gi
+    cpu: "4"
+    memory: 8Gi
     storage: 10Gi
-    pods: 10
+    pods: 20
   isolation:
     podSecurity: restricted # no root, privileges or host access; baseline allows root
     egress: internet # none: its agents reach each other and DNS only

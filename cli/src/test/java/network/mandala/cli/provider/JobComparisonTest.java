@@ -28,9 +28,9 @@ class JobComparisonTest {
     var all =
         List.of(
             provider(1, "other", 1, 0),
-            provider(2, "some", 0, 5),
-            provider(3, "some", 400_000, 0),
-            provider(4, "some", 100_000, 0));
+            provider(2, "tiny", 0, 5),
+            provider(3, "tiny", 400_000, 0),
+            provider(4, "tiny", 100_000, 0));
     var age = new Age(Instant.EPOCH, Duration.ofDays(3), null);
     var ages = all.stream().collect(Collectors.toMap(ProviderAnnouncement::author, _ -> age));
     var job = JobToPrice.find(Path.of("../examples/manifests/job.yaml")).orElseThrow();
@@ -44,7 +44,7 @@ class JobComparisonTest {
             tuple("p4", 20L, ""),
             tuple("p3", 80L, ""),
             tuple("p2", 0L, "it also charges by time"),
-            tuple("p1", null, "it does not serve the model some"));
+            tuple("p1", null, "it does not serve the model tiny"));
     assertThat(comparison.text()).containsPattern("p4 +- +20 +7 +3d +0");
   }
 
