@@ -1,52 +1,33 @@
 #!/usr/bin/env bash
-# Adds to the running local cluster what the first agent did not need: metrics, and the images of other languages, databases and servers.
-# Does nothing for what is there.
+# Adds metrics to the running local cluster, which the first agent did not need. Does nothing for what is there.
+# Usage: complete.sh [prometheus] [metrics-server]      (default: both)
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-for part in lib settings processes images control-plane node addons facts; do
+for part in lib settings processes images control-plane node addons; do
   # shellcheck source=/dev/null
   . "$HERE/$part.sh"
 done
 export PATH=$BIN:$PATH:/usr/sbin:/sbin KUBECONFIG=$KUBECONFIG_FILE
 
 [ -e "$STATE/checkout" ] || die "the local cluster does not run: start it with ./mandala up"
-if is_of_earlier_release; then # it has what it was made with; only our own images stand on new ones
-  "$HERE/base-images.sh" debian
-  "$HERE/service-images.sh" llama
-  exit 0
-fi
+if is_of_earlier_release; then exit 0; fi # it has what it was made with
+# shellcheck source=server-cluster.sh
+if is_server; then . "$HERE/server-cluster.sh"; fi
 
-add_metrics() {
-  "$HERE/programs.sh" prometheus metrics-server
-  add_images prometheus metrics-server
-  apply_addons prometheus metrics-server
+add() { # name of an addon
+  "$HERE/programs.sh" "$1"
+  add_images "$1"
+  apply_addons "$1"
 }
-
-if is_server; then # it pulls the other images
-  # shellcheck source=server-cluster.sh
-  . "$HERE/server-cluster.sh"
-  with_progress "adding metrics to the cluster" add_metrics
-  exit 0
-fi
 
 # Changes with everything that decides what is added.
-made_of() { find "$HERE" -path '*/src' -prune -o -path '*/target' -prune -o -type f -print0 | LC_ALL=C sort -z | xargs -0 cat | sha256sum | cut -c1-12; }
+made_of() { find "$HERE" -path "$HERE/src" -prune -o -path "$HERE/target" -prune -o -type f -print0 | LC_ALL=C sort -z | xargs -0 cat | sha256sum | cut -c1-12; }
 
-has_files() { # of all images that the facts name
-  local files; IFS=: read -r -a files < <(sed -n 's/^base.images=//p' "$STATE/facts.properties")
-  ls "${files[@]}" >/dev/null 2>&1
-}
-
-if [ "$(cat "$STATE/complete" 2>/dev/null)" = "$(made_of)" ] && has_files; then exit 0; fi
-
-begin "$HERE/programs.sh" prometheus metrics-server
-# The order is that in which people ask for them.
-"$HERE/base-images.sh" python
-"$HERE/service-images.sh" llama nginx redis mongo buildah
-"$HERE/base-images.sh" jre
-with_progress "adding metrics to the cluster" add_metrics
-mapfile -t files < <(all_images)
-"$HERE/import-images.sh" "${files[@]}"
-write_facts "${files[@]}"
-made_of >"$STATE/complete"
-rm -rf "$CACHE/go" # what compiled them
+[ "$#" -gt 0 ] || set -- prometheus metrics-server
+for name; do
+  [[ $name =~ ^(prometheus|metrics-server)$ ]] || die "usage: complete.sh [prometheus] [metrics-server]"
+  if ! is_server && [ "$(cat "$STATE/complete-$name" 2>/dev/null)" = "$(made_of)" ]; then continue; fi
+  with_progress "adding $name to the cluster" add "$name"
+  made_of >"$STATE/complete-$name"
+  [ "$name" != metrics-server ] || rm -rf "$CACHE/go" # the last program that is compiled
+done

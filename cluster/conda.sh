@@ -1,14 +1,8 @@
 # Ready-made programs from conda-forge, in the versions that packages/*.lock pin with their checksums. Sourced after lib.sh, not run.
 # shellcheck shell=bash
 
-find_micromamba() {
-  local place
-  for place in "$(command -v micromamba || true)" "$HOME/.local/bin/micromamba"; do
-    if [ -x "$place" ]; then echo "$place"; return; fi
-  done
-  # shellcheck disable=SC2016
-  die 'micromamba is missing, which gets Kubernetes and other programs. Install it with: "${SHELL}" <(curl -L micro.mamba.pm/install.sh)'
-}
+# shellcheck source=micromamba.sh
+. "$(dirname "${BASH_SOURCE[0]}")/micromamba.sh"
 
 # The languages share one file, since they share most packages: a line ends with the images that have the package.
 lock_lines() { # name of a lock file, or LANGUAGE-VERSION

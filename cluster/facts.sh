@@ -1,9 +1,12 @@
 # What other programs need to know of the running cluster, in a file. Sourced, not run.
 # shellcheck shell=bash
 
-first_images() { readlink -f "$IMAGES"/base-{debian,node} "$IMAGES/service-mysql"; }
+# A server has Debian's Node.js. A development cluster has the version that a push chooses by default.
+if is_server; then NODE_IMAGE=base-node; else NODE_IMAGE=language-node-22; fi
 
-all_images() { readlink -f "$IMAGES"/base-{debian,node,python,jre} "$IMAGES"/service-{buildah,llama,mongo,mysql,nginx,redis}; }
+make_node_image() { "$HERE/${NODE_IMAGE%%-*}-images.sh" "${NODE_IMAGE#*-}"; }
+
+first_images() { readlink -f "$IMAGES"/{base-debian,"$NODE_IMAGE",service-mysql}; }
 
 write_facts() { # image...: those that the cluster has
   local images=$*

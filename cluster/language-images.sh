@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Makes two images for each version of a programming language: Debian with the language from conda-forge, which runs programs, and the same
-# with compilers and headers from Debian, which builds them.
-# Usage: language-images.sh LANGUAGE-VERSION...      for example: language-images.sh python-3.11 node-22
-# Result: $MANDALA_CACHE/images/language-<name>-<hash>, a folder in the OCI image layout with both images, and language-<name> as a link to
-# the current one. Layers that several images have are one file on the disk.
+# Makes the images of programming languages. LANGUAGE-VERSION is Debian with the language from conda-forge, and runs programs.
+# LANGUAGE-VERSION-build adds compilers and headers from Debian.
+# Usage: language-images.sh LANGUAGE-VERSION[-build]...      for example: language-images.sh python-3.11-build node-22
+# Result: $MANDALA_CACHE/images/language-<name>-<hash>, a folder in the OCI image layout, and language-<name> as a link to the current one.
+# Layers that several images have are one file on the disk.
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 for part in lib settings images debian conda language-layers languages; do
@@ -67,24 +67,39 @@ fill_build_tool() ( # upper folder
   link_programs "$1"
 )
 
-make_images() { # target folder; the recipe's variables are set
-  local shared work=$IMAGES/.language-$NAME layout upper config labels variable debian compilers language runs builds
-  shared=$IMAGES/$(shared_layers) layout=$work/layout upper=$work/upper
-  make_work "$work"; layout_begin "$layout"
-  ln "$shared"/blobs/sha256/* "$layout/blobs/sha256/"
-  debian=$(cat "$shared/debian") compilers=$(cat "$shared/compilers")
-  fill_language "$upper" "$work/runtime"
-  language=$(layout_layer "$layout" "$upper")
-  if [ -n "$RUNS_ALONE" ]; then runs=$debian
-  elif [ -d "$work/runtime" ]; then runs=$debian$'\n'$(layout_layer "$layout" "$work/runtime")
-  else runs=$debian$'\n'$language; fi
-  builds=$debian$'\n'$compilers$'\n'$language
-  if [ -n "$BUILD_TOOL" ]; then fill_build_tool "$work/tool"; builds+=$'\n'$(layout_layer "$layout" "$work/tool"); fi
+add_image() { # layout, tag, layer lines
+  local config labels variable
   config=$(common_config "$USER_ID:$USER_ID")
   for variable in "${ENVIRONMENT[@]}"; do config=${config/\"LANG=/\"$variable\",\"LANG=}; done
-  labels=$(lock_lines "$NAME" | awk '$5 == "asked" {print "network.mandala." $1 "=" $2}')$'\n'network.mandala.debian=$(cat "$shared/version")
-  layout_image "$layout" "$REGISTRY/mandala/$LANGUAGE:$VERSION" "$config" "$labels" "$runs"
-  layout_image "$layout" "$REGISTRY/mandala/$LANGUAGE:$VERSION-build" "$config" "$labels" "$builds"
+  labels=$(lock_lines "$NAME" | awk '$5 == "asked" {print "network.mandala." $1 "=" $2}')$'\n'network.mandala.debian=$(debian_version)
+  layout_image "$1" "$REGISTRY/mandala/$LANGUAGE:$2" "$config" "$labels" "$3"
+}
+
+debian_version() { grep -rhoIP '"network.mandala.debian":"\K[^"]+' "$IMAGES/$(debian_image)/blobs"; }
+
+# The file "language" describes the layer of the whole language, which the image for builds needs.
+make_run_image() { # target folder; the recipe's variables are set
+  local work=$IMAGES/.language-$NAME layout layers
+  layout=$work/layout
+  make_work "$work"
+  fill_language "$work/upper" "$work/runtime"
+  "$HERE/base-images.sh" debian
+  layers=$(layout_on "$layout" "$IMAGES/$(debian_image)")
+  layout_layer "$layout" "$work/upper" >"$layout/language"
+  if [ -d "$work/runtime" ]; then layers+=$'\n'$(layout_layer "$layout" "$work/runtime")
+  elif [ -z "$RUNS_ALONE" ]; then layers+=$'\n'$(cat "$layout/language"); fi
+  add_image "$layout" "$VERSION" "$layers"
+  layout_end "$layout" "$1"
+}
+
+make_build_image() { # target folder
+  local work=$IMAGES/.language-$NAME-build shared run layout layers
+  shared=$IMAGES/$(shared_layers) run=$IMAGES/$(run_image) layout=$work/layout
+  make_work "$work"; layout_begin "$layout"
+  ln "$shared"/blobs/sha256/* "$run/blobs/sha256/$(cut -d' ' -f2 "$run/language")" "$layout/blobs/sha256/"
+  layers=$(cat "$shared"/{debian,compilers} "$run/language")
+  if [ -n "$BUILD_TOOL" ]; then fill_build_tool "$work/tool"; layers+=$'\n'$(layout_layer "$layout" "$work/tool"); fi
+  add_image "$layout" "$VERSION-build" "$layers"
   layout_end "$layout" "$1"
 }
 
@@ -102,11 +117,17 @@ make_current_folder() { # link, name
   find "$IMAGES" -maxdepth 1 -type d -name "$1-????????????" ! -name "$2" -exec rm -rf {} +
 }
 
-make() ( # LANGUAGE-VERSION: what its recipe sets stays in this subshell, and so does its lock
-  find_language "$1"
-  exec 9>"$IMAGES/.language-$NAME.lock"; flock 9
-  make_folder "$(language_images)" "making the images of $TITLE $VERSION" 2 make_images
-  make_current_folder "language-$NAME" "$(language_images)"
+make() ( # LANGUAGE-VERSION[-build]: what its recipe sets stays in this subshell, and so does its lock
+  find_language "${1%-build}"
+  exec 9>"$IMAGES/.language-$1.lock"; flock 9
+  if [ "$1" = "$NAME" ]; then
+    make_folder "$(run_image)" "making the image of $TITLE $VERSION" 2 make_run_image
+    make_current_folder "language-$1" "$(run_image)"
+  else
+    make "$NAME" & make_layers; wait $!
+    make_folder "$(build_image)" "adding compilers to $TITLE $VERSION" 1 make_build_image
+    make_current_folder "language-$1" "$(build_image)"
+  fi
 )
 
 make_layers() (
@@ -116,8 +137,7 @@ make_layers() (
   make_current_folder language-layers "$(shared_layers)"
 )
 
-[ "$#" -gt 0 ] || die "usage: language-images.sh LANGUAGE-VERSION..., for example python-3.13"
-for name; do (find_language "$name"); done
+[ "$#" -gt 0 ] || die "usage: language-images.sh LANGUAGE-VERSION[-build]..., for example python-3.13"
+for name; do (find_language "${name%-build}"); done
 mkdir -p "$IMAGES"
-make_layers
 for name; do make "$name"; done

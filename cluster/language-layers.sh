@@ -36,6 +36,6 @@ make_shared_layers() { # target folder
   mkdir -p "$upper/usr/local/share"
   list_libraries "$lower" "$upper" >"$upper/usr/local/share/build-libraries"
   layout_layer "$layout" "$upper" >"$layout/compilers"
-  mv "$work/debian.layer" "$layout/debian"; cp "$lower/etc/debian_version" "$layout/version"
+  mv "$work/debian.layer" "$layout/debian"
   mv "$layout" "$1"
 }

@@ -3,8 +3,6 @@
 
 CERTIFICATES=/etc/ssl/certs/ca-certificates.crt # Debian's, in each image
 
-USUAL_LANGUAGES=(node-22 python-3.12) # those that most programs use
-
 # What a recipe may set.
 language_defaults() {
   TITLE="" VERSIONS=()
@@ -31,10 +29,13 @@ find_language() { # LANGUAGE-VERSION
   case " ${VERSIONS[*]} " in *" $VERSION "*) ;; *) die "there is no image of $TITLE '$VERSION': the versions are ${VERSIONS[*]}" ;; esac
 }
 
-# A name that changes with what the images depend on.
-language_images() { # after find_language
-  echo "language-$NAME-$({ cat "$HERE"/{language-images,languages,conda}.sh "$HERE/languages/$LANGUAGE.sh"; lock_lines "$NAME"
-    [ -z "$BUILD_TOOL" ] || lock_lines "$BUILD_TOOL"; shared_layers; } | sha256sum | cut -c1-12)"
+# The folders of a language's two images, after find_language. A name changes with what the image depends on.
+run_image() {
+  echo "language-$NAME-$({ cat "$HERE"/{language-images,languages,conda}.sh "$HERE/languages/$LANGUAGE.sh"; lock_lines "$NAME"; debian_image; } | sha256sum | cut -c1-12)"
+}
+
+build_image() {
+  echo "language-$NAME-build-$({ run_image; [ -z "$BUILD_TOOL" ] || lock_lines "$BUILD_TOOL"; shared_layers; } | sha256sum | cut -c1-12)"
 }
 
 manifest_of() { # layout, name of an image: the digest of its manifest

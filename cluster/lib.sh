@@ -4,6 +4,8 @@ LIB=$(dirname "${BASH_SOURCE[0]}")
 CACHE=${MANDALA_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/mandala}
 BIN=$CACHE/bin # programs, as programs.sh gets them
 STATE=${MANDALA_STATE:-/var/lib/mandala-cluster}
+export MANDALA_COMMAND_PID=${MANDALA_COMMAND_PID:-$$}
+STEPS=$CACHE/logs/.steps-$MANDALA_COMMAND_PID # the last report of progress; STEPS.PID is the title of each step that runs
 
 die() { printf 'mandala: %s\n' "$*" >&2; exit 1; }
 say() { printf '[%s] %s\n' "$(date +%H:%M:%S)" "$*" >&2; }
@@ -13,15 +15,29 @@ need_free_space() { # folder, GiB, what for
   [ "$free" -ge $(($2 * 1024 * 1024)) ] || die "the disk under $1 is full: $2 GiB are needed $3, $((free / 1024 / 1024)) GiB are free"
 }
 
-# Runs a command and says what it did and how long it took, in one line. Who waits longer than half a minute hears of it before.
+# One line for all steps of the command. At most every half minute, and every two minutes while nothing changes.
+say_what_is_left() (
+  exec 7>>"$STEPS"; flock 7
+  left=$(cat "$STEPS".* 2>/dev/null | sort | paste -sd';' | sed 's/;/; /g') || true
+  age=$(($(date +%s) - $(stat -c %Y "$STEPS")))
+  if [ "$left" = "$(cat "$STEPS")" ]; then pause=119; else pause=29; fi
+  if [ -s "$STEPS" ] && [ "$age" -lt "$pause" ]; then return; fi
+  echo "$left" >"$STEPS"
+  say "... left: $left${MANDALA_LATER_STEPS:+; then $MANDALA_LATER_STEPS}"
+)
+
+# Runs a command and says what it did and how long it took, in one line. Until then, say_what_is_left lists it.
 # The command's own output goes to a log; when it fails, the reason is the sentence that it ended with.
 with_progress() { # title, command...
-  local title=$1 log started ticker status=0 reason; shift
+  local title=$1 log started ticker status=0 reason step=$STEPS.$BASHPID; shift
   mkdir -p "$CACHE/logs"; log=$(mktemp "$CACHE/logs/XXXXXX.log"); started=$SECONDS
+  echo "${title%, once}" >"$step"
   # The last sleep outlives the command. It must hold no lock, and no pipe whose end somebody waits for.
-  (while sleep 30 >/dev/null 2>&1; do say "... $title: $((SECONDS - started)) s"; done) 8>&- 9>&- & ticker=$!
-  set +e; (set -e; "$@") >"$log" 2>&1; status=$?; set -e # not "|| status": that would switch -e off inside
+  (while sleep 30 >/dev/null 2>&1; do kill -0 "${step##*.}" 2>/dev/null || break; say_what_is_left; done) 8>&- 9>&- & ticker=$!
+  # Not "|| status": that would switch -e off inside. Steps within this one report to its log.
+  set +e; (set -e; export MANDALA_COMMAND_PID=$BASHPID; STEPS=${STEPS%-*}-$BASHPID; "$@") >"$log" 2>&1; status=$?; set -e
   kill "$ticker" 2>/dev/null || true; wait "$ticker" 2>/dev/null || true
+  rm -f "$step"; compgen -G "$STEPS.*" >/dev/null || rm -f "$STEPS"
   if [ "$status" -ne 0 ]; then
     reason=$(grep '^mandala: ' "$log" | tail -1 || true)
     [ -n "$reason" ] || reason=$(sed -n 's/.*\[ERROR] *//p' "$log" | grep -v '^COMPILATION ERROR' | head -1 || true) # Maven's first one says why

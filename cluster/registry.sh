@@ -2,6 +2,15 @@
 # shellcheck shell=bash
 NAMESPACE=mandala-system
 
+registry_volume() { compgen -G "$STATE/volumes/pvc-*_${NAMESPACE}_mandala-registry"; }
+
+has_registry() { registry_volume >/dev/null; }
+
+# From the files of its volume: the registry itself would need a login. Empty if it lacks the image.
+digest_in_registry() { # NAME:TAG
+  cat "$(registry_volume)/docker/registry/v2/repositories/mandala/${1%:*}/_manifests/tags/${1#*:}/current/link" 2>/dev/null || true
+}
+
 # The registry takes what is signed with the key that the operator signs with.
 login() {
   local key now claims signed

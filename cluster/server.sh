@@ -22,7 +22,7 @@ check() {
   [ -d /run/systemd/system ] || die "this machine does not run systemd, which starts a server after a reboot: install K3s or another Kubernetes, and run mandala install"
   command -v ss >/dev/null || die "the package iproute2 is missing: install it"
   is_server || ! something_is_left || die "a development cluster is on this machine: delete it with mandala down, or use another machine"
-  (find_micromamba >/dev/null) || exit 1
+  installed_micromamba >/dev/null || die "micromamba is missing, which gets Kubernetes and other programs. $MICROMAMBA_ADVICE"
   if pid_of node >/dev/null; then return; fi
   for port in 80 443 7777; do
     holder=$(port_holder $port .)

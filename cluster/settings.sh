@@ -40,7 +40,7 @@ if is_server; then
   [ -n "${MANDALA_SERVER:-}" ] || case ${0##*/} in
     start.sh | stop.sh | complete.sh | test*.sh | provide-test-images.sh | metadata-stand-in.sh)
       die "this machine is a server, so its cluster is left as it is: use mandala server up, status or down" ;;
-    provide-language.sh) exit 0 ;; # a server pulls the public images
+    provide-images.sh) exit 0 ;; # a server pulls the public images
   esac
 fi
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Starts the local cluster, or does nothing when it runs. Whatever an earlier one left, stopped or killed, is tidied first;
-# its resources and volumes are kept. Gets what the first agent needs on the way: packages, programs, images. complete.sh adds the rest.
+# its resources and volumes are kept. Gets what the first agent needs on the way: packages, programs, images. complete.sh adds metrics.
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 for part in lib settings processes images preflight cgroups network keys control-plane node network-policies addons facts clean-up; do
@@ -69,6 +69,8 @@ start_cluster() {
   wait_for_addons
 }
 
+watch_images() { is_server || ensure watch-images launch watch-images env -u MANDALA_COMMAND_PID -u MANDALA_LATER_STEPS "$HERE/watch-images.sh"; }
+
 # However this ends: what was not finished is taken back, and who could not even begin leaves nothing.
 at_exit() {
   local job
@@ -87,12 +89,12 @@ if is_of_earlier_release; then
   link_earlier_clients
 fi
 export PATH=$BIN:$PATH:/usr/sbin:/sbin KUBECONFIG=$KUBECONFIG_FILE
-if runs; then say "the cluster runs already"; exit 0; fi
+if runs; then watch_images; say "the cluster runs already"; exit 0; fi
 is_server || check_space # a server must start on a disk that has filled up
 "$HERE/packages.sh"
 if is_of_earlier_release; then check_earlier_programs; else
   begin "$HERE/programs.sh" node
-  begin "$HERE/base-images.sh" debian node
+  begin make_node_image
   begin "$HERE/service-images.sh" mysql
   "$HERE/programs.sh" kubernetes containerd registry pause gateway-api
 fi
@@ -109,11 +111,12 @@ echo "$HERE" >"$STATE/checkout"
 unfinished=yes
 with_progress "starting Kubernetes" start_cluster
 if ! is_of_earlier_release; then
-  "$HERE/base-images.sh" debian node
+  make_node_image
   "$HERE/service-images.sh" mysql
   mapfile -t files < <(first_images)
   "$HERE/import-images.sh" "${files[@]}"
   if is_server || [ ! -f "$STATE/facts.properties" ]; then write_facts "${files[@]}"; fi
 fi
+watch_images
 unfinished=""
 say "the cluster runs; its kubeconfig is $KUBECONFIG_FILE"

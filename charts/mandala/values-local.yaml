@@ -10,7 +10,7 @@ images:
   registry: 10.43.0.20:5000/mandala/registry:3.1.2
   node: 10.43.0.20:5000/mandala/node:1
   python: 10.43.0.20:5000/mandala/python:1
-  # cluster/provide-language.sh makes them when they are first wanted.
+  # cluster/provide-images.sh makes them when they are first wanted.
   languages:
     node-18: 10.43.0.20:5000/mandala/node:18
     node-20: 10.43.0.20:5000/mandala/node:20

@@ -32,10 +32,12 @@ kill_and_start() (
 echo "load before: $(cut -d' ' -f1-3 /proc/loadavg), cores: $(nproc)"
 measure "up, empty caches" "$CHECKOUT/mandala" up
 measure_cache "the cache at READY"
+measure "the README's push" "$CHECKOUT/mandala" agent push "$CHECKOUT/examples/hello-node" --project demo --name my-first
+measure "the demo" "$CHECKOUT/mandala" demo
 measure "the rest, in the background after it" rest_is_made
 measure "up, nothing changed" "$CHECKOUT/mandala" up
 measure "everything killed, up again" kill_and_start
 measure "down" "$CHECKOUT/mandala" down
 measure "up, everything in the cache" "$CHECKOUT/mandala" up
 rest_is_made
-measure_cache "the cache with all images"
+measure_cache "the cache at the end"

@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
-# Puts the images that only end-to-end tests need into the running local cluster: an ACME server and a builder with buildpacks.
+# Like provide-images.sh, also for the images that only tests need: an ACME server and a builder with buildpacks.
+# Usage: provide-test-images.sh NAME:TAG...
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../cluster" && pwd)
-for part in lib settings images registry; do
+for part in lib settings; do
   # shellcheck source=/dev/null
   . "$HERE/$part.sh"
 done
 
-"$HERE/programs.sh" pebble lifecycle
-"$HERE/service-images.sh" pebble buildpacks
-"$HERE/import-images.sh" "$IMAGES"/service-{pebble,buildpacks}
-push_to_registry "$REGISTRY/mandala/buildpacks:1"
+[[ " $* " != *" pebble:"* ]] || "$HERE/programs.sh" pebble
+[[ " $* " != *" buildpacks:"* ]] || "$HERE/programs.sh" lifecycle
+"$HERE/provide-images.sh" "$@"

@@ -99,17 +99,15 @@ test_java() {
 }
 
 test_image() { # LANGUAGE-VERSION
-  local layout
   find_language "$1"
-  layout=$IMAGES/$(language_images)
   rm -rf "$work"/{deps,build.*,run.*}; mkdir -p "$work/deps"; chown "$USER_ID:$USER_ID" "$work/deps"
-  unpack_image "$layout" "$REGISTRY/mandala/$LANGUAGE:$VERSION-build" "$work/build"
-  unpack_image "$layout" "$REGISTRY/mandala/$LANGUAGE:$VERSION" "$work/run"
+  unpack_image "$IMAGES/$(build_image)" "$REGISTRY/mandala/$LANGUAGE:$VERSION-build" "$work/build"
+  unpack_image "$IMAGES/$(run_image)" "$REGISTRY/mandala/$LANGUAGE:$VERSION" "$work/run"
   "test_$LANGUAGE"
   umount -l "$work"/{build,run}/{deps,proc,dev} "$work"/{build,run}
 }
 
 [ "$#" -gt 0 ] || die "usage: test-language-images.sh LANGUAGE-VERSION..."
-"$HERE/language-images.sh" "$@"
+"$HERE/language-images.sh" "${@/%/-build}"
 for name; do echo "# $name"; test_image "$name"; done
 end_checks

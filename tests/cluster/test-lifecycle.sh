@@ -38,6 +38,7 @@ our_processes() {
   done
   [ ! -e /run/netns/"$NETNS" ] || ip netns pids "$NETNS"
   pod_processes
+  if pid=$(pid_of watch-images); then echo "$pid"; fi
   pgrep -f "^socat TCP-LISTEN:($HTTP_PORT|$HTTPS_PORT|$BRIDGE_PORT),.*TCP:($NODE_IP:|$BRIDGE)" || true
 }
 
@@ -154,7 +155,7 @@ prepare_refusals() {
 
 as_nobody() { cp -r "$HERE" "$work/scripts"; chmod -R a+rX "$work/scripts"; (cd / && setpriv --reuid=65534 --clear-groups env HOME=/nonexistent bash "$work/scripts/start.sh"); }
 
-without_micromamba() { env HOME="$work/empty" MANDALA_CACHE="$work/empty" PATH=/usr/sbin:/usr/bin:/sbin:/bin bash "$HERE/programs.sh" kubernetes; }
+without_micromamba() { env HOME="$work/empty" MANDALA_CACHE="$work/empty" PATH=/usr/sbin:/usr/bin:/sbin:/bin unshare --net bash "$HERE/programs.sh" kubernetes; }
 
 without_network() { env MANDALA_CACHE="$work/empty" unshare --net bash "$HERE/programs.sh" kubernetes; }
 
@@ -210,7 +211,7 @@ check "status says that there is no cluster" status_is 3
 check "another system is refused" refuses "needs Linux, this is Darwin" env PATH="$work/bin:$PATH" "$HERE/start.sh"
 check "who is not root is refused" refuses "needs root" as_nobody
 check "a full disk is named before a download" refuses "is full: 3 GiB are needed for the programs" env MANDALA_CACHE="$work/tiny" "$HERE/programs.sh" kubernetes
-check "a missing micromamba is named, with the way to install it" refuses "micromamba is missing.*Install it with" without_micromamba
+check "a micromamba that cannot be downloaded is named, with the way to install it" refuses "micromamba is missing.*Install it with" without_micromamba
 check "a missing network is named" refuses "conda-forge cannot be reached" without_network
 check "a pinned package comes from the mirror that has it" chooses mirror pinned pinned
 check "and from the snapshot when the mirror has moved on" chooses snapshot 1:9.0-1 pinned

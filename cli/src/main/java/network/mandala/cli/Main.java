@@ -1,10 +1,10 @@
 package network.mandala.cli;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
-import java.util.ArrayList;
 import network.mandala.cli.agent.AgentCommand;
 import network.mandala.cli.connection.DefaultProject;
 import network.mandala.cli.connection.WhoamiCommand;

@@ -48,17 +48,24 @@ public interface Cluster {
    */
   void pushImages(List<String> references, RegistryLogin login, Progress progress);
 
-  /** Adds what a first agent does not need: metrics, and images of databases and servers. */
-  default void complete(Progress progress) {}
+  /** Adds Prometheus, which billing needs, where the cluster starts without it. */
+  default void addPrometheus(Progress progress) {}
+
+  /** Adds metrics-server, which autoscaling needs, where the cluster starts without it. */
+  default void addMetricsServer(Progress progress) {}
+
+  /** Whether images of languages and databases are made on this machine when first wanted. */
+  default boolean makesImages() {
+    return false;
+  }
 
   /**
-   * Puts the images of programming languages into the nodes and the registry, and makes them if
-   * they are missing. Quick where they are there.
+   * Puts images into the nodes and the registry, and makes them if they are missing. Quick where
+   * they are there. Does nothing unless the cluster {@link #makesImages}.
    *
-   * @param languages each with a version, such as {@code python-3.13}; none: those that most
-   *     programs use
+   * @param images such as {@code python:3.13} or {@code redis:8}
    */
-  default void provideLanguages(List<String> languages, Progress progress) {}
+  default void provideImages(List<String> images, Progress progress) {}
 
   /** Looks at the cluster; one line per part, for a person. */
   ClusterStatus status();

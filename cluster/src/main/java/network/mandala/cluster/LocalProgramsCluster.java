@@ -70,13 +70,25 @@ record LocalProgramsCluster(
   }
 
   @Override
-  public void complete(Progress progress) {
-    Script.run(scripts.resolve("complete.sh"), List.of(), environment, "", progress);
+  public void addPrometheus(Progress progress) {
+    Script.run(scripts.resolve("complete.sh"), List.of("prometheus"), environment, "", progress);
   }
 
   @Override
-  public void provideLanguages(List<String> languages, Progress progress) {
-    Script.run(scripts.resolve("provide-language.sh"), languages, environment, "", progress);
+  public void addMetricsServer(Progress progress) {
+    Script.run(
+        scripts.resolve("complete.sh"), List.of("metrics-server"), environment, "", progress);
+  }
+
+  /** A server pulls public images. */
+  @Override
+  public boolean makesImages() {
+    return !Files.exists(state.resolve("server.properties"));
+  }
+
+  @Override
+  public void provideImages(List<String> images, Progress progress) {
+    Script.run(scripts.resolve("provide-images.sh"), images, environment, "", progress);
   }
 
   @Override

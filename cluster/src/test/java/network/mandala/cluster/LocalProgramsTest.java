@@ -73,12 +73,12 @@ class LocalProgramsTest {
   }
 
   @Test
-  void providesLanguagesByNameAndVersion() throws IOException {
-    script("provide-language.sh", "echo \"arguments: $*\"");
+  void providesImagesByNameAndTag() throws IOException {
+    script("provide-images.sh", "echo \"arguments: $*\"");
 
-    cluster().provideLanguages(List.of("python-3.13", "node-22"), said::add);
+    cluster().provideImages(List.of("python:3.13", "node:22"), said::add);
 
-    assertThat(said).containsExactly("arguments: python-3.13 node-22");
+    assertThat(said).containsExactly("arguments: python:3.13 node:22");
   }
 
   @Test

@@ -33,4 +33,29 @@ class ScriptProgressTest {
     assertThat(said).singleElement().asString().contains("working: ");
     assertThat(folder.resolve("lock")).isEmptyFile();
   }
+
+  @Test
+  void oneLineNamesAllStepsThatAreLeftAndIsNotRepeated(@TempDir Path folder) throws IOException {
+    var script =
+        Files.writeString(
+            folder.resolve("steps.sh"),
+            """
+        . ./lib.sh
+        cd "$MANDALA_CACHE"
+        work() { touch "$1.runs"; until [ -e "$1.done" ]; do sleep 0.01; done; }
+        with_progress first work a 2>/dev/null & first=$!
+        with_progress second work b 2>/dev/null &
+        until [ -e a.runs ] && [ -e b.runs ]; do sleep 0.01; done
+        say_what_is_left; touch -d '40 seconds ago' "$STEPS"; say_what_is_left
+        touch a.done; wait $first; say_what_is_left
+        touch b.done; wait
+        """);
+    var said = new ArrayList<String>();
+
+    Script.run(script, List.of(), Map.of("MANDALA_CACHE", folder.toString()), "", said::add);
+
+    assertThat(said)
+        .map(line -> line.replaceFirst(".*left: ", ""))
+        .containsExactly("first; second", "second");
+  }
 }

@@ -4,10 +4,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import network.mandala.cli.console.Console;
+import network.mandala.cli.follow.Polling;
+import network.mandala.cli.follow.Progress;
 import network.mandala.cli.process.Checkout;
 import network.mandala.cli.process.ProgramRunner;
 
@@ -23,6 +28,32 @@ final class BackgroundInstall {
 
   private static final int LINES = 100;
   private static final String NAME = "models, databases, metrics";
+
+  /**
+   * Linux shares the processors between sessions first, so the session needs the low priority too.
+   */
+  private static final String AT_LOW_PRIORITY =
+      "echo 19 2>/dev/null >/proc/self/autogroup; exec nice -n 19 ionice --ignore -c 3 \"$0\" \"$@\"";
+
+  /** How far it has come. It writes the line of each stage into its log. */
+  enum Stage {
+    MODELS("models, billing and the signed API, then autoscaling"),
+    AUTOSCALING("default base images and autoscaling");
+
+    private final String left;
+
+    Stage(String left) {
+      this.left = left;
+    }
+
+    String left() {
+      return left;
+    }
+
+    String line() {
+      return "left: " + left;
+    }
+  }
 
   private final Checkout checkout;
 
@@ -40,7 +71,14 @@ final class BackgroundInstall {
     // A session of its own: it goes on when the terminal is closed.
     var command =
         new ArrayList<>(
-            List.of("setsid", checkout.root().resolve("mandala").toString(), "up", OPTION));
+            List.of(
+                "setsid",
+                "sh",
+                "-c",
+                AT_LOW_PRIORITY,
+                checkout.root().resolve("mandala").toString(),
+                "up",
+                OPTION));
     command.addAll(options);
     try {
       Files.createDirectories(checkout.logs());
@@ -59,7 +97,8 @@ final class BackgroundInstall {
   /** For {@code mandala status}; empty when there is nothing to say any more. */
   Optional<StatusLine> part() {
     if (isRunning()) {
-      return Optional.of(StatusLine.healthy(NAME, "still being made, see " + log()));
+      return Optional.of(
+          StatusLine.healthy(NAME, "still being made: " + stage().left() + "; see " + log()));
     }
     if (!Files.exists(log())) {
       return Optional.empty();
@@ -69,6 +108,34 @@ final class BackgroundInstall {
         .filter(line -> line.startsWith(PROBLEM))
         .findFirst()
         .map(line -> StatusLine.unhealthy(NAME, line.substring(PROBLEM.length()), "mandala up"));
+  }
+
+  /** Meaningful while it runs. */
+  Stage stage() {
+    return ProgramRunner.lastLines(log(), Integer.MAX_VALUE).contains(Stage.AUTOSCALING.line())
+        ? Stage.AUTOSCALING
+        : Stage.MODELS;
+  }
+
+  /** Returns when it has ended, well or not. */
+  void awaitEnd(Console console) {
+    await(console, () -> false);
+  }
+
+  /** Returns when models can be served, or it has ended. */
+  void awaitModels(Console console) {
+    await(console, () -> stage() != Stage.MODELS);
+  }
+
+  private void await(Console console, BooleanSupplier isEnough) {
+    new Polling(console)
+        .follow(
+            () -> !isRunning() || isEnough.getAsBoolean(),
+            done ->
+                done
+                    ? new Progress.Arrived()
+                    : new Progress.Underway("waiting for the rest of 'mandala up', see " + log()),
+            Duration.ofHours(1));
   }
 
   boolean isRunning() {

@@ -1,8 +1,8 @@
 package network.mandala.admin.install;
 
 import java.util.List;
-import network.mandala.cli.console.Failure;
 import network.mandala.admin.preflight.ChartValues;
+import network.mandala.cli.console.Failure;
 import network.mandala.registry.Credentials;
 import network.mandala.registry.PushAccess;
 import network.mandala.registry.Transport;

@@ -4,10 +4,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.console.Table;
 import network.mandala.admin.preflight.ChartValues;
 import network.mandala.admin.preflight.CheckResult;
+import network.mandala.cli.console.Failure;
+import network.mandala.cli.console.Table;
 
 /**
  * What {@code mandala install} found, and the values that it keeps. Pure.

@@ -10,7 +10,7 @@ enum InstallScope {
   /** What it takes to build and run an agent: a first start waits for nothing else. */
   FIRST_AGENT(
       List.of("operator", "builder"),
-      List.of("debian:1", "node:1"),
+      List.of("debian:1"),
       Map.of(
           "operator", Map.of("replicas", 1),
           "activator", Map.of("enabled", false),
@@ -23,7 +23,7 @@ enum InstallScope {
 
   ALL(
       List.of("operator", "builder", "activator", "billing", "bridge", "gateway", "runner"),
-      List.of("debian:1", "node:1", "python:1", "jre:1", "nginx:1"),
+      List.of("debian:1"),
       Map.of()),
 
   /** A server makes only the images that Mandala needs to start, and pulls public ones. */
@@ -56,7 +56,7 @@ enum InstallScope {
     return needed;
   }
 
-  /** What agents and frontends are built on, as cluster/ names it. */
+  /** The images of the cluster's start that the registry gets too. */
   List<String> baseImages() {
     return baseImages;
   }

@@ -8,11 +8,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import network.mandala.admin.preflight.ChartValues;
 import network.mandala.cli.console.Console;
 import network.mandala.cli.console.Failure;
 import network.mandala.cli.image.RegistryAdministrator;
 import network.mandala.cli.infer.OwnKey;
-import network.mandala.admin.preflight.ChartValues;
 import network.mandala.cli.process.Checkout;
 import network.mandala.cli.process.ProgramRunner;
 import network.mandala.cluster.Cluster;
@@ -26,6 +26,9 @@ import network.mandala.cluster.ClusterSelection;
 public final class Installation {
   /** For rendering the chart before the server's cluster exists. */
   private static final String SERVER_KUBERNETES = "v1.34.0";
+
+  /** Made in advance, because a Dockerfile or a spore that misses its base does not try again. */
+  private static final List<String> DEFAULT_BASES = List.of("node:1", "python:1");
 
   private final Checkout checkout;
   private final Console console;
@@ -51,9 +54,28 @@ public final class Installation {
    * machine. Does nothing when it is there in this very state.
    */
   public void install(Cluster cluster, List<Path> values) {
+    if (!cluster.isGiven()) {
+      new BackgroundInstall(checkout).awaitEnd(console);
+    }
+    installProcesses(cluster, values);
+    finish(cluster);
+  }
+
+  /** Adds what neither an agent nor a model waits for. */
+  void finish(Cluster cluster) {
+    try {
+      cluster.provideImages(DEFAULT_BASES, console::progressOfScript);
+      cluster.addMetricsServer(console::progressOfScript);
+    } catch (ClusterException e) {
+      throw new Failure(e.getMessage(), e);
+    }
+  }
+
+  /** Installs all of Mandala's own processes, after which models can be served. */
+  void installProcesses(Cluster cluster, List<Path> values) {
     try (var client = client(cluster)) {
       if (cluster.facts().importsImages()) {
-        cluster.complete(console::progressOfScript);
+        cluster.addPrometheus(console::progressOfScript);
         installFromHere(cluster, client, InstallScope.ALL, values);
       } else if (values.isEmpty() && HelmRelease.isDeployed(client)) {
         console.progress("Mandala is installed there; to change it, give its values: -f FILE");

@@ -46,15 +46,11 @@ record OwnImages(List<Image> images) {
     }
     var builder = System.getProperty(IMAGE_BUILDER);
     if (builder == null) {
-      throw new Failure(checkout.root() + " has no images: run ./mandala in a checkout or the full package");
+      throw new Failure(
+          checkout.root() + " has no images: run ./mandala in a checkout or the full package");
     }
     var script =
-        Program.of(
-                "building our images",
-                checkout.root(),
-                TIMEOUT,
-                "bash",
-                builder)
+        Program.of("building our images", checkout.root(), TIMEOUT, "bash", builder)
             .withArguments("--layouts")
             .withArguments(names.toArray(String[]::new));
     return parse(runner.lines(script), names);

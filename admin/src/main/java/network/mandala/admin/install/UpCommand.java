@@ -6,11 +6,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import network.mandala.admin.preflight.ChartValues;
 import network.mandala.cli.connection.ClusterOption;
 import network.mandala.cli.console.Console;
 import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.OutputOption;
-import network.mandala.admin.preflight.ChartValues;
 import network.mandala.cli.process.Checkout;
 import network.mandala.cluster.Cluster;
 import picocli.CommandLine.Command;
@@ -71,9 +71,11 @@ public final class UpCommand implements Runnable {
     var installation = new Installation(checkout, console);
     var cluster = installation.cluster(this.cluster.select(checkout));
     if (completes) {
-      installation.install(cluster, values);
+      console.progress(BackgroundInstall.Stage.MODELS.line());
+      installation.installProcesses(cluster, values);
       new Demo(checkout, console).serveModel(cluster);
-      cluster.provideLanguages(List.of(), console::progressOfScript);
+      console.progress(BackgroundInstall.Stage.AUTOSCALING.line());
+      installation.finish(cluster);
     } else if (withoutDemo || !cluster.facts().importsImages()) {
       installation.install(cluster, values);
       tellNextStep(console, cluster);
@@ -136,14 +138,14 @@ public final class UpCommand implements Runnable {
     var rest =
         isComplete
             ? "Ask a model:       ./mandala infer --model %s \"hello\"".formatted(Demo.MODEL)
-            : "Still being made:  models, databases, metrics; ./mandala status, or the log "
-                + result.completion().log();
+            : "Still being made:  " + result.completion().stage().left() + "; see ./mandala status";
     console.answer(
         () ->
             String.join(
                 System.lineSeparator(),
                 "Run your own:      ./mandala agent push FOLDER --name NAME --project "
                     + Demo.PROJECT,
+                "Run an AI agent:   ./mandala demo",
                 rest,
                 "READY " + result.url()),
         facts);

@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import network.mandala.cli.console.Failure;
 import network.mandala.admin.preflight.ClusterSurvey.IngressController;
 import network.mandala.admin.preflight.ClusterSurvey.Release;
+import network.mandala.cli.console.Failure;
 
 /** Reads a {@link ClusterSurvey}. Changes nothing. */
 public record ClusterObserver(KubernetesClient client) {

@@ -8,8 +8,8 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import network.mandala.cli.console.Failure;
 import network.mandala.admin.install.StatusLine;
+import network.mandala.cli.console.Failure;
 
 /** The certificates of the installation's own hosts, which Traefik orders and renews. */
 record Certificates(KubernetesClient client, InstantSource clock) {

@@ -1,6 +1,7 @@
 package network.mandala.admin.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,6 +48,16 @@ class BackgroundInstallTest {
 
     completion.forgetProblem();
     assertThat(completion.part()).isEmpty();
+  }
+
+  @Test
+  void runsAtTheLowestPriorityAndSaysWhatIsLeft() throws IOException {
+    launcher("echo \"nice $(nice) $3\"; echo '" + BackgroundInstall.Stage.AUTOSCALING.line() + "'");
+
+    completion.start(List.of("--set=a=$b c"));
+
+    await().until(() -> completion.stage() == BackgroundInstall.Stage.AUTOSCALING);
+    assertThat(completion.log()).content().startsWith("nice 19 --set=a=$b c\n");
   }
 
   private void launcher(String script) throws IOException {

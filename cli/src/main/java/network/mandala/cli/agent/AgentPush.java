@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import network.mandala.cli.connection.KubeconfigUser;
 import network.mandala.cli.console.Console;
@@ -16,6 +17,7 @@ import network.mandala.cli.follow.Progress;
 import network.mandala.cli.follow.ResourceWaiter;
 import network.mandala.cli.project.Projects;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.kubernetes.AgentWriter;
 import network.mandala.kubernetes.FieldManager;
@@ -44,9 +46,33 @@ public final class AgentPush {
    * which it answers.
    */
   public String run(String project, String name, Path folder, Duration timeout) {
+    return run(project, name, folder, PushFlags.NONE, timeout);
+  }
+
+  /** The same with access to models, and the ID of one in the variable MODEL. */
+  public String runWithModel(
+      String project,
+      String name,
+      Path folder,
+      String model,
+      long dailyBudgetSatoshis,
+      Duration timeout) {
+    var flags =
+        new PushFlags(
+            ProgramChoice.NONE,
+            Map.of("MODEL", model),
+            Map.of(),
+            Set.of(),
+            new ModelsChoice(true, dailyBudgetSatoshis),
+            RunChoice.NONE);
+    return run(project, name, folder, flags, timeout);
+  }
+
+  private String run(String project, String name, Path folder, PushFlags flags, Duration timeout) {
     var source = SourceFolder.of(folder);
-    var program = new ProgramChoice(null, "", null, null, null, null, null);
-    var wanted = RequestedAgent.of(project, name, PushFlags.NONE.about(program));
+    var version = LocalImages.find(client).isPresent() ? null : "";
+    var program = new ProgramChoice(null, version, null, null, null, null, null);
+    var wanted = RequestedAgent.of(project, name, flags.about(program));
     return awaitReady(push(source, plan(source, wanted)), timeout).getStatus().url();
   }
 
@@ -149,18 +175,47 @@ public final class AgentPush {
               + before.getSpec().release()
               + "; this push removes the pin");
     }
+    var notes = provideImages(source, planned, spec, artifact);
     var user = KubeconfigUser.of(client);
     return writer
         .push(
             wanted.name(),
             spec,
-            generation ->
-                PushAnnotations.of(
-                    user, generation, wanted.variablesOfManifest(earlier), wanted.planned(earlier)))
+            generation -> {
+              var annotations = new TreeMap<>(notes);
+              annotations.putAll(
+                  PushAnnotations.of(
+                      user,
+                      generation,
+                      wanted.variablesOfManifest(earlier),
+                      wanted.planned(earlier)));
+              return annotations;
+            })
         .orElseGet(() -> agents.get(project, wanted.name()));
   }
 
-  /** Said before anything is sent; what it is built on is there then. */
+  /** Makes what the local cluster lacks, and returns the annotations that go with those images. */
+  private Map<String, String> provideImages(
+      SourceFolder source, Planned planned, Map<String, Object> spec, String artifact) {
+    var local = LocalImages.find(client);
+    if (local.isEmpty()) {
+      return Map.of();
+    }
+    local.get().provide(RequiredImages.of(spec), console);
+    var plan = planned.plan();
+    if (plan == null) {
+      return Map.of();
+    }
+    local.get().provide(RequiredImages.of(plan, source), console);
+    if (SpecSection.copyOf(spec, "build").containsKey("directory")
+        || RequiredImages.mayCompile(plan, source)) {
+      local.get().provide(RequiredImages.compilers(plan), console);
+      return Map.of();
+    }
+    return Map.of(AgentAnnotations.WITHOUT_COMPILERS, artifact);
+  }
+
+  /** Said before anything is sent. */
   private BuildPlan plan(SourceFolder source, RequestedAgent wanted, ManagedFields earlier) {
     var plan =
         wanted.manifest() == null
@@ -169,9 +224,6 @@ public final class AgentPush {
     boolean takesAnyVersion = "".equals(wanted.program(earlier).runtimeVersion());
     console.progress(takesAnyVersion ? PlanText.withoutVersion(plan) : PlanText.of(plan));
     plan.notes().forEach(console::progress);
-    if (!takesAnyVersion) {
-      LanguageImages.provide(client, plan, console);
-    }
     return plan;
   }
 

@@ -32,10 +32,15 @@ final class RemoteAgents implements AgentBackend {
     var network = projects.get(id).getSpec().network();
     PushPlan.requireNetwork(request.manifest(), id, network);
     var manifest = new RemoteManifest(bridge.url(), id, network);
+    var local = LocalImages.find(bridge.url());
     if (request.manifest() == null) {
       var plan = request.source().plan(request.flags().program());
       console.progress(PlanText.of(plan));
-      LanguageImages.provide(bridge.url(), plan, console);
+      local.ifPresent(
+          images -> {
+            images.provide(RequiredImages.of(plan, request.source()), console);
+            images.provide(RequiredImages.compilers(plan), console);
+          });
     }
     var push = new RemotePush(bridge, console, id);
     var pushed = new ArrayList<Agent>();
@@ -44,6 +49,10 @@ final class RemoteAgents implements AgentBackend {
         console.progress(
             "service %s: links are not supported through the bridge; pass the URLs as variables"
                 .formatted(item.name()));
+      }
+      if (item.service() != null) {
+        local.ifPresent(
+            images -> images.provide(RequiredImages.of(item.service().fields()), console));
       }
       var wanted = new RequestedSecrets(item.name(), item.service(), request.flags());
       var secrets = new RemoteSecrets(bridge, id).keep(wanted);

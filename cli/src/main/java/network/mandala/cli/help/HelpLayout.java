@@ -24,7 +24,7 @@ public final class HelpLayout {
           new Group(
               "Provider",
               List.of("install", "server", "ledger", "image", "backup", "rotate", "node")),
-          new Group("Local cluster", List.of("up", "down", "status", "env")),
+          new Group("Local cluster", List.of("up", "demo", "down", "status", "env")),
           new Group("Signed protocols", List.of("spore", "signing-key", "receipt")));
 
   private record Group(String title, List<String> commands) {}
@@ -61,7 +61,13 @@ public final class HelpLayout {
     var text = new StringBuilder();
     for (var group : GROUPS) {
       text.append(
-          section(root, group.title(), group.commands().stream().filter(remaining::containsKey).map(remaining::get).toList()));
+          section(
+              root,
+              group.title(),
+              group.commands().stream()
+                  .filter(remaining::containsKey)
+                  .map(remaining::get)
+                  .toList()));
       group.commands().forEach(remaining::remove);
     }
     return text + section(root, "Other", remaining.values());

@@ -31,8 +31,7 @@ final class PushCommand implements Runnable {
   @Parameters(
       arity = "1..*",
       paramLabel = "FILE",
-      description =
-          "Files as docker save and skopeo (oci-archive:) write them.")
+      description = "Files as docker save and skopeo (oci-archive:) write them.")
   private List<Path> files;
 
   @Option(

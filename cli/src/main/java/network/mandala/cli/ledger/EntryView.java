@@ -17,7 +17,7 @@ import network.mandala.ledger.journal.Entry;
   "actor",
   "key"
 })
-record EntryView(
+public record EntryView(
     long id,
     String at,
     String kind,
@@ -26,7 +26,7 @@ record EntryView(
     String reason,
     String actor,
     String key) {
-  static EntryView of(Entry entry) {
+  public static EntryView of(Entry entry) {
     return new EntryView(
         entry.id(),
         entry.at().truncatedTo(ChronoUnit.SECONDS).toString(),
@@ -38,7 +38,7 @@ record EntryView(
         entry.key());
   }
 
-  static String table(List<EntryView> entries) {
+  public static String table(List<EntryView> entries) {
     if (entries.isEmpty()) {
       return "no entries";
     }

@@ -27,5 +27,11 @@ public final class AgentAnnotations {
    */
   public static final String DEPLOYMENT_SOURCE = "mandala.network/deployment-source";
 
+  /**
+   * A {@code spec.source.artifact} whose root folder builds without compilers. It is built in the
+   * image that runs it. Ignored for any other source, directory or build command.
+   */
+  public static final String WITHOUT_COMPILERS = "mandala.network/without-compilers";
+
   private AgentAnnotations() {}
 }

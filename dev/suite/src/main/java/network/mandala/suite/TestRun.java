@@ -79,7 +79,6 @@ final class TestRun {
             "installation",
             () -> {
               installation.install(cluster, testValues(cluster));
-              cluster.provideLanguages(List.of(), console::progressOfScript);
               steps.prepareForTests(cluster);
             }));
     results.add(

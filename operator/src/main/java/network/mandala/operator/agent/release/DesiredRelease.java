@@ -126,7 +126,7 @@ public sealed interface DesiredRelease {
             BuildRequest.of(spec),
             PackageSettings.of(build),
             images.get().base(),
-            images.get().tools(),
+            images.get().toolsFor(spec, observed.agent().getMetadata().getAnnotations()),
             observed.settings().images().builder(),
             registry + "/" + observed.projectName() + "/" + observed.name(),
             site,

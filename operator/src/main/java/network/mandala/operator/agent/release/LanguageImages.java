@@ -2,8 +2,10 @@ package network.mandala.operator.agent.release;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.agent.Runtime;
@@ -30,6 +32,17 @@ record LanguageImages(String base, String tools) {
       case PYTHON -> version.isEmpty() ? both(images.python()) : listed(spec, version, images);
       case GO, RUST, RUBY, JAVA -> listed(spec, version, images);
     };
+  }
+
+  /** The image to build in: the smaller one, where the Agent's annotations say that it will do. */
+  String toolsFor(AgentSpec spec, Map<String, String> annotations) {
+    var build = spec.build();
+    boolean isPlain = build == null || (build.command() == null && build.directory() == null);
+    return isPlain
+            && annotations != null
+            && spec.source().artifact().equals(annotations.get(AgentAnnotations.WITHOUT_COMPILERS))
+        ? base
+        : tools;
   }
 
   static Problem missing(AgentSpec spec, Images images) {

@@ -3,6 +3,8 @@ package network.mandala.operator.agent.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.Map;
+import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.operator.agent.AnAgent;
 import network.mandala.operator.config.OperatorConfig.Images;
@@ -36,6 +38,20 @@ class LanguageImagesTest {
         .contains("python 3.10", "3.9, 3.12");
     assertThat(LanguageImages.of(spec("rust", null), IMAGES)).isEmpty();
     assertThat(LanguageImages.missing(spec("rust", null), IMAGES).message()).contains("rust");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "a,{},base",
+    "earlier,{},tools",
+    "a,{command: make},tools",
+    "a,{directory: api},tools"
+  })
+  void compilersAreLeftOutOnlyForTheAnnotatedSource(String annotated, String build, String image) {
+    var spec = Serialization.unmarshal("source: {artifact: a}\nbuild: " + build, AgentSpec.class);
+    var annotations = Map.of(AgentAnnotations.WITHOUT_COMPILERS, annotated);
+
+    assertThat(new LanguageImages("base", "tools").toolsFor(spec, annotations)).isEqualTo(image);
   }
 
   private static AgentSpec spec(String runtime, String version) {

@@ -1,0 +1,77 @@
+package network.mandala.admin.install;
+
+import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
+import java.util.List;
+import network.mandala.cli.console.Failure;
+import network.mandala.cli.console.OutputOption;
+import network.mandala.cli.ledger.EntryView;
+import network.mandala.cli.model.HubModel;
+import network.mandala.cli.process.Checkout;
+import network.mandala.cluster.Cluster;
+import network.mandala.cluster.ClusterChoice;
+import network.mandala.cluster.ClusterSelection;
+import network.mandala.p2p.PlainText;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Shows an agent, its model and their bill on the local cluster. */
+@Command(
+    name = "demo",
+    description =
+        "Runs an AI agent with a real model, and shows its bill. Serves a chat model from Hugging Face on the local cluster, pushes examples/assistant and asks it.",
+    mixinStandardHelpOptions = true)
+public final class DemoCommand implements Runnable {
+  private static final int MAX_QUESTION_BYTES = 4000;
+
+  @Mixin private OutputOption output;
+
+  @Option(
+      names = "--model",
+      paramLabel = "OWNER/NAME",
+      defaultValue = "HuggingFaceTB/SmolLM2-360M-Instruct",
+      description = "A repository with a GGUF file, or a SmolLM2 model (default ${DEFAULT-VALUE}).")
+  private String model;
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "QUESTION",
+      defaultValue = "What is a lighthouse for?",
+      description = "What to ask the agent (default: ${DEFAULT-VALUE})")
+  private String question;
+
+  /** What the demo shows. */
+  record Result(String url, String model, String question, String answer, List<EntryView> entries) {
+    String text() {
+      return "Agent:     %s\nModel:     %s\nQuestion:  %s\nAnswer:    %s\n\n%s"
+          .formatted(url, model, question, PlainText.lines(answer), EntryView.table(entries));
+    }
+  }
+
+  @Override
+  public void run() {
+    var hubModel = HubModel.parse(model);
+    if (question.isBlank()
+        || question.getBytes(StandardCharsets.UTF_8).length > MAX_QUESTION_BYTES) {
+      throw new Failure("ask a question of 1 to %d bytes".formatted(MAX_QUESTION_BYTES));
+    }
+    var checkout = Checkout.find();
+    var console = output.console();
+    var cluster =
+        ClusterSelection.of(checkout.root(), System.getenv(), new ClusterChoice.Local())
+            .running()
+            .filter(Cluster::makesImages)
+            .orElseThrow(
+                () -> new Failure("the demo needs the local cluster: start it with ./mandala up"));
+    try (var client = Installation.client(cluster)) {
+      var demo = new ChatDemo(checkout, client, console, InstantSource.system());
+      var url = demo.start(hubModel);
+      var asked = demo.clock().instant();
+      var answer = demo.ask(url, question);
+      var result = new Result(url, hubModel.toString(), question, answer, demo.awaitCharges(asked));
+      console.answer(result::text, result);
+    }
+  }
+}

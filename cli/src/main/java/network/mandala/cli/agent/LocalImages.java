@@ -1,0 +1,63 @@
+package network.mandala.cli.agent;
+
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import network.mandala.cli.console.Console;
+import network.mandala.cli.console.Failure;
+import network.mandala.cluster.Cluster;
+import network.mandala.cluster.ClusterChoice;
+import network.mandala.cluster.ClusterException;
+import network.mandala.cluster.ClusterSelection;
+
+/**
+ * The images of this machine's local cluster, which are made when they are first wanted. Other
+ * clusters have those of their provider.
+ */
+record LocalImages(Cluster cluster) {
+  /** The checkout that this command line was started from. */
+  private static final String HOME = "mandala.home";
+
+  /** Empty if the client talks to another cluster. */
+  static Optional<LocalImages> find(KubernetesClient client) {
+    return find().filter(local -> local.isReachedBy(client));
+  }
+
+  /** For a bridge's URL. Only the local cluster answers at this machine itself. */
+  static Optional<LocalImages> find(String bridge) {
+    return "localhost".equals(URI.create(bridge).getHost()) ? find() : Optional.empty();
+  }
+
+  private static Optional<LocalImages> find() {
+    try {
+      return Optional.ofNullable(System.getProperty(HOME))
+          .flatMap(
+              home ->
+                  ClusterSelection.of(Path.of(home), System.getenv(), new ClusterChoice.Local())
+                      .running())
+          .filter(Cluster::makesImages)
+          .map(LocalImages::new);
+    } catch (ClusterException e) {
+      throw new Failure(e.getMessage(), e);
+    }
+  }
+
+  void provide(List<String> images, Console console) {
+    try {
+      if (!images.isEmpty()) {
+        cluster.provideImages(images, console::progressOfScript);
+      }
+    } catch (ClusterException e) {
+      throw new Failure(e.getMessage(), e);
+    }
+  }
+
+  private boolean isReachedBy(KubernetesClient client) {
+    return Config.fromKubeconfig(cluster.kubeconfig().toFile())
+        .getMasterUrl()
+        .equals(client.getConfiguration().getMasterUrl());
+  }
+}

@@ -1,0 +1,61 @@
+package network.mandala.tests.e2e;
+
+import static network.mandala.tests.e2e.CommandLine.mandala;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.util.Map;
+import network.mandala.crds.project.Namespaces;
+import network.mandala.crds.runner.Runner;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** With the smallest model of the demo's family. */
+@Order(TestCluster.LONG_RUNNING)
+class DemoIT {
+  private static final String MODEL = "HuggingFaceTB/SmolLM2-135M-Instruct";
+
+  @RegisterExtension static final TinyModel TINY = new TinyModel();
+
+  @AfterAll
+  static void deleteTheAgentAndItsRunner() {
+    mandala("agent", "delete", "assistant", "--project", TinyModel.PAYER);
+    TestCluster.client()
+        .resources(Runner.class)
+        .inNamespace(Namespaces.ofProject(TinyModel.PROJECT))
+        .list()
+        .getItems()
+        .stream()
+        .filter(runner -> runner.getSpec().model().id().equals(MODEL))
+        .forEach(runner -> TestCluster.client().resource(runner).delete());
+  }
+
+  @Test
+  void anAgentAnswersWithAModelOfTheHubAndBothAreCharged() throws IOException {
+    var result =
+        new ObjectMapper()
+            .readTree(
+                CommandLine.mandalaProcess(
+                        "demo", "--model", MODEL, "What is the capital of France?", "-o", "json")
+                    .ok());
+
+    assertThat(result.path("answer").asText()).contains("Paris");
+    assertThat(result.path("entries")).allMatch(entry -> entry.path("satoshis").asLong() < 0);
+    assertThat(result.path("entries").findValuesAsText("reason"))
+        .anyMatch(reason -> reason.contains("tokens"))
+        .anyMatch(reason -> !reason.contains("tokens"));
+  }
+
+  @Test
+  void withoutTheHubItSaysSoAndTheTestModelStays() {
+    var said =
+        mandala(Map.of("HF_ENDPOINT", "https://127.0.0.1:1"), "demo", "--model", "any/model")
+            .failed();
+
+    assertThat(said).contains("the model hub cannot be reached", "The test model stays");
+    assertThat(mandala("infer", "--model", TinyModel.ID, "hello").ok()).isNotBlank();
+  }
+}
