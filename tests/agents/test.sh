@@ -35,7 +35,8 @@ timed() { # title, command...
 }
 
 prepare() {
-  cp -R "$CHECKOUT"/tests/agents/{clients,langgraph} . && npm ci --prefix clients --ignore-scripts && mandala project create "$MANDALA_PROJECT" --cpu 4 --memory 8Gi
+  cp -R "$CHECKOUT"/tests/agents/{clients,langgraph} . && npm ci --prefix clients --ignore-scripts && mandala project create "$MANDALA_PROJECT" --cpu 4 --memory 8Gi &&
+    mandala project create models && mandala project create demo
 }
 
 # A longer timeout replaces the pod, and the quota must hold both.

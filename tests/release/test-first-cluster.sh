@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # Proves that "./mandala up" takes over a local cluster that the first release made, running and after a reboot. It replaces the local cluster.
-# Usage: tests/release/test-first-cluster.sh CACHE      prints one line per check; exit code 0 when all hold.
-# Both releases use the folder CACHE. The first release compiles Kubernetes into it once, which takes most of an hour on two cores.
+# Usage: tests/release/test-first-cluster.sh      prints one line per check; exit code 0 when all hold.
+# Both releases use a cache beside the usual one. The first release compiles Kubernetes into it once, which takes most of an hour on two cores.
 set -euo pipefail
-[ "$#" = 1 ] || { echo "usage: tests/release/test-first-cluster.sh CACHE" >&2; exit 2; }
+[ "$#" = 0 ] || { echo "usage: tests/release/test-first-cluster.sh" >&2; exit 2; }
 "$(dirname "${BASH_SOURCE[0]}")/../../mandala" down --cluster local
-MANDALA_CACHE=$(realpath --canonicalize-missing "$1"); export MANDALA_CACHE
+export MANDALA_CACHE=${MANDALA_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/mandala}-first-release
 # shellcheck source=/dev/null
 . "$(dirname "${BASH_SOURCE[0]}")/upgrade.sh"
 # A cluster that is left would stop every later "up" with another cache.

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Proves the package: it backs up the running local cluster, installs into an empty one, and restores. The first cluster is deleted.
+# Proves the package: it starts the local cluster, backs it up, installs into an empty one, and restores. It replaces the local cluster.
 # Usage: tests/release/test-restore.sh          prints one line per check; exit code 0 when all hold.
 set -euo pipefail
 # shellcheck source=/dev/null
@@ -59,6 +59,7 @@ check "and its Debian packages and Go modules" jq -e '[.components[].name] | con
 check "its chart passes Helm's linter" package/tools/helm lint "$DIST"/mandala-chart-*.tgz --set domain=example.com --kube-version 1.31.0
 check "both Linux archives have p2p" test -x cli/tools/p2p -a -x package/tools/p2p
 check "its command line needs no JDK" env JAVA_HOME=/nonexistent cli/mandala agent plan package/examples/hello-python
+require "it starts the local cluster" mandala up --cluster local --no-demo
 require "it runs the sample agent and model" mandala up
 require "a tenant gets an agent with MySQL, a spore, a job and a key" create_tenant package/examples
 require "a backup is made while they run" back_up

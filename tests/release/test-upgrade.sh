@@ -1,25 +1,35 @@
 #!/usr/bin/env bash
-# Proves that tenants of the first release survive an upgrade, the way back, and a restore. It replaces the local cluster, which must be complete.
+# Proves that tenants of an earlier release survive an upgrade, the way back, and a restore. It replaces the local cluster.
 # Usage: tests/release/test-upgrade.sh [COMMIT]      prints one line per check; exit code 0 when all hold.
 set -euo pipefail
 # shellcheck source=/dev/null
 . "$(dirname "${BASH_SOURCE[0]}")/upgrade.sh"
 EARLIER=${1:-$FIRST_RELEASE}
+EARLIER_CACHE=$CACHE/releases/$EARLIER # a release never changes, so it is compiled once
+EARLIER_TOOLS=earlier/dev; [ "$EARLIER" != "$FIRST_RELEASE" ] || EARLIER_TOOLS=earlier
 PAYER_KEY=$(openssl rand -hex 32)
 
 # The shared steps call "mandala", so this decides whose command line they use.
 release=earlier
 mandala() {
-  if [ "$release" = earlier ]; then MANDALA_CACHE=$WORK/cache "$WORK/earlier/mandala" "$@"; else packaged_mandala "$@"; fi
+  if [ "$release" = earlier ]; then MANDALA_CACHE=$EARLIER_CACHE "$WORK/earlier/mandala" "$@"; else packaged_mandala "$@"; fi
 }
 
 helm() { "$WORK/package/tools/helm" --namespace "$NAMESPACE" "$@"; }
 
+# Its command line would make them again in its own cache, from the same packages.
+use_our_language_images() {
+  local script=$EARLIER_TOOLS/local-cluster/provide-language.sh
+  # shellcheck disable=SC2016
+  [ ! -f "$script" ] || printf 'MANDALA_CACHE=%q exec %q "${1/-/:}" "${1/-/:}-build"\n' "$CACHE" "$HERE/provide-images.sh" >"$script"
+}
+
 build_earlier_release() {
-  archive_image "$CACHE/images/base-debian" "$WORK/debian.tar" && archive_image "$CACHE/images/service-llama" "$WORK/llama.tar" || return 1
-  check_out "$EARLIER" && mandala --help &&
-    MANDALA_CACHE=$WORK/cache IMAGES_BASE="$WORK/debian.tar!$REGISTRY/mandala/debian:1" \
-      IMAGES_LLAMA_BASE="$WORK/llama.tar!$REGISTRY/mandala/llama:1" earlier/images/build.sh >earlier.images
+  mkdir -p "$EARLIER_CACHE"
+  archive_image "$CACHE/images/base-debian" "$EARLIER_CACHE/debian.tar" && archive_image "$CACHE/images/service-llama" "$EARLIER_CACHE/llama.tar" || return 1
+  check_out "$EARLIER" && use_our_language_images && mandala --help &&
+    MANDALA_CACHE=$EARLIER_CACHE IMAGES_BASE="$EARLIER_CACHE/debian.tar!$REGISTRY/mandala/debian:1" \
+      IMAGES_LLAMA_BASE="$EARLIER_CACHE/llama.tar!$REGISTRY/mandala/llama:1" "$EARLIER_TOOLS/images/build.sh" >earlier.images
 }
 
 # As its "mandala up" did it.
@@ -29,7 +39,7 @@ install_earlier_release() {
     "$HERE/import-images.sh" "$file" || return 1
     settings+=(--set "images.$name=$reference") references+=("$reference")
   done <earlier.images
-  earlier/local-cluster/host-settings.sh >earlier-host.yaml &&
+  "$EARLIER_TOOLS/local-cluster/host-settings.sh" >earlier-host.yaml &&
     helm install mandala earlier/charts/mandala --create-namespace --wait -f earlier/charts/mandala/values-local.yaml -f earlier-host.yaml "${settings[@]}" &&
     push_to_registry "${references[@]}"
 }
@@ -80,7 +90,8 @@ restore_into_an_empty_cluster() { mandala backup create backup && rm mandala.yam
 require "the package is built" build_package
 require "release $EARLIER is built" build_earlier_release
 require "an empty cluster starts" start_empty_cluster
-require "it gets the images of databases and servers" "$HERE/complete.sh"
+require "it gets metrics" "$HERE/complete.sh"
+require "and the images of languages and servers" "$HERE/provide-images.sh" {node,python,jre,nginx}:1
 require "release $EARLIER is installed" install_earlier_release
 require "it serves a model" serve_model
 require "a tenant gets an agent with MySQL, a spore, a job and a key" create_tenant package/examples

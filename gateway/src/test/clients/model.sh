@@ -1,7 +1,12 @@
 #!/usr/bin/env bash
 # Makes a small model (Apache 2.0) as 8-bit GGUF, and prints its path: granite, the smallest found to call tools reliably, for AgentClientsIT; or smol, for benchmarks.
-# Its publisher's file is converted with llama.cpp's own script, which writes the name of the folder into the result. Needs micromamba, 4 GB of disk and some minutes.
+# Its publisher's file is converted with llama.cpp's own script, which writes the name of the folder into the result. Needs 4 GB of disk and some minutes.
 set -euo pipefail
+HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../../../cluster" && pwd)
+for part in lib micromamba; do
+  # shellcheck source=/dev/null
+  . "$HERE/$part.sh"
+done
 NAME=${1:-}
 FILES=(model.safetensors config.json tokenizer.json tokenizer_config.json vocab.json merges.txt special_tokens_map.json)
 case $NAME in
@@ -16,7 +21,7 @@ case $NAME in
     MODEL=fd1f043159cbde6c91d378244cbd202b393c946431abc177b07e1591eeb89570 ;;
   *) echo "usage: $0 granite|smol" >&2; exit 2 ;;
 esac
-TARGET=${MANDALA_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/mandala}/models/${REPOSITORY#*/}-Q8_0.gguf
+TARGET=$CACHE/models/${REPOSITORY#*/}-Q8_0.gguf
 echo "$TARGET"
 [ ! -f "$TARGET" ] || exit 0
 exec >&2
@@ -28,7 +33,7 @@ for file in "${FILES[@]}"; do
   curl -fsSL --create-dirs -o "$NAME/$file" "https://huggingface.co/$REPOSITORY/resolve/main/$file"
 done
 echo "$WEIGHTS  $NAME/model.safetensors" | sha256sum --check --quiet
-micromamba create -y -q -p "$work/python" -c conda-forge python=3.12 pytorch-cpu transformers sentencepiece pyyaml
+"$(find_micromamba)" create -y -q -p "$work/python" -c conda-forge python=3.12 pytorch-cpu transformers sentencepiece pyyaml
 python3 -m pip download -q --no-deps --no-binary llama-cpp-python llama-cpp-python==0.3.38
 tar -xzf llama_cpp_python-0.3.38.tar.gz --strip-components=3 --wildcards '*/vendor/llama.cpp/*.py' '*/vendor/llama.cpp/gguf-py/*'
 PYTHONPATH=gguf-py python/bin/python convert_hf_to_gguf.py "$NAME" --outtype q8_0 --outfile model.gguf

@@ -11,9 +11,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import network.mandala.admin.install.Installation;
 import network.mandala.cli.console.Console;
 import network.mandala.cli.console.Failure;
-import network.mandala.admin.install.Installation;
 import network.mandala.cli.process.Checkout;
 import network.mandala.cli.process.Program;
 import network.mandala.cli.process.ProgramRunner;
@@ -27,7 +28,6 @@ final class Steps {
   private static final Duration PROGRAMS = Duration.ofHours(1);
   private static final Duration MAVEN = Duration.ofMinutes(65);
   private static final Duration CHECKS = Duration.ofMinutes(20);
-  private static final String END_TO_END = "network.mandala.tests.e2e.**";
 
   /**
    * Failsafe's tests, without the phases before them: those would make archives, and compile each
@@ -39,32 +39,38 @@ final class Steps {
   private final Checkout checkout;
   private final Console console;
   private final ProgramRunner runner;
+  private final String group;
+  private final UnaryOperator<TestReport> skipRule;
 
-  Steps(Checkout checkout, Console console) {
+  Steps(Checkout checkout, Console console, String group, UnaryOperator<TestReport> skipRule) {
     this.checkout = checkout;
     this.console = console;
+    this.group = group;
+    this.skipRule = skipRule;
     this.runner =
-        new ProgramRunner(console, checkout.root().resolve("target").resolve("test-logs"));
+        new ProgramRunner(console, checkout.root().resolve("target/test-logs").resolve(group));
   }
 
   /** The packages and upstream programs that tests start: an API server, a registry. */
-  StepResult programs() {
+  StepResult programs(List<String> moreScripts) {
     return timed(
         "programs",
         null,
         () -> {
-          runner.follow(script("getting the packages that tests need", "packages.sh", PROGRAMS));
           runner.follow(
-              script("getting the programs that tests start", "programs.sh", PROGRAMS)
+              script("getting the packages that tests need", "cluster/packages.sh jq", PROGRAMS));
+          runner.follow(
+              script("getting the programs that tests start", "cluster/programs.sh", PROGRAMS)
                   .withArguments("kubernetes", "registry", "prometheus", "pebble", "gateway-api"));
           runner.lines(
               Program.of("compiling p2p", checkout.root(), PROGRAMS, "bash", "p2p/build.sh"));
           runner.follow(
               script(
                       "making the images of the servers that tests start",
-                      "service-images.sh",
+                      "cluster/service-images.sh",
                       PROGRAMS)
                   .withArguments("mysql", "llama"));
+          moreScripts.forEach(command -> runner.lines(script(command, command, PROGRAMS)));
           return TestReport.EMPTY;
         });
   }
@@ -72,7 +78,8 @@ final class Steps {
   /** A failure is left to the step that needs the missing file: that one tries again. */
   void fillCache() {
     try {
-      runner.run(script("making the cluster's images meanwhile", "fill-cache.sh", PROGRAMS));
+      runner.run(
+          script("making the cluster's images meanwhile", "tests/cluster/fill-cache.sh", PROGRAMS));
     } catch (Failure failure) {
       console.progress(failure.getMessage());
     }
@@ -86,65 +93,69 @@ final class Steps {
   StepResult unitTests(List<String> more) {
     var arguments = new ArrayList<>(List.of("test"));
     arguments.addAll(more);
-    return modules("testing the modules", "unit tests", arguments);
+    return maven("testing the modules", "unit tests", arguments, Map.of(), List.of());
   }
 
-  /**
-   * The tests of every module that start an API server, a database, a registry or another program.
-   */
-  StepResult serverTests(List<String> more) {
-    var arguments = new ArrayList<>(FAILSAFE);
-    arguments.addAll(more);
-    return modules("testing the modules with servers", "tests with servers", arguments);
+  /** One class that starts no server. The method is empty or begins with "#". */
+  StepResult unitTest(TestClass test, String method) {
+    var arguments =
+        List.of(
+            "test",
+            "-pl",
+            test.module(),
+            "-am",
+            "-Dtest=" + test.name() + method,
+            "-Dsurefire.failIfNoSpecifiedTests=false");
+    return maven("testing " + test.simpleName(), "unit tests", arguments, Map.of(), List.of(test));
   }
 
-  /** One class of a module, with {@code name} as Maven takes it. */
-  StepResult one(String module, String name, boolean withServers) {
-    var arguments = new ArrayList<>(List.of("-pl", module, "-am"));
-    if (withServers) {
-      arguments.addAll(FAILSAFE);
-      arguments.addAll(List.of("-Dit.test=" + name, "-Dfailsafe.failIfNoSpecifiedTests=false"));
-    } else {
-      arguments.addAll(
-          List.of("test", "-Dtest=" + name, "-Dsurefire.failIfNoSpecifiedTests=false"));
-    }
-    return modules("testing " + name, "modules", arguments);
-  }
-
-  private StepResult modules(String title, String name, List<String> arguments) {
-    // As many modules at a time as there are cores.
-    arguments.add("-T1C");
-    return maven(title, name, arguments, Map.of());
+  /** Tests that start an API server, a database, a registry or another program. */
+  StepResult serverTests(List<TestClass> tests, String method) {
+    return maven(
+        "testing the modules with servers",
+        "tests with servers",
+        failsafe(tests, method),
+        Map.of(),
+        tests);
   }
 
   /** The tests on the cluster, through the command line. */
-  StepResult endToEnd(Cluster cluster, String tests) {
-    var arguments = new ArrayList<>(FAILSAFE);
-    arguments.addAll(
-        List.of(
-            "-pl",
-            "tests",
-            "-am",
-            "-Dmandala.e2e.skip=false",
-            "-Dmandala.home=" + checkout.root(),
-            "-Dit.test=" + (tests.isEmpty() ? END_TO_END : tests),
-            "-Dfailsafe.failIfNoSpecifiedTests=false",
-            // A test that failed in a module before is told already, and keeps nobody from this.
-            "-Dmaven.test.failure.ignore=true",
-            // What was compiled for the tests of the modules is taken as it is.
-            "-Dmaven.compiler.useIncrementalCompilation=false"));
+  StepResult endToEnd(Cluster cluster, List<TestClass> tests, String method) {
+    var arguments = failsafe(tests, method);
+    arguments.addAll(List.of("-Dmandala.e2e.skip=false", "-Dmandala.home=" + checkout.root()));
     return maven(
         "testing on the cluster",
         "end to end",
         arguments,
-        Map.of("KUBECONFIG", cluster.kubeconfig().toString()));
+        Map.of("KUBECONFIG", cluster.kubeconfig().toString()),
+        tests);
   }
 
-  /** Takes the cluster down and proves that it starts, recovers and goes without a trace. */
-  StepResult lifecycle() {
-    return checks(
-        "life of the cluster",
-        script("testing how the cluster starts, recovers and goes", "test-lifecycle.sh", CHECKS));
+  private static List<String> failsafe(List<TestClass> tests, String method) {
+    var modules = tests.stream().map(TestClass::module).distinct().toList();
+    var names = tests.stream().map(test -> test.name() + method).toList();
+    var arguments = new ArrayList<>(FAILSAFE);
+    arguments.addAll(
+        List.of(
+            "-pl",
+            String.join(",", modules),
+            "-am",
+            "-Dit.test=" + String.join(",", names),
+            "-Dfailsafe.failIfNoSpecifiedTests=false"));
+    return arguments;
+  }
+
+  StepResult script(TestGroup tests) {
+    var timeout = CHECKS.plusMinutes(2L * tests.minutes());
+    return checks("checks", script("testing " + tests.name(), tests.script(), timeout));
+  }
+
+  StepResult deleteCluster() {
+    return install(
+        "deleting the cluster",
+        () ->
+            runner.run(
+                script("deleting the local cluster", "mandala down --cluster local", CHECKS)));
   }
 
   /** The linters of scripts, Go and Python. Java is checked when it is compiled. */
@@ -153,10 +164,21 @@ final class Steps {
   }
 
   /** Gives the local cluster what only its tests need. */
-  void prepareForTests(Cluster cluster) {
+  void prepareForTests(Cluster cluster, List<String> images) {
     if (cluster.facts().ownNetwork()) {
-      runner.follow(script("providing the images of tests", "provide-test-images.sh", PROGRAMS));
-      runner.follow(script("starting a stand-in metadata service", "metadata-stand-in.sh", CHECKS));
+      if (!images.isEmpty()) {
+        runner.follow(
+            script(
+                    "providing the images of tests",
+                    "tests/cluster/provide-test-images.sh",
+                    PROGRAMS)
+                .withArguments(images.toArray(String[]::new)));
+      }
+      runner.follow(
+          script(
+              "starting a stand-in metadata service",
+              "tests/cluster/metadata-stand-in.sh",
+              CHECKS));
     }
   }
 
@@ -168,7 +190,7 @@ final class Steps {
         log,
         () -> {
           int status = runner.exitCode(program);
-          var report = tap(name, log);
+          var report = tap(group, log);
           if (status != 0 && report.count().failed() == 0) {
             throw new Failure(
                 "ended with exit code " + status + ": " + ProgramRunner.lastLines(log, 3));
@@ -189,8 +211,16 @@ final class Steps {
   }
 
   private StepResult maven(
-      String title, String name, List<String> arguments, Map<String, String> environment) {
-    var command = new ArrayList<>(List.of("mvn"));
+      String title,
+      String name,
+      List<String> arguments,
+      Map<String, String> environment,
+      List<TestClass> expected) {
+    // As many modules at a time as there are cores. The reports tell what failed: a failed test
+    // must not stop the modules that depend on its own.
+    var command =
+        new ArrayList<>(
+            List.of("mvn", "-T1C", "--fail-at-end", "-Dmaven.test.failure.ignore=true"));
     command.addAll(arguments);
     var variables = new HashMap<>(environment);
     variables.put(
@@ -219,18 +249,22 @@ final class Steps {
           if (status != 0 && report.count().failed() == 0) {
             throw new Failure("Maven ended with exit code " + status + ": " + said.firstError());
           }
-          return said.lostTests().map(why -> report.plus(TestReport.lost(why))).orElse(report);
+          return said.lostTests()
+              .map(why -> report.plus(TestReport.lost(why)))
+              .orElse(report)
+              .expecting(expected);
         });
   }
 
   private StepResult timed(String name, Path log, Supplier<TestReport> step) {
     var start = Instant.now();
     try {
-      var report = step.get();
-      return StepResult.passed(name, report, since(start), log);
+      var report = skipRule.apply(step.get());
+      return StepResult.passed(group + ": " + name, report, since(start), log);
     } catch (Failure failure) {
       console.progress(name + " FAILED: " + failure.getMessage());
-      return StepResult.failed(name, failure.getMessage(), TestReport.EMPTY, since(start), log);
+      return StepResult.failed(
+          group + ": " + name, failure.getMessage(), TestReport.EMPTY, since(start), log);
     }
   }
 
@@ -238,13 +272,9 @@ final class Steps {
     return Duration.between(start, Instant.now());
   }
 
-  private Program script(String title, String name, Duration timeout) {
-    return Program.of(
-        title,
-        checkout.root(),
-        timeout,
-        "bash",
-        checkout.root().resolve("cluster").resolve(name).toString());
+  /** The command is a path in the checkout and its arguments, separated by spaces. */
+  private Program script(String title, String command, Duration timeout) {
+    return Program.of(title, checkout.root(), timeout, "bash").withArguments(command.split(" "));
   }
 
   private static TestReport tap(String name, Path log) {

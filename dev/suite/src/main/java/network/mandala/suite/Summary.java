@@ -46,8 +46,9 @@ record Summary(List<StepResult> steps, TestReport report) {
     lines.add(table.toString());
     addSlowest(lines, "SLOWEST TESTS", report.slowest().tests());
     addSlowest(lines, "SLOWEST CLASSES, WITH SET-UP", report.slowest().classes());
-    if (!report.failures().isEmpty()) {
+    if (!report.failures().isEmpty() || !report.skips().isEmpty()) {
       lines.add("");
+      report.skips().forEach(skip -> lines.add("SKIPPED " + skip));
       report.failures().forEach(failure -> lines.add("FAILED  " + failure));
     }
     lines.add("");

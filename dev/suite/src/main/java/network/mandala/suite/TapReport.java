@@ -2,6 +2,7 @@ package network.mandala.suite;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -16,7 +17,7 @@ final class TapReport {
 
   static TestReport parse(String script, Stream<String> lines) {
     int passed = 0;
-    int skipped = 0;
+    List<String> skips = new ArrayList<>();
     List<String> failures = new ArrayList<>();
     for (var line : (Iterable<String>) lines::iterator) {
       var check = CHECK.matcher(line);
@@ -26,11 +27,16 @@ final class TapReport {
       if (check.group(1) != null) {
         failures.add(script + ": " + check.group(2));
       } else if (check.group(2).contains("# SKIP")) {
-        skipped++;
+        skips.add(script + ": " + check.group(2));
       } else {
         passed++;
       }
     }
-    return new TestReport(new TestCount(passed, failures.size(), skipped), failures);
+    return new TestReport(
+        new TestCount(passed, failures.size(), skips.size()),
+        failures,
+        SlowestTests.NONE,
+        skips,
+        Set.of());
   }
 }

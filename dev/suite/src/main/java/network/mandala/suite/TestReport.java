@@ -1,5 +1,6 @@
 package network.mandala.suite;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -7,7 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
@@ -19,8 +23,15 @@ import javax.xml.stream.XMLStreamReader;
  *
  * @param failures one line each: class, test, the message or its beginning and end
  * @param slowest where the time went
+ * @param skips one line each: class, test and reason
+ * @param classes the full names of the classes that reported a test
  */
-record TestReport(TestCount count, List<String> failures, SlowestTests slowest) {
+record TestReport(
+    TestCount count,
+    List<String> failures,
+    SlowestTests slowest,
+    List<String> skips,
+    @JsonIgnore Set<String> classes) {
   private static final int LONGEST_MESSAGE = 1000;
 
   static final TestReport EMPTY = new TestReport(TestCount.NONE, List.of());
@@ -30,7 +41,36 @@ record TestReport(TestCount count, List<String> failures, SlowestTests slowest) 
   }
 
   TestReport(TestCount count, List<String> failures) {
-    this(count, failures, SlowestTests.NONE);
+    this(count, failures, SlowestTests.NONE, List.of(), Set.of());
+  }
+
+  /** Counts a class without any result as skipped: a skip in its set-up leaves no other trace. */
+  TestReport expecting(List<TestClass> expected) {
+    var silent =
+        expected.stream()
+            .filter(test -> !classes.contains(test.name()))
+            .map(test -> test.simpleName() + ": none of its tests ran")
+            .toList();
+    return plus(
+        new TestReport(
+            new TestCount(0, 0, silent.size()), List.of(), SlowestTests.NONE, silent, Set.of()));
+  }
+
+  /** Turns skipped tests into failures, except those of the named classes. */
+  TestReport failingSkips(List<String> allowed) {
+    var byAllowed =
+        skips.stream()
+            .collect(
+                Collectors.partitioningBy(
+                    skip -> allowed.contains(skip.replaceFirst("[.:].*", ""))));
+    var refused = byAllowed.get(false);
+    return new TestReport(
+        count.plus(new TestCount(0, refused.size(), -refused.size())),
+        Stream.concat(failures.stream(), refused.stream().map(skip -> "skipped in CI: " + skip))
+            .toList(),
+        slowest,
+        byAllowed.get(true),
+        classes);
   }
 
   /**
@@ -65,7 +105,8 @@ record TestReport(TestCount count, List<String> failures, SlowestTests slowest) 
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
     XMLStreamReader xml = factory.createXMLStreamReader(in);
     int passed = 0;
-    int skipped = 0;
+    var skips = new ArrayList<String>();
+    var reported = new HashSet<String>();
     var failures = new ArrayList<String>();
     var tests = new ArrayList<SlowestTests.Time>();
     var classes = new ArrayList<SlowestTests.Time>();
@@ -85,6 +126,9 @@ record TestReport(TestCount count, List<String> failures, SlowestTests slowest) 
                       + "."
                       + xml.getAttributeValue(null, "name");
               tests.add(new SlowestTests.Time(test, seconds(xml)));
+              reported.add(
+                  String.valueOf(xml.getAttributeValue(null, "classname"))
+                      .replaceFirst("\\$.*", ""));
               ok = true;
             }
             case "failure", "error" -> {
@@ -95,7 +139,7 @@ record TestReport(TestCount count, List<String> failures, SlowestTests slowest) 
             }
             case "skipped" -> {
               if (test != null && ok) {
-                skipped++;
+                skips.add(test + ": " + shortened(xml.getAttributeValue(null, "message")));
                 ok = false;
               }
             }
@@ -112,16 +156,20 @@ record TestReport(TestCount count, List<String> failures, SlowestTests slowest) 
       }
     }
     return new TestReport(
-        new TestCount(passed, failures.size(), skipped),
+        new TestCount(passed, failures.size(), skips.size()),
         failures,
-        new SlowestTests(tests, classes));
+        new SlowestTests(tests, classes),
+        skips,
+        reported);
   }
 
   TestReport plus(TestReport other) {
     return new TestReport(
         count.plus(other.count),
         Stream.concat(failures.stream(), other.failures.stream()).toList(),
-        slowest.plus(other.slowest));
+        slowest.plus(other.slowest),
+        Stream.concat(skips.stream(), other.skips.stream()).toList(),
+        Stream.concat(classes.stream(), other.classes.stream()).collect(Collectors.toSet()));
   }
 
   private static List<Path> files(Path checkout) {

@@ -34,8 +34,8 @@ record SourceFile(String module, String packageName, String name, String code) {
           matches("<module>(.*)</module>", Files.readString(CHECKOUT.resolve("pom.xml")))) {
         var root = CHECKOUT.resolve(module).resolve("src/main/java");
         if (!Files.isDirectory(root)) {
- continue;
-}
+          continue;
+        }
         try (var files = Files.walk(root)) {
           for (var file : files.filter(Files::isRegularFile).toList()) {
             var packageName = root.relativize(file.getParent()).toString().replace('/', '.');

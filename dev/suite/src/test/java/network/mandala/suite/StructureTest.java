@@ -6,6 +6,8 @@ import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
@@ -66,7 +68,10 @@ class StructureTest {
     assertThat(SOURCES).filteredOn(file -> !described.contains(file.packageName())).isEmpty();
   }
 
-  /** The operator serves the webhook, {@code mandala up} starts the local cluster, and admin and peer add commands. */
+  /**
+   * The operator serves the webhook, {@code mandala up} starts the local cluster, and admin and
+   * peer add commands.
+   */
   @Test
   void programsAndLibrariesUseOnlyLibrariesAndTheApi() {
     var moduleOf =
@@ -84,7 +89,37 @@ class StructureTest {
                         .map(used -> file.module() + " -> " + used))
             .collect(toSet());
 
-    assertThat(uses).isNotEmpty().isSubsetOf("operator -> webhook", "cli -> cluster", "admin -> cluster", "admin -> cli", "peer -> cli");
+    assertThat(uses)
+        .isNotEmpty()
+        .isSubsetOf(
+            "operator -> webhook",
+            "cli -> cluster",
+            "admin -> cluster",
+            "admin -> cli",
+            "peer -> cli");
+  }
+
+  @Test
+  void nothingThatIsShippedRefersToDevelopmentTools() throws IOException, InterruptedException {
+    var search =
+        new ProcessBuilder(
+                "git",
+                "grep",
+                "-nE",
+                "\\bdev/(images|package|suite|benchmarks|local-cluster|agents)|\\.\\./(dev|tests)/",
+                "--",
+                "*/src/main/*",
+                "cluster",
+                "charts",
+                "examples",
+                "mvp-node",
+                ":!dev")
+            .directory(Path.of("../..").toFile())
+            .redirectErrorStream(true)
+            .start();
+
+    assertThat(search.inputReader().readAllAsString()).isEmpty();
+    assertThat(search.waitFor()).as("git's exit code for no match").isOne();
   }
 
   private static List<Set<String>> classLoops(List<SourceFile> sources) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -37,7 +38,12 @@ class SummaryTest {
             .mapToObj(i -> new SlowestTests.Time("SomeTest.number" + i, i))
             .toList();
     var report =
-        new TestReport(new TestCount(11, 0, 0), List.of(), new SlowestTests(times, List.of()));
+        new TestReport(
+            new TestCount(11, 0, 0),
+            List.of(),
+            new SlowestTests(times, List.of()),
+            List.of(),
+            Set.of());
 
     var text = Summary.of(List.of(passed("modules", report))).text();
 

@@ -1,9 +1,6 @@
 package network.mandala.peer.job;
 
 import java.time.Duration;
-import network.mandala.peer.load.LoadDecision;
-import network.mandala.peer.load.LoadReading;
-import network.mandala.peer.load.LoadRules;
 import network.mandala.inference.Rates;
 import network.mandala.inference.TokenCounts;
 import network.mandala.network.job.Capacity;
@@ -11,6 +8,9 @@ import network.mandala.network.job.JobRefused;
 import network.mandala.network.job.JobRefused.Reason;
 import network.mandala.network.job.JobRequest;
 import network.mandala.network.job.Requirements;
+import network.mandala.peer.load.LoadDecision;
+import network.mandala.peer.load.LoadReading;
+import network.mandala.peer.load.LoadRules;
 
 /**
  * Which jobs a peer takes, and on which terms. Decides without I/O.

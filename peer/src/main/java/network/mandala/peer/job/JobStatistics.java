@@ -5,9 +5,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.Map;
-import network.mandala.peer.load.LoadDecision;
 import network.mandala.network.job.Job;
 import network.mandala.network.job.JobState;
+import network.mandala.peer.load.LoadDecision;
 
 /** Counts since the start, and the durations of the last 1000 completed jobs. Thread-safe. */
 public final class JobStatistics {

@@ -7,9 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import network.mandala.p2p.PeerId;
 import network.mandala.peer.load.LoadReading;
 import network.mandala.peer.load.MemoryCleanup;
-import network.mandala.p2p.PeerId;
 
 /** The last 1000 jobs, in memory. An unfinished job is never evicted. Not thread-safe. */
 final class JobStore {

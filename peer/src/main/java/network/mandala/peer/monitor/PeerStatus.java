@@ -3,10 +3,10 @@ package network.mandala.peer.monitor;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.Locale;
-import network.mandala.peer.job.JobStatistics;
-import network.mandala.peer.job.QueueStatus;
 import network.mandala.http.Json;
 import network.mandala.network.job.Capacity;
+import network.mandala.peer.job.JobStatistics;
+import network.mandala.peer.job.QueueStatus;
 
 /** A peer's state at one time, under the older node's names. */
 public record PeerStatus(

@@ -2,14 +2,14 @@ package network.mandala.peer.job;
 
 import java.time.Duration;
 import java.util.List;
-import network.mandala.peer.load.LoadReading;
-import network.mandala.peer.load.LoadRules;
 import network.mandala.inference.Rates;
 import network.mandala.network.job.JobKey;
 import network.mandala.network.job.JobRequest;
 import network.mandala.network.job.Requirements;
 import network.mandala.network.job.Session;
 import network.mandala.p2p.PeerId;
+import network.mandala.peer.load.LoadReading;
+import network.mandala.peer.load.LoadRules;
 
 /** Requests for the model tiny, where an output token costs 1.5 satoshis. */
 final class SomeJobs {

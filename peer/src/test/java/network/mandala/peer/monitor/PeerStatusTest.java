@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import network.mandala.network.job.Capacity;
 import network.mandala.peer.job.JobStatistics;
 import network.mandala.peer.job.QueueStatus;
-import network.mandala.network.job.Capacity;
 import org.junit.jupiter.api.Test;
 
 class PeerStatusTest {

@@ -53,8 +53,11 @@ class HelpLayoutTest {
   @Test
   void theOverviewSeparatesEveryNameFromItsSummary() {
     assertThat(MANDALA.getSubcommands().values())
-        .allSatisfy(command -> assertThat(MANDALA.getUsageMessage(Help.Ansi.OFF))
-            .containsPattern("\\n  " + String.join(", ", command.getCommandSpec().names()) + "\\s"));
+        .allSatisfy(
+            command ->
+                assertThat(MANDALA.getUsageMessage(Help.Ansi.OFF))
+                    .containsPattern(
+                        "\\n  " + String.join(", ", command.getCommandSpec().names()) + "\\s"));
   }
 
   private static Stream<CommandLine> tree(CommandLine command) {

@@ -223,8 +223,7 @@ class DisturbedIT {
   }
 
   private static void startAgain() {
-    CommandLine.run("bash", CommandLine.CHECKOUT.resolve("cluster/start.sh").toString())
-        .ok();
+    CommandLine.run("bash", CommandLine.CHECKOUT.resolve("cluster/start.sh").toString()).ok();
   }
 
   /** Returns the URL at which it will answer. */

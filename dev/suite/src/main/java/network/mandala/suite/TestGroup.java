@@ -1,0 +1,51 @@
+package network.mandala.suite;
+
+import java.nio.file.FileSystems;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** One entry of {@code tests/groups.yaml}, which explains the fields. The script may be empty. */
+record TestGroup(
+    String name,
+    String about,
+    int minutes,
+    List<String> sources,
+    List<String> classes,
+    String script,
+    List<String> prepare,
+    ClusterUse cluster,
+    List<String> images) {
+
+  /** What a group does with the cluster. */
+  enum ClusterUse {
+    NONE,
+    INSTALLED,
+    REPLACED
+  }
+
+  TestGroup {
+    sources = List.copyOf(sources);
+    classes = Objects.requireNonNullElse(classes, List.of());
+    script = Objects.requireNonNullElse(script, "");
+    prepare = Objects.requireNonNullElse(prepare, List.of());
+    cluster = Objects.requireNonNullElse(cluster, ClusterUse.NONE);
+    images = Objects.requireNonNullElse(images, List.of());
+  }
+
+  boolean matches(TestClass test) {
+    return classes.stream()
+        .map(pattern -> FileSystems.getDefault().getPathMatcher("glob:network.mandala." + pattern))
+        .anyMatch(pattern -> pattern.matches(Path.of(test.name())));
+  }
+
+  /** Its script without the arguments. */
+  Optional<String> scriptFile() {
+    return script.isEmpty() ? Optional.empty() : Optional.of(script.replaceFirst(" .*", ""));
+  }
+
+  boolean needsLocalCluster() {
+    return !script.isEmpty() && cluster != ClusterUse.NONE;
+  }
+}

@@ -1,0 +1,101 @@
+package network.mandala.suite;
+
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+import network.mandala.cli.console.Failure;
+import network.mandala.cli.console.Table;
+
+/**
+ * The content of {@code tests/groups.yaml}.
+ *
+ * @param maySkip the classes whose tests may be skipped in CI
+ */
+record TestGroups(List<String> maySkip, List<TestGroup> groups) {
+  static final String FILE = "tests/groups.yaml";
+
+  static TestGroups load(Path checkout) {
+    try {
+      return YAMLMapper.builder()
+          .enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
+          .build()
+          .readValue(checkout.resolve(FILE).toFile(), TestGroups.class);
+    } catch (IOException e) {
+      throw new Failure(FILE + " cannot be read: " + e.getMessage(), e);
+    }
+  }
+
+  /** What runs without options. */
+  TestGroup core() {
+    return groups.getFirst();
+  }
+
+  TestGroup get(String name) {
+    return groups.stream()
+        .filter(group -> group.name().equals(name))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new Failure(
+                    "there is no test group '%s': see ./mandala test --list".formatted(name)));
+  }
+
+  /** That group and all after it. */
+  List<TestGroup> from(String name) {
+    return groups.subList(groups.indexOf(get(name)), groups.size());
+  }
+
+  /** Empty for a unit test, and for a class that no group names. */
+  Optional<TestGroup> find(TestClass test) {
+    return groups.stream().filter(group -> test.needsServers() && group.matches(test)).findFirst();
+  }
+
+  List<TestClass> classesOf(TestGroup group, List<TestClass> all) {
+    return all.stream().filter(test -> find(test).equals(Optional.of(group))).toList();
+  }
+
+  /** The files and folders whose change concerns a group. */
+  List<String> inputsOf(TestGroup group, List<TestClass> all) {
+    var inputs = new ArrayList<>(group.sources());
+    group.scriptFile().ifPresent(inputs::add);
+    classesOf(group, all).forEach(test -> inputs.add(test.file()));
+    return inputs;
+  }
+
+  /**
+   * All groups but the core, the most recently changed first.
+   *
+   * @param changed paths of files, the newest change first, one list for each commit
+   */
+  List<TestGroup> byLastChange(List<List<String>> changed, List<TestClass> all) {
+    var ages = new HashMap<TestGroup, Long>();
+    for (var group : groups) {
+      var inputs = inputsOf(group, all);
+      Predicate<String> isInput =
+          file -> inputs.stream().anyMatch(input -> (file + "/").startsWith(input + "/"));
+      ages.put(
+          group, changed.stream().takeWhile(files -> files.stream().noneMatch(isInput)).count());
+    }
+    return groups.stream().skip(1).sorted(Comparator.comparing(ages::get)).toList();
+  }
+
+  String table() {
+    var table = new Table("GROUP", "MINUTES", "CLUSTER", "TESTS");
+    for (var group : groups) {
+      table.row(
+          group.name(),
+          String.valueOf(group.minutes()),
+          group.cluster().name().toLowerCase(Locale.ROOT),
+          group.about());
+    }
+    return table.toString();
+  }
+}

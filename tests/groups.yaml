@@ -1,0 +1,164 @@
+# The groups of ./mandala test, in the order of --all. The first runs without options, with the unit tests and linters.
+#
+#   minutes   what it takes on two cores with full caches; --changed starts a group only if that much time is left
+#   sources   the folders that it tests; --changed also counts its own classes and script
+#   classes   patterns of *IT classes, after "network.mandala."; a class belongs to the first group that matches
+#   script    prints one line per check
+#   prepare   scripts that run first
+#   cluster   installed: needs Mandala on a cluster; replaced: deletes the local cluster
+#   images    what the local cluster gets first
+
+# In CI any other skipped test fails. One of these two needs a Docker daemon, and the other its absence.
+maySkip: [K3sInDockerTest]
+
+groups:
+  - name: core
+    about: Linters, unit tests, the ledger, each controller, one journey
+    minutes: 20
+    sources: [crds, lib/ledger, operator]
+    classes:
+      - ledger.*
+      - operator.*.{Projects,Agents,Spores,Runners,Jobs}OnTheApiServerIT
+      - tests.e2e.JourneyIT
+    cluster: installed
+
+  - name: examples
+    about: Every example, the demo, and images on demand
+    minutes: 8
+    sources: [examples, admin, cluster, lib/model-files]
+    classes: ["tests.e2e.{Examples,Demo,Hello,Guestbook,ImageOnDemand}IT"]
+    cluster: installed
+    images: ["node:22", "python:3.12-build"]
+
+  - name: builds
+    about: Source, Dockerfiles, buildpacks and frontends on the cluster
+    minutes: 10
+    sources: [builder, lib/source, lib/registry, operator/src/main/java/network/mandala/operator/build]
+    classes: ["tests.e2e.{Builds,Dockerfile,FirstPush,Frontend,BadInput,Images,OpenClaw}IT"]
+    cluster: installed
+    images: ["node:22-build", "python:3.12-build", "nginx:1", "buildah:1", "buildpacks:1"]
+
+  - name: workloads
+    about: Databases, releases, scaling, secrets, domains and isolation on the cluster
+    minutes: 10
+    sources: [operator, activator, charts, crds]
+    classes: ["tests.e2e.{Database,Releases,Scaling,Secrets,Delete,Domains,OneDomain,NetworkIsolation,Spore,PortForward}IT"]
+    cluster: installed
+    images: ["node:22-build", "nginx:1", "mongo:8", "redis:8", "pebble:2"]
+
+  - name: tenants
+    about: Tenants with keys, charges, models, jobs and the market on the cluster
+    minutes: 10
+    sources: [bridge, billing, gateway, market, runner-image, cli, lib/ledger]
+    classes: ["tests.e2e.{Bridge,BridgeOperations,CarsCli,RemoteCli,Exec,Charges,Money,AgentModels,Infer,Jobs,Programs,OpenNetwork}IT"]
+    cluster: installed
+    images: ["node:22", "node:22-build", "nginx:1", "mongo:8", "redis:8"]
+
+  - name: disruption
+    about: Killed processes, and rollouts under load
+    minutes: 8
+    sources: [operator, activator, charts]
+    classes: ["tests.e2e.{Disturbed,ReleaseUnderLoad,SporeRollout}IT"]
+    cluster: installed
+
+  - name: frameworks
+    about: MCP servers and agent frameworks with a real model
+    minutes: 8
+    sources: [tests/agents, cli/src/main/resources, gateway]
+    script: tests/agents/test.sh mcp frameworks
+    cluster: installed
+
+  - name: openclaw
+    about: OpenClaw with a real model and a browser
+    minutes: 10
+    sources: [tests/agents, cli/src/main/resources, gateway]
+    prepare: [cluster/packages.sh chromium]
+    script: tests/agents/test.sh openclaw
+    cluster: installed
+
+  - name: n8n
+    about: n8n, built from its package
+    minutes: 10
+    sources: [tests/agents, cli/src/main/resources]
+    script: tests/agents/test.sh n8n
+    cluster: installed
+
+  - name: restore
+    about: The package, a backup, and its restore into an empty cluster
+    minutes: 12
+    sources: [admin, dev/package, charts, tests/release]
+    script: tests/release/test-restore.sh
+    cluster: replaced
+
+  - name: upgrade
+    about: Upgrade from 4ab611b0, rollback and restore
+    minutes: 15
+    sources: [admin, charts, crds, lib/ledger, tests/release]
+    script: tests/release/test-upgrade.sh 4ab611b0
+    cluster: replaced
+
+  - name: upgrade-first
+    about: Upgrade from 45642b3, rollback and restore
+    minutes: 15
+    sources: [admin, charts, crds, lib/ledger, tests/release]
+    script: tests/release/test-upgrade.sh 45642b3
+    cluster: replaced
+
+  - name: lifecycle
+    about: Start, recovery and removal of the local cluster
+    minutes: 4
+    sources: [cluster]
+    script: tests/cluster/test-lifecycle.sh
+    cluster: replaced
+
+  - name: server
+    about: Installation, reboot, upgrade and removal of a server in a container
+    minutes: 12
+    sources: [cluster, admin, dev/package, tests/release]
+    prepare: [tests/cluster/fill-cache.sh, mandala package]
+    script: tests/release/test-server.sh
+
+  - name: operator
+    about: The controllers' other cases, the CRDs and the chart on an API server
+    minutes: 9
+    sources: [operator, webhook, activator, crds, charts, lib/kubernetes]
+    classes: ["{operator,activator,crds}.*"]
+
+  - name: bridge
+    about: The signed API, payments and metering with their servers
+    minutes: 5
+    sources: [bridge, billing, lib/ledger, lib/identity, lib/manifest, lib/runtime, lib/http, lib/prometheus, lib/domain-verification]
+    classes: ["{bridge,billing,identity,runtime}.*"]
+
+  - name: models
+    about: Published agent clients with a real model, and a GPU in software
+    minutes: 8
+    sources: [gateway, runner-image, lib/llama]
+    prepare: [gateway/src/test/clients/model.sh granite, cluster/service-images.sh llama-gpu]
+    classes: [gateway.AgentClientsIT, runner.ServedOnGpuIT]
+
+  - name: inference
+    about: The gateway, runners, the queue and the open network with their servers
+    minutes: 6
+    sources: [gateway, runner-image, market, peer, p2p, lib/inference, lib/llama, lib/scheduler, lib/network, lib/p2p]
+    classes: ["{gateway,runner,inference,scheduler,market,peer,network,p2p}.*"]
+
+  - name: commands
+    about: The command line, the builder and the manual with their servers
+    minutes: 6
+    sources: [cli, admin, builder, docs, lib/registry, lib/source, lib/model-files]
+    classes: ["{cli,admin,builder,registry,source,tests.docs}.*"]
+
+  - name: languages
+    about: The local cluster's images of each language
+    minutes: 8
+    sources: [cluster/languages, cluster/packages, cluster/language-images.sh, cluster/language-layers.sh]
+    script: tests/cluster/test-language-images.sh node-22 python-3.12 go-1.26 rust-1.94 ruby-3.4 java-21
+
+  # Its minutes include the first run, in which that commit compiles Kubernetes.
+  - name: first-cluster
+    about: Opening a local cluster that 45642b3 made
+    minutes: 75
+    sources: [cluster]
+    script: tests/release/test-first-cluster.sh
+    cluster: replaced
