@@ -9,7 +9,6 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import network.mandala.cli.agent.AgentPush;
@@ -30,7 +29,6 @@ import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.runner.Runner;
 import network.mandala.http.HttpClients;
-import network.mandala.ledger.journal.EntryKind;
 import network.mandala.ledger.journal.EntryQuery;
 import network.mandala.model.ModelFile;
 import network.mandala.p2p.PlainText;
@@ -140,25 +138,23 @@ record ChatDemo(Checkout checkout, KubernetesClient client, Console console, Ins
     }
   }
 
-  /** The project's debits since then, once both the gateway and billing have posted one. */
-  List<EntryView> awaitCharges(Instant since) {
+  /** Waits until hosting at the time of the question is charged too. */
+  DemoBill awaitBill(Instant asked) {
     try (var access = LedgerAccess.open(client, HelmRelease.NAMESPACE)) {
       var project = access.project(Demo.PROJECT).projectId();
-      var query = EntryQuery.latest(20).from(since).kinds(EnumSet.of(EntryKind.DEBIT));
+      var query = EntryQuery.latest(100).from(asked);
       return new Polling(console)
           .follow(
               () ->
-                  access.ledger().journal().entries(project, query).stream()
-                      .map(EntryView::of)
-                      .toList(),
-              entries ->
-                  entries.stream()
-                              .map(entry -> entry.reason().contains("tokens"))
-                              .distinct()
-                              .count()
-                          == 2
+                  DemoBill.of(
+                      access.ledger().journal().entries(project, query).stream()
+                          .map(EntryView::of)
+                          .toList(),
+                      asked),
+              bill ->
+                  bill.hostingSatoshis() > 0
                       ? new Progress.Arrived()
-                      : new Progress.Underway("waiting for the next charge for hosting"),
+                      : new Progress.Underway("waiting about a minute for the charge for hosting"),
               TIMEOUT);
     } catch (RuntimeException e) {
       throw LedgerFailure.inWords(e);

@@ -2,10 +2,8 @@ package network.mandala.admin.install;
 
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
-import java.util.List;
 import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.OutputOption;
-import network.mandala.cli.ledger.EntryView;
 import network.mandala.cli.model.HubModel;
 import network.mandala.cli.process.Checkout;
 import network.mandala.cluster.Cluster;
@@ -43,12 +41,7 @@ public final class DemoCommand implements Runnable {
   private String question;
 
   /** What the demo shows. */
-  record Result(String url, String model, String question, String answer, List<EntryView> entries) {
-    String text() {
-      return "Agent:     %s\nModel:     %s\nQuestion:  %s\nAnswer:    %s\n\n%s"
-          .formatted(url, model, question, PlainText.lines(answer), EntryView.table(entries));
-    }
-  }
+  record Result(String url, String model, String question, String answer, DemoBill bill) {}
 
   @Override
   public void run() {
@@ -70,8 +63,11 @@ public final class DemoCommand implements Runnable {
       var url = demo.start(hubModel);
       var asked = demo.clock().instant();
       var answer = demo.ask(url, question);
-      var result = new Result(url, hubModel.toString(), question, answer, demo.awaitCharges(asked));
-      console.answer(result::text, result);
+      console.piece(
+          "Agent:     %s\nModel:     %s\nQuestion:  %s\nAnswer:    %s\n"
+              .formatted(url, hubModel, question, PlainText.lines(answer)));
+      var bill = demo.awaitBill(asked);
+      console.answer(bill::text, new Result(url, hubModel.toString(), question, answer, bill));
     }
   }
 }

@@ -38,7 +38,7 @@ public record EntryView(
         entry.key());
   }
 
-  public static String table(List<EntryView> entries) {
+  static String table(List<EntryView> entries) {
     if (entries.isEmpty()) {
       return "no entries";
     }

@@ -43,10 +43,10 @@ class DemoIT {
                     .ok());
 
     assertThat(result.path("answer").asText()).contains("Paris");
-    assertThat(result.path("entries")).allMatch(entry -> entry.path("satoshis").asLong() < 0);
-    assertThat(result.path("entries").findValuesAsText("reason"))
-        .anyMatch(reason -> reason.contains("tokens"))
-        .anyMatch(reason -> !reason.contains("tokens"));
+    assertThat(result.at("/bill/tokensSatoshis").asLong()).isPositive();
+    assertThat(result.at("/bill/hostingSatoshis").asLong()).isPositive();
+    assertThat(result.at("/bill/entries").findValuesAsText("reason"))
+        .anyMatch(reason -> reason.endsWith("written by " + MODEL));
   }
 
   @Test
