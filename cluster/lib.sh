@@ -4,8 +4,10 @@ LIB=$(dirname "${BASH_SOURCE[0]}")
 CACHE=${MANDALA_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/mandala}
 BIN=$CACHE/bin # programs, as programs.sh gets them
 STATE=${MANDALA_STATE:-/var/lib/mandala-cluster}
-export MANDALA_COMMAND_PID=${MANDALA_COMMAND_PID:-$$}
-STEPS=$CACHE/logs/.steps-$MANDALA_COMMAND_PID # the last report of progress; STEPS.PID is the title of each step that runs
+
+# The steps of one command share their reports of progress. The file STEPS is the last report, and STEPS.PID the title of each step that runs.
+report_steps_as() { export MANDALA_COMMAND_PID=$1; STEPS=$CACHE/logs/.steps-$1; } # process ID
+report_steps_as "${MANDALA_COMMAND_PID:-$$}"
 
 die() { printf 'mandala: %s\n' "$*" >&2; exit 1; }
 say() { printf '[%s] %s\n' "$(date +%H:%M:%S)" "$*" >&2; }
@@ -35,7 +37,7 @@ with_progress() { # title, command...
   # The last sleep outlives the command. It must hold no lock, and no pipe whose end somebody waits for.
   (while sleep 30 >/dev/null 2>&1; do kill -0 "${step##*.}" 2>/dev/null || break; say_what_is_left; done) 8>&- 9>&- & ticker=$!
   # Not "|| status": that would switch -e off inside. Steps within this one report to its log.
-  set +e; (set -e; export MANDALA_COMMAND_PID=$BASHPID; STEPS=${STEPS%-*}-$BASHPID; "$@") >"$log" 2>&1; status=$?; set -e
+  set +e; (set -e; report_steps_as "$BASHPID"; "$@") >"$log" 2>&1; status=$?; set -e
   kill "$ticker" 2>/dev/null || true; wait "$ticker" 2>/dev/null || true
   rm -f "$step"; compgen -G "$STEPS.*" >/dev/null || rm -f "$STEPS"
   if [ "$status" -ne 0 ]; then

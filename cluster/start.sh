@@ -69,7 +69,8 @@ start_cluster() {
   wait_for_addons
 }
 
-watch_images() { is_server || ensure watch-images launch watch-images env -u MANDALA_COMMAND_PID -u MANDALA_LATER_STEPS "$HERE/watch-images.sh"; }
+# In a subshell, because at_exit ends the jobs of this one.
+watch_images() (is_server || ensure watch-images launch watch-images env -u MANDALA_COMMAND_PID -u MANDALA_LATER_STEPS "$HERE/watch-images.sh")
 
 # However this ends: what was not finished is taken back, and who could not even begin leaves nothing.
 at_exit() {

@@ -29,11 +29,12 @@ final class BackgroundInstall {
   private static final int LINES = 100;
   private static final String NAME = "models, databases, metrics";
 
-  /**
-   * Linux shares the processors between sessions first, so the session needs the low priority too.
-   */
-  private static final String AT_LOW_PRIORITY =
-      "echo 19 2>/dev/null >/proc/self/autogroup; exec nice -n 19 ionice --ignore -c 3 \"$0\" \"$@\"";
+  /** A tenth of the usual share: the lowest priority would never finish on a busy machine. */
+  private static final int NICE = 10;
+
+  /** Linux shares the processors between sessions first, so the session needs the priority too. */
+  private static final String RENICE =
+      "{ echo %1$d >/proc/%2$s/autogroup; renice --priority %1$d -g %2$s; } >/dev/null 2>&1";
 
   /** How far it has come. It writes the line of each stage into its log. */
   enum Stage {
@@ -75,7 +76,7 @@ final class BackgroundInstall {
                 "setsid",
                 "sh",
                 "-c",
-                AT_LOW_PRIORITY,
+                RENICE.formatted(NICE, "$$") + "; exec \"$0\" \"$@\"",
                 checkout.root().resolve("mandala").toString(),
                 "up",
                 OPTION));
@@ -127,7 +128,9 @@ final class BackgroundInstall {
     await(console, () -> stage() != Stage.MODELS);
   }
 
+  /** It has the usual priority while somebody waits for it. */
   private void await(Console console, BooleanSupplier isEnough) {
+    renice(0);
     new Polling(console)
         .follow(
             () -> !isRunning() || isEnough.getAsBoolean(),
@@ -136,6 +139,22 @@ final class BackgroundInstall {
                     ? new Progress.Arrived()
                     : new Progress.Underway("waiting for the rest of 'mandala up', see " + log()),
             Duration.ofHours(1));
+    renice(NICE);
+  }
+
+  private void renice(int nice) {
+    var running = process();
+    try {
+      if (running.isPresent()) {
+        new ProcessBuilder("sh", "-c", RENICE.formatted(nice, running.get().pid()))
+            .start()
+            .onExit()
+            .join();
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(
+          "cannot change the priority of the background installation", e);
+    }
   }
 
   boolean isRunning() {

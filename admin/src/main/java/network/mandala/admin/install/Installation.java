@@ -28,7 +28,7 @@ public final class Installation {
   private static final String SERVER_KUBERNETES = "v1.34.0";
 
   /** Made in advance, because a Dockerfile or a spore that misses its base does not try again. */
-  private static final List<String> DEFAULT_BASES = List.of("node:1", "python:1");
+  private static final List<String> DEFAULT_BASES = List.of("node:22", "node:1", "python:1");
 
   private final Checkout checkout;
   private final Console console;

@@ -51,13 +51,13 @@ class BackgroundInstallTest {
   }
 
   @Test
-  void runsAtTheLowestPriorityAndSaysWhatIsLeft() throws IOException {
+  void runsAtALowPriorityAndSaysWhatIsLeft() throws IOException {
     launcher("echo \"nice $(nice) $3\"; echo '" + BackgroundInstall.Stage.AUTOSCALING.line() + "'");
 
     completion.start(List.of("--set=a=$b c"));
 
     await().until(() -> completion.stage() == BackgroundInstall.Stage.AUTOSCALING);
-    assertThat(completion.log()).content().startsWith("nice 19 --set=a=$b c\n");
+    assertThat(completion.log()).content().startsWith("nice 10 --set=a=$b c\n");
   }
 
   private void launcher(String script) throws IOException {

@@ -70,8 +70,7 @@ public final class AgentPush {
 
   private String run(String project, String name, Path folder, PushFlags flags, Duration timeout) {
     var source = SourceFolder.of(folder);
-    var version = LocalImages.find(client).isPresent() ? null : "";
-    var program = new ProgramChoice(null, version, null, null, null, null, null);
+    var program = new ProgramChoice(null, "", null, null, null, null, null);
     var wanted = RequestedAgent.of(project, name, flags.about(program));
     return awaitReady(push(source, plan(source, wanted)), timeout).getStatus().url();
   }

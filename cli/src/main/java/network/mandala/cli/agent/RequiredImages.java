@@ -20,17 +20,23 @@ final class RequiredImages {
   private static final Pattern BASE =
       Pattern.compile("(?im)^FROM\\s+mandala/((?:node|python|jre|nginx):1)\\b");
 
+  /** As values-local.yaml has them. */
+  private static final Map<Language, String> WITHOUT_VERSION =
+      Map.of(Language.NODE, "node:22", Language.PYTHON, "python:1", Language.DOCKER, "buildah:1");
+
   private RequiredImages() {}
 
   /** The images of a plan, but for the one with compilers. */
   static List<String> of(BuildPlan plan, SourceTree source) {
     var images = new ArrayList<String>();
     plan.version().ifPresent(version -> images.add(plan.language().word() + ":" + version.value()));
+    if (plan.version().isEmpty() && WITHOUT_VERSION.containsKey(plan.language())) {
+      images.add(WITHOUT_VERSION.get(plan.language()));
+    }
     if (plan.site().isPresent()) {
       images.add(WEB_SERVER);
     }
     if (plan.language() == Language.DOCKER) {
-      images.add("buildah:1");
       BASE.matcher(source.text("Dockerfile").orElse(""))
           .results()
           .forEach(base -> images.add(base.group(1)));
