@@ -18,6 +18,6 @@ spec:
   input:
     text: Write a greeting for a shop that sells keys. # private prompts: secretRef {name, key}
   maxTokens: 200
-  budgetSatoshis: 100 # reserved at the start; the rest is refunded
+  budgetSatoshis: 200 # reserved at the start; the rest is refunded
   priority: 0 # from -100 to 100: higher runs first; rises while queued
   ttlAfterFinished: 1d
