@@ -28,7 +28,7 @@ groups:
     sources: [examples, admin, cluster, lib/model-files]
     classes: ["tests.e2e.{Examples,Demo,Hello,Guestbook,ImageOnDemand}IT"]
     cluster: installed
-    images: ["node:22", "python:3.12-build"]
+    images: ["python:3.12-build"]
 
   - name: builds
     about: Source, Dockerfiles, buildpacks and frontends on the cluster
@@ -52,7 +52,7 @@ groups:
     sources: [bridge, billing, gateway, market, runner-image, cli, lib/ledger]
     classes: ["tests.e2e.{Bridge,BridgeOperations,CarsCli,RemoteCli,Exec,Charges,Money,AgentModels,Infer,Jobs,Programs,OpenNetwork}IT"]
     cluster: installed
-    images: ["node:22", "node:22-build", "nginx:1", "mongo:8", "redis:8"]
+    images: ["node:22-build", "nginx:1", "mongo:8", "redis:8"]
 
   - name: disruption
     about: Killed processes, and rollouts under load

@@ -21,8 +21,7 @@ class ServedOnGpuIT {
   @BeforeAll
   static void needsTheImage() {
     assumeTrue(
-        ServiceImage.isMade("llama-gpu"),
-        "no image: cluster/service-images.sh llama-gpu makes it");
+        ServiceImage.isMade("llama-gpu"), "no image: cluster/service-images.sh llama-gpu makes it");
   }
 
   @Test

@@ -128,7 +128,7 @@ record TestReport(
               tests.add(new SlowestTests.Time(test, seconds(xml)));
               reported.add(
                   String.valueOf(xml.getAttributeValue(null, "classname"))
-                      .replaceFirst("\\$.*", ""));
+                      .replaceFirst("[$\\[].*", ""));
               ok = true;
             }
             case "failure", "error" -> {

@@ -110,16 +110,21 @@ class TestGroupsTest {
         """
         <testsuite name="p.HelmIT">
           <testcase classname="p.HelmIT" name="renders"><skipped message="no helm"/></testcase>
+          <testcase classname="p.TableIT[1]" name="holds"/>
           <testcase classname="p.DockerTest" name="starts"><skipped/></testcase>
         </testsuite>
         """;
 
     var report =
         TestReport.parse(new ByteArrayInputStream(xml.getBytes(StandardCharsets.UTF_8)))
-            .expecting(List.of(new TestClass("m", "p.HelmIT"), new TestClass("m", "p.NodeIT")))
+            .expecting(
+                List.of(
+                    new TestClass("m", "p.HelmIT"),
+                    new TestClass("m", "p.TableIT"),
+                    new TestClass("m", "p.NodeIT")))
             .failingSkips(List.of("DockerTest"));
 
-    assertThat(report.count()).isEqualTo(new TestCount(0, 2, 1));
+    assertThat(report.count()).isEqualTo(new TestCount(1, 2, 1));
     assertThat(report.failures())
         .containsExactly(
             "skipped in CI: HelmIT.renders: no helm",
