@@ -16,7 +16,7 @@ metadata:
 spec:
   model: tiny # the local cluster's test model, whose words mean nothing; `mandala runner list` shows others
   input:
-    text: Write a greeting for a shop that sells keys. # private prompts: secretRef {name, key}
+    text: Write a greeting for a shop that sells keys # private prompts: secretRef {name, key}
   maxTokens: 200
   budgetSatoshis: 200 # reserved at the start; the rest is refunded
   priority: 0 # from -100 to 100: higher runs first; rises while queued
