@@ -37,6 +37,7 @@ is_server() { [ -f "$SERVER_SETTINGS" ]; }
 if is_server; then
   export MANDALA_CACHE=$SERVER_HOME/cache
   CACHE=$MANDALA_CACHE BIN=$MANDALA_CACHE/bin HTTP_PORT=80 HTTPS_PORT=443 BRIDGE_PORT=7777
+  report_steps_as "$MANDALA_COMMAND_PID" # in that cache
   [ -n "${MANDALA_SERVER:-}" ] || case ${0##*/} in
     start.sh | stop.sh | complete.sh | test*.sh | provide-test-images.sh | metadata-stand-in.sh)
       die "this machine is a server, so its cluster is left as it is: use mandala server up, status or down" ;;
