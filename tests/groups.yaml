@@ -34,7 +34,7 @@ groups:
     about: Source, Dockerfiles, buildpacks and frontends on the cluster
     minutes: 10
     sources: [builder, lib/source, lib/registry, operator/src/main/java/network/mandala/operator/build]
-    classes: ["tests.e2e.{Builds,Dockerfile,FirstPush,Frontend,BadInput,Images,OpenClaw}IT"]
+    classes: ["tests.e2e.{Builds,Dockerfile,FirstPush,Frontend,BadInput,Images}IT"]
     cluster: installed
     images: ["node:22-build", "python:3.12-build", "nginx:1", "buildah:1", "buildpacks:1"]
 
@@ -73,6 +73,7 @@ groups:
     minutes: 10
     sources: [tests/agents, cli/src/main/resources, gateway]
     prepare: [cluster/packages.sh chromium]
+    classes: [tests.e2e.OpenClawIT]
     script: tests/agents/test.sh openclaw
     cluster: installed
 
