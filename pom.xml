@@ -10,11 +10,13 @@
 
   <modules>
     <module>crds</module>
+    <module>tests/fuzz</module>
     <module>lib/http</module>
     <module>lib/runtime</module>
     <module>lib/domain-verification</module>
     <module>lib/kubernetes</module>
     <module>lib/prometheus</module>
+    <module>lib/bucket</module>
     <module>lib/source</module>
     <module>lib/registry</module>
     <module>lib/manifest</module>
@@ -60,6 +62,7 @@
     <archunit.version>1.4.1</archunit.version>
     <assertj.version>3.27.6</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
     <bouncycastle.version>1.86</bouncycastle.version>
     <caffeine.version>3.2.3</caffeine.version>
     <commons-compress.version>1.28.0</commons-compress.version>
@@ -97,6 +100,7 @@
     <secp256k1.version>0.22.0</secp256k1.version>
     <semver4j.version>6.0.0</semver4j.version>
     <slf4j.version>2.0.17</slf4j.version>
+    <tink.version>1.24.0</tink.version>
     <snakeyaml-engine.version>3.0.1</snakeyaml-engine.version>
     <testcontainers.version>1.21.4</testcontainers.version>
   </properties>
@@ -163,6 +167,24 @@
         <groupId>network.mandala</groupId>
         <artifactId>mandala-prometheus</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.mandala</groupId>
+        <artifactId>mandala-fuzz</artifactId>
+        <version>${project.version}</version>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>network.mandala</groupId>
+        <artifactId>mandala-bucket</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.mandala</groupId>
+        <artifactId>mandala-bucket</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>network.mandala</groupId>

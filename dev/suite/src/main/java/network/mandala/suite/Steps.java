@@ -61,7 +61,13 @@ final class Steps {
               script("getting the packages that tests need", "cluster/packages.sh jq", PROGRAMS));
           runner.follow(
               script("getting the programs that tests start", "cluster/programs.sh", PROGRAMS)
-                  .withArguments("kubernetes", "registry", "prometheus", "pebble", "gateway-api"));
+                  .withArguments(
+                      "kubernetes",
+                      "registry",
+                      "prometheus",
+                      "pebble",
+                      "seaweedfs",
+                      "gateway-api"));
           runner.lines(
               Program.of("compiling p2p", checkout.root(), PROGRAMS, "bash", "p2p/build.sh"));
           runner.follow(

@@ -1,0 +1,80 @@
+package network.mandala.bucket;
+
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.TreeSet;
+import java.util.UUID;
+
+/**
+ * A tenant's database backups in a bucket, as {@code databases/DATABASE/TIME.VOLUME}. Each volume
+ * rotates only its own, so that a new, empty database cannot displace those that are to be
+ * restored.
+ *
+ * @param volume the folder with the local backups
+ */
+public record DatabaseCopies(Bucket bucket, String database, Path volume) {
+  private static final String TIME = "[0-9]{8}T[0-9]{6}Z";
+
+  /** Uploads and verifies the backups that the bucket lacks, then deletes all but the newest. */
+  public void upload(int keep) throws IOException {
+    var suffix = "." + volumeId();
+    var stored = new TreeSet<>(bucket.list(folder()).keySet());
+    stored.removeIf(name -> !name.endsWith(suffix));
+    try (var files = Files.list(volume)) {
+      for (var file : files.filter(path -> path.getFileName().toString().matches(TIME)).toList()) {
+        var name = file.getFileName() + suffix;
+        if (stored.add(name)) {
+          bucket.put(folder() + "/" + name, out -> Files.copy(file, out));
+          bucket.verify(folder() + "/" + name);
+        }
+      }
+    }
+    for (var old : stored.reversed().stream().skip(keep).toList()) {
+      bucket.delete(folder() + "/" + old);
+    }
+  }
+
+  /** Gets a backup unless the volume has it. */
+  public void download(String time) throws IOException {
+    if (Files.exists(volume.resolve(time))) {
+      return;
+    }
+    var stored = bucket.list(folder()).descendingKeySet();
+    var name =
+        stored.stream()
+            .filter(found -> found.startsWith(time + "."))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new FileNotFoundException(
+                        "there is no copy %s; the newest in the bucket: %s"
+                            .formatted(
+                                time,
+                                stored.stream()
+                                    .limit(20)
+                                    .map(found -> found.replaceFirst("\\..*", ""))
+                                    .toList())));
+    var part = volume.resolve(".part-" + time);
+    try (var in = bucket.open(folder() + "/" + name)) {
+      Files.copy(in, part, StandardCopyOption.REPLACE_EXISTING);
+      Files.move(part, volume.resolve(time), StandardCopyOption.ATOMIC_MOVE);
+    } finally {
+      Files.deleteIfExists(part);
+    }
+  }
+
+  private String folder() {
+    return "databases/" + database;
+  }
+
+  private String volumeId() throws IOException {
+    var file = volume.resolve(".volume-id");
+    if (!Files.exists(file) || Files.size(file) == 0) {
+      Files.writeString(file, UUID.randomUUID().toString());
+    }
+    return Files.readString(file);
+  }
+}

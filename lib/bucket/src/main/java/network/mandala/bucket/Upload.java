@@ -1,0 +1,93 @@
+package network.mandala.bucket;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.CompletedPart;
+
+/** Sends one object of unknown size, in parts if it is large. Closing does not complete it. */
+final class Upload extends OutputStream {
+  /** All parts but the last have this size. S3 allows 10,000 of them: 312 GiB. */
+  static final int PART_BYTES = 32 << 20;
+
+  private static final int MAX_PARTS = 10_000;
+
+  private final S3Client s3;
+  private final String bucket;
+  private final String key;
+  private final List<CompletedPart> parts = new ArrayList<>();
+  private final Buffer buffer = new Buffer();
+  private String id;
+
+  private static final class Buffer extends ByteArrayOutputStream {
+    RequestBody body() {
+      return RequestBody.fromContentProvider(
+          () -> new ByteArrayInputStream(buf, 0, count), count, "application/octet-stream");
+    }
+  }
+
+  Upload(S3Client s3, String bucket, String key) {
+    this.s3 = s3;
+    this.bucket = bucket;
+    this.key = key;
+  }
+
+  @Override
+  public void write(int value) throws IOException {
+    write(new byte[] {(byte) value}, 0, 1);
+  }
+
+  @Override
+  public void write(byte[] bytes, int offset, int length) throws IOException {
+    for (int done = 0; done < length; ) {
+      if (buffer.size() == PART_BYTES) {
+        sendPart();
+      }
+      int taken = Math.min(length - done, PART_BYTES - buffer.size());
+      buffer.write(bytes, offset + done, taken);
+      done += taken;
+    }
+  }
+
+  void complete() throws IOException {
+    if (id == null) {
+      s3.putObject(put -> put.bucket(bucket).key(key), buffer.body());
+      return;
+    }
+    sendPart();
+    s3.completeMultipartUpload(
+        end -> end.bucket(bucket).key(key).uploadId(id).multipartUpload(all -> all.parts(parts)));
+    id = null;
+  }
+
+  void abortIfUnfinished() {
+    try {
+      if (id != null) {
+        s3.abortMultipartUpload(abort -> abort.bucket(bucket).key(key).uploadId(id));
+      }
+    } catch (SdkException _) {
+      // The caller reports the failure that led here.
+    }
+  }
+
+  private void sendPart() throws IOException {
+    if (parts.size() == MAX_PARTS) {
+      throw new IOException(key + " is larger than 312 GiB, the limit for one file in a bucket");
+    }
+    if (id == null) {
+      id = s3.createMultipartUpload(begin -> begin.bucket(bucket).key(key)).uploadId();
+    }
+    int number = parts.size() + 1;
+    var sent =
+        s3.uploadPart(
+            part -> part.bucket(bucket).key(key).uploadId(id).partNumber(number), buffer.body());
+    parts.add(CompletedPart.builder().partNumber(number).eTag(sent.eTag()).build());
+    buffer.reset();
+  }
+}

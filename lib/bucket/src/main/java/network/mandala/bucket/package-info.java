@@ -1,0 +1,2 @@
+/** Encrypted objects in S3-compatible storage. */
+package network.mandala.bucket;

@@ -1,0 +1,84 @@
+package network.mandala.bucket;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class BucketIT {
+  @RegisterExtension static final SeaweedFs S3 = new SeaweedFs();
+  private final Map<String, String> variables = S3.variables();
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, Upload.PART_BYTES + 1})
+  void anObjectComesBackWhole(int size) throws IOException {
+    var bytes = new byte[size];
+    new Random(size).nextBytes(bytes);
+    try (var bucket = SeaweedFs.open(variables)) {
+      bucket.put("a/b", out -> out.write(bytes));
+      assertThat(Arrays.mismatch(bucket.read("a/b"), bytes)).isEqualTo(-1);
+      assertThat(bucket.list("a")).containsOnlyKeys("b");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ENCRYPTION_KEY, another ENCRYPTION_KEY", "S3_SECRET_ACCESS_KEY, signature"})
+  void aWrongKeyIsNamedAndNotRepeated(String name, String message) throws IOException {
+    try (var bucket = SeaweedFs.open(variables)) {
+      bucket.put("a", out -> out.write(1));
+    }
+    variables.put(name, "cd".repeat(32));
+    try (var bucket = SeaweedFs.open(variables)) {
+      assertThatThrownBy(() -> bucket.read("a"))
+          .hasMessageContaining(message)
+          .hasMessageNotContaining("cd".repeat(32));
+    }
+  }
+
+  @Test
+  void aFailedUploadLeavesTheEarlierObject() throws IOException {
+    try (var bucket = SeaweedFs.open(variables)) {
+      bucket.put("a", out -> out.write(1));
+      assertThatThrownBy(
+              () ->
+                  bucket.put(
+                      "a",
+                      out -> {
+                        out.write(2);
+                        throw new IOException("disk");
+                      }))
+          .hasMessage("disk");
+      assertThat(bucket.read("a")).containsExactly(1);
+    }
+  }
+
+  @Test
+  void aNewDatabaseRotatesOnlyItsOwnBackupsAndRestoresEarlierOnes(
+      @TempDir Path old, @TempDir Path fresh) throws IOException {
+    try (var bucket = SeaweedFs.open(variables)) {
+      Files.writeString(old.resolve("20260101T000000Z"), "rows");
+      new DatabaseCopies(bucket, "shop-mysql", old).upload(1);
+      Files.writeString(fresh.resolve("20260102T000000Z"), "empty");
+      Files.writeString(fresh.resolve("20260103T000000Z"), "empty");
+      var copies = new DatabaseCopies(bucket, "shop-mysql", fresh);
+
+      copies.upload(1);
+      copies.download("20260101T000000Z");
+
+      assertThat(fresh.resolve("20260101T000000Z")).hasContent("rows");
+      assertThatThrownBy(() -> copies.download("20200101T000000Z"))
+          .hasMessageContaining("[20260103T000000Z, 20260101T000000Z]");
+    }
+  }
+}
