@@ -48,6 +48,14 @@
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>com.code-intelligence</groupId>
+      <artifactId>jazzer-junit</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-fuzz</artifactId>
+    </dependency>
   </dependencies>
 
   <profiles>

@@ -104,6 +104,14 @@
       <artifactId>quicktheories</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>com.code-intelligence</groupId>
+      <artifactId>jazzer-junit</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-fuzz</artifactId>
+    </dependency>
   </dependencies>
 
   <profiles>

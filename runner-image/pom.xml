@@ -59,6 +59,14 @@
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.code-intelligence</groupId>
+      <artifactId>jazzer-junit</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-fuzz</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

@@ -39,6 +39,10 @@
       <groupId>org.quicktheories</groupId>
       <artifactId>quicktheories</artifactId>
     </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-fuzz</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

@@ -58,7 +58,7 @@ final class TokenizerFile {
     model
         .path("vocab")
         .properties()
-        .forEach(token -> numbers.put(token.getKey(), token.getValue().asInt(-1)));
+        .forEach(token -> numbers.put(token.getKey(), (int) id(token.getValue())));
     var unknown = numbers.get(model.path("unk_token").asText());
     if (unknown == null) {
       throw invalid("has no token for unknown words");
@@ -78,6 +78,13 @@ final class TokenizerFile {
         end(ends, false));
   }
 
+  private static long id(JsonNode value) {
+    if (!value.isInt() || value.intValue() < 0) {
+      throw invalid("has a token whose ID is not a whole number from 0");
+    }
+    return value.intValue();
+  }
+
   private void require(String part, String type) {
     var is = json.path(part).path("type").asText("nothing");
     if (!is.equals(type)) {
@@ -92,7 +99,7 @@ final class TokenizerFile {
             .collect(
                 Collectors.toMap(
                     token -> form.apply(token.path("content").asText()),
-                    token -> token.path("id").asLong(),
+                    token -> id(token.path("id")),
                     (one, other) -> one));
     numbers.remove("");
     var longestFirst =
@@ -108,7 +115,7 @@ final class TokenizerFile {
   private static List<Long> end(JsonNode ends, boolean first) {
     var pair = ends.path(first ? "cls" : "sep");
     if (pair.isArray()) {
-      return List.of(pair.path(1).asLong());
+      return List.of(id(pair.path(1)));
     }
     var tokens = new ArrayList<Long>();
     boolean before = true;
@@ -117,7 +124,7 @@ final class TokenizerFile {
         before = false;
       } else if (before == first) {
         var name = part.path("SpecialToken").path("id").asText();
-        ends.path("special_tokens").path(name).path("ids").forEach(id -> tokens.add(id.asLong()));
+        ends.path("special_tokens").path(name).path("ids").forEach(id -> tokens.add(id(id)));
       }
     }
     return List.copyOf(tokens);

@@ -36,6 +36,9 @@ public final class NumericUser {
     int colon = user.indexOf(':');
     String name = colon < 0 ? user : user.substring(0, colon);
     String group = colon < 0 ? "" : user.substring(colon + 1);
+    if (name.isEmpty() && !group.isEmpty()) {
+      return of("0" + user);
+    }
     if (isNumber(name) && isNumber(group)) {
       return user;
     }
@@ -63,7 +66,7 @@ public final class NumericUser {
     if (Files.isRegularFile(list)) {
       for (String line : Files.readString(list, StandardCharsets.ISO_8859_1).split("\n")) {
         var fields = line.strip().split(":", -1);
-        if (fields.length > field && fields[0].equals(name) && !fields[field].isEmpty()) {
+        if (fields.length > field && fields[0].equals(name) && fields[field].matches("[0-9]+")) {
           return fields[field];
         }
       }

@@ -32,7 +32,7 @@ final class GradleBuild {
               + "|io\\.ktor\\.plugin)['\"]|apply\\s*\\(?\\s*plugin\\s*[:=]\\s*['\"]application"
               + "|mainClass(?:Name)?\\s*(?:=|\\.set)");
   private static final Pattern SHADOW = Pattern.compile("(?:gradleup|johnrengelman)\\.shadow");
-  private static final Pattern GRADLE = Pattern.compile("gradle-(\\d+)\\.(\\d+)");
+  private static final Pattern GRADLE = Pattern.compile("gradle-(\\d{1,6})\\.(\\d{1,6})");
 
   private static final Pattern DISTRIBUTION = Pattern.compile("gradle-([\\d.]+)-(?:bin|all)\\.zip");
 

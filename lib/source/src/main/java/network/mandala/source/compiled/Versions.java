@@ -8,7 +8,7 @@ import network.mandala.source.PlanRefused;
 
 /** Finds the image for the version that a program asks for. */
 final class Versions {
-  private static final Pattern NUMBERS = Pattern.compile("(\\d+)(?:\\.(\\d+))?");
+  private static final Pattern NUMBERS = Pattern.compile("(\\d{1,6})(?:\\.(\\d{1,6}))?");
 
   private Versions() {}
 

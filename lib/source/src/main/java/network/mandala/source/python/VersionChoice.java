@@ -20,7 +20,8 @@ import network.mandala.source.SourceFiles;
  */
 record VersionChoice(Found<String> version, List<String> notes) {
   private static final Pattern NUMBERS =
-      Pattern.compile("(?i)(?:c?python-?|v)?(?<major>\\d+)(?:\\.(?<minor>\\d+|x|\\*))?(?![\\d]).*");
+      Pattern.compile(
+          "(?i)(?:c?python-?|v)?(?<major>\\d{1,6})(?:\\.(?<minor>\\d{1,6}|x|\\*))?(?![\\d]).*");
 
   private static final Pattern TOOL_VERSIONS = Pattern.compile("(?m)^python[ \\t]+(\\S+)");
 

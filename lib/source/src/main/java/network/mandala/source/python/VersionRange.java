@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 final class VersionRange {
   private static final Pattern CONDITION =
       Pattern.compile(
-          "(?<sign>>=|<=|==|!=|~=|\\^|~|>|<|=)?\\s*v?(?<numbers>\\d+(\\.\\d+)*)(?<any>\\.\\*)?\\S*?");
+          "(?<sign>>=|<=|==|!=|~=|\\^|~|>|<|=)?\\s*v?(?<numbers>\\d{1,6}(\\.\\d{1,6})*)(?<any>\\.\\*)?\\S*?");
 
   private static final Pattern BETWEEN = Pattern.compile("\\s*,\\s*|\\s+(?=[<>=!~^])");
 
