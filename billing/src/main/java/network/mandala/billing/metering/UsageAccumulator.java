@@ -63,6 +63,12 @@ public final class UsageAccumulator {
     private double firstValue;
     private boolean stranger;
     private int samples;
+    private long lastMillis;
+    private boolean hasGap;
+
+    /** For each window, when it got a whole gap's amount; 0 if it did not. */
+    private final long[] gapEnds;
+
     private Track next;
 
     Track(String namespace, String item, String pod, String target, int windows) {
@@ -72,6 +78,7 @@ public final class UsageAccumulator {
       this.target = target;
       amounts = new long[windows];
       covered = new long[windows];
+      gapEnds = new long[windows];
     }
   }
 
@@ -112,6 +119,7 @@ public final class UsageAccumulator {
     track.samples = series.count();
     track.firstMillis = series.millis(0);
     track.firstValue = series.value(0);
+    track.lastMillis = series.millis(series.count() - 1);
     for (int i = 1; i < series.count(); i++) {
       pair(track, series, i);
     }
@@ -191,9 +199,11 @@ public final class UsageAccumulator {
   }
 
   private void whole(Track track, long at, long amount) {
+    track.hasGap = true;
     long index = windowRange.indexOf(at);
     if (index >= 0 && index < windowRange.count()) {
       track.amounts[(int) index] += amount;
+      track.gapEnds[(int) index] = at;
     }
   }
 
@@ -300,6 +310,7 @@ public final class UsageAccumulator {
     for (var one = track; one != null; one = one.next) {
       boolean tells = one.covered[window] > 0 || one.amounts[window] != 0;
       if (tells
+          && !isBridged(one, track, window, enough)
           && one.covered[window] >= enough
           && (best == null
               || BY_NAME.thenComparing(same -> same.amounts[window]).compare(one, best) < 0)) {
@@ -307,6 +318,23 @@ public final class UsageAccumulator {
       }
     }
     return best == null ? track : best;
+  }
+
+  /**
+   * Whether another target saw what this one reports after a gap. Earlier windows were charged for
+   * that.
+   */
+  private static boolean isBridged(Track gapped, Track all, int window, long enough) {
+    long end = gapped.gapEnds[window];
+    for (var other = all; end > 0 && other != null; other = other.next) {
+      if (!other.hasGap
+          && other.firstMillis < end
+          && other.lastMillis >= end
+          && other.covered[window] >= enough) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Whether no target covered part of the window. */

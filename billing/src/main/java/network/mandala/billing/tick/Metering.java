@@ -5,6 +5,7 @@ import java.util.List;
 import network.mandala.billing.config.BillingConfig.Disk;
 import network.mandala.billing.config.BillingConfig.Sources;
 import network.mandala.billing.metering.MeterConversion;
+import network.mandala.crds.project.Namespaces;
 import network.mandala.ledger.usage.Meter;
 
 /**
@@ -18,7 +19,7 @@ record Metering(Meter meter, Source source, MeterConversion measure, List<String
 
   /** All that is metered by Prometheus; tokens are not. */
   static List<Metering> all(Sources sources, String namespacePrefix, Disk disk) {
-    var tenants = PromQl.startsWith("namespace", namespacePrefix);
+    var tenants = PromQl.startsWith("namespace", namespacePrefix, Namespaces.BUILDS_PREFIX);
     var pods = new String[] {sources.cadvisor(), sources.pods(), tenants};
     // Of the network namespace of a pod; its loopback costs nobody anything.
     var interfaces = new String[] {sources.cadvisor(), "pod!=\"\"", "interface!=\"lo\"", tenants};

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import network.mandala.crds.project.Namespaces;
 import network.mandala.ledger.project.LedgerProject;
 
 /**
@@ -23,7 +24,9 @@ final class ProjectIndex {
   /** Takes the projects that are open now. */
   void update(List<LedgerProject> open, Instant now) {
     for (var project : open) {
-      owners.put(project.namespace(), new Owner(project.projectId(), now));
+      var owner = new Owner(project.projectId(), now);
+      owners.put(project.namespace(), owner);
+      owners.put(Namespaces.BUILDS_PREFIX + project.name(), owner);
     }
     owners.values().removeIf(owner -> owner.seen().isBefore(now.minus(REMEMBERED)));
   }

@@ -3,6 +3,7 @@ package network.mandala.billing.tick;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Builds PromQL queries. */
 final class PromQl {
@@ -31,8 +32,13 @@ final class PromQl {
             .collect(Collectors.joining(",", "{", "}"));
   }
 
-  static String startsWith(String label, String prefix) {
-    return "%s=~\"%s.+\"".formatted(label, literal(prefix));
+  static String startsWith(String label, String... prefixes) {
+    return "%s=~\"%s\""
+        .formatted(
+            label,
+            Stream.of(prefixes)
+                .map(prefix -> literal(prefix) + ".+")
+                .collect(Collectors.joining("|")));
   }
 
   static String isOneOf(String label, Collection<String> values) {

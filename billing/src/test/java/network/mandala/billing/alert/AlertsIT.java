@@ -117,6 +117,29 @@ class AlertsIT {
   }
 
   @Test
+  void cleanupSparesWaitingAndRecentDeliveries() {
+    register(List.of(100L), List.of("old@tenant.io", "recent@tenant.io", "waits@tenant.io"));
+    fund(150);
+    move(-60);
+    round().readJournal();
+    sql(
+        "update alert_delivery set settled_at = utc_timestamp(6) - interval 91 day where target like 'old%'");
+    sql(
+        "update alert_delivery set settled_at = utc_timestamp(6) - interval 89 day where target like 'recent%'");
+
+    new JdbiOutbox(mysql.ledger().database()).forget();
+
+    List<String> left =
+        mysql
+            .ledger()
+            .database()
+            .read(
+                tx ->
+                    tx.createQuery("select target from alert_delivery").mapTo(String.class).list());
+    assertThat(left).containsExactlyInAnyOrder("recent@tenant.io", "waits@tenant.io");
+  }
+
+  @Test
   void manyReplicasTellEachCrossingOnce() throws Exception {
     register(List.of(100L), List.of("ops@tenant.io"));
     int ways = 30;

@@ -15,6 +15,38 @@ class UsageAccumulatorTest {
   private final ScrapeCoverage health = new ScrapeCoverage(STALE, 0);
 
   @Test
+  void whatOneTargetSawIsNotChargedAgainAtTheEndOfAnothersGap() {
+    wellScraped();
+    var accumulator = new UsageAccumulator(MeterConversion.CPU, HORIZON, health, STALE);
+    var steady =
+        series(
+            "a",
+            "p",
+            at(500, 0),
+            at(600, 100),
+            at(700, 200),
+            at(800, 300),
+            at(900, 400),
+            at(1000, 500),
+            at(1100, 600),
+            at(1200, 700));
+    steady.label("instance", "second");
+    accumulator.add(steady);
+    accumulator.add(
+        series(
+            "a",
+            "p",
+            at(500, 0),
+            at(600, 100),
+            at(910, 410),
+            at(1000, 500),
+            at(1100, 600),
+            at(1200, 700)));
+
+    assertThat(quantities(accumulator)).containsEntry("a", "300000000,300000000");
+  }
+
+  @Test
   void whatACounterCountsIsSharedOutByTime() {
     wellScraped();
 

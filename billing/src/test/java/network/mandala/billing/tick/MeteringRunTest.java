@@ -35,6 +35,13 @@ class MeteringRunTest {
   }
 
   @Test
+  void aDockerfileBuildIsChargedToItsProject() {
+    world.dockerfileBuild("a", 1);
+    run(60);
+    assertThat(sum(CPU)).isEqualTo((60 / 5 - 1) * 450_000_000L);
+  }
+
+  @Test
   void chargesAllThatAPodUsesAndNothingElse() {
     run(60);
 

@@ -88,6 +88,10 @@ final class World {
         project + "/" + name, new Pod("mandala-project-" + project, name, cores, bytes, clock.now));
   }
 
+  void dockerfileBuild(String project, double cores) {
+    pods.put(project + "/build", new Pod("mandala-build-" + project, "build", cores, 1, clock.now));
+  }
+
   void setScraping(boolean on) {
     scraping = on;
   }

@@ -6,6 +6,9 @@ import java.util.Optional;
 public final class Namespaces {
   public static final String PREFIX = "mandala-project-";
 
+  /** Of the namespaces in which a project's Dockerfiles and buildpacks run. */
+  public static final String BUILDS_PREFIX = "mandala-build-";
+
   private Namespaces() {}
 
   public static String ofProject(String project) {

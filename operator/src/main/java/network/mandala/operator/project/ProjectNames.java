@@ -5,7 +5,7 @@ import network.mandala.crds.project.Namespaces;
 /** The names that belong to a project. */
 public final class ProjectNames {
 
-  private static final String BUILDS_PREFIX = "mandala-build-";
+  private static final String BUILDS_PREFIX = Namespaces.BUILDS_PREFIX;
 
   /** The ServiceAccount of all pods in a project. */
   public static final String SERVICE_ACCOUNT = "agent";
