@@ -105,6 +105,10 @@ payment:
   required: {{ .required }}
   life: {{ .life | quote }}
   verifyUrl: {{ .verifyUrl | quote }}
+  acceptUnverified: {{ .acceptUnverified | default false }}
+  {{- if and .required (not .verifyUrl) (not .acceptUnverified) }}
+  {{- fail "gateway.payment.required needs gateway.payment.verifyUrl, because a caller can make up a receipt that nothing verifies. To accept such receipts anyway, set gateway.payment.acceptUnverified=true." }}
+  {{- end }}
   verifyTimeout: {{ .verifyTimeout | quote }}
   verifyAttempts: {{ int .verifyAttempts }}
   mostFeeSats: {{ int64 .mostFeeSats }}

@@ -60,6 +60,7 @@ payment:
   required: false
   life: "5m"
   verifyUrl: ""
+  acceptUnverified: false
   verifyTimeout: "5s"
   verifyAttempts: 3
   mostFeeSats: 1000

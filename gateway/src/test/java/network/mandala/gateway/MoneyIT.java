@@ -333,10 +333,16 @@ class MoneyIT {
             mysql.settings(),
             NODE,
             Map.of(
-                "runner.kind", "http",
-                "runner.url", "http://127.0.0.1:" + runner.getAddress().getPort(),
-                "router.anybody", "true",
-                "payment.required", "true"))) {
+                "runner.kind",
+                "http",
+                "runner.url",
+                "http://127.0.0.1:" + runner.getAddress().getPort(),
+                "router.anybody",
+                "true",
+                "payment.required",
+                "true",
+                "payment.acceptUnverified",
+                "true"))) {
       assertThat(broken.post("/infer", signed(paid)).statusCode()).isEqualTo(500);
     } finally {
       runner.stop(0);
@@ -401,7 +407,14 @@ class MoneyIT {
 
   private static PlayGateway byReceipt(Map<String, String> more) {
     var settings = PlayGateway.mock(more);
-    settings.putAll(Map.of("router.anybody", "true", "payment.required", "true"));
+    settings.putAll(
+        Map.of(
+            "router.anybody",
+            "true",
+            "payment.required",
+            "true",
+            "payment.acceptUnverified",
+            "true"));
     return PlayGateway.start(mysql.settings(), NODE, settings);
   }
 

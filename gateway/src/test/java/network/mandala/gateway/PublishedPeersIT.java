@@ -167,7 +167,14 @@ class PublishedPeersIT {
         PlayGateway.start(
             mysql.settings(),
             NODE,
-            PlayGateway.mock(Map.of("router.anybody", "true", "payment.required", "true")))) {
+            PlayGateway.mock(
+                Map.of(
+                    "router.anybody",
+                    "true",
+                    "payment.required",
+                    "true",
+                    "payment.acceptUnverified",
+                    "true")))) {
       var payload = ask("paid");
       var signed =
           ask(Map.of("op", "sign", "key", "%064x".formatted(5), "payload", receipt(payload, 1)));

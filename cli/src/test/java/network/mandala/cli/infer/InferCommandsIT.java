@@ -104,7 +104,15 @@ class InferCommandsIT {
     run("keys", "gen", "--out", at("key"));
     var preimage = "11".repeat(32);
     var hash = HexFormat.of().formatHex(Sha256.of(HexFormat.of().parseHex(preimage)));
-    try (var gateway = start(Map.of("router.anybody", "true", "payment.required", "true"))) {
+    try (var gateway =
+        start(
+            Map.of(
+                "router.anybody",
+                "true",
+                "payment.required",
+                "true",
+                "payment.acceptUnverified",
+                "true"))) {
       var unpaid = infer(gateway, "--request-id", "req-7", "hello");
       var receipt =
           run(

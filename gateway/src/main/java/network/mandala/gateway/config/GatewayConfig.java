@@ -205,32 +205,40 @@ public record GatewayConfig(
   }
 
   private static PaymentSettings readPayments(ConfigReader in) {
-    return new PaymentSettings(
-        in.flag(
-            "payment.required",
-            false,
-            "require a payment receipt for calls that no project pays for"),
-        in.duration(
-            "payment.life",
-            Duration.ofMinutes(5),
-            "how long a receipt is accepted after the payment"),
-        in.text(
-                "payment.verifyUrl",
-                "",
-                "service that confirms payments; if unset, the preimage is sufficient proof")
-            .transform(URI::create),
-        in.duration(
-            "payment.verifyTimeout",
-            Duration.ofSeconds(5),
-            "timeout of a request to payment.verifyUrl"),
-        in.intBetween("payment.verifyAttempts", 1, 20, 3, "attempts to reach payment.verifyUrl"),
-        in.longBetween("payment.mostFeeSats", 0, BILLION, 1000, "maximum router fee in satoshis"),
-        in.intBetween(
-            "payment.mostFeeBasisPoints",
-            0,
-            10_000,
-            1000,
-            "maximum router fee in basis points of the provider's share"));
+    var settings =
+        new PaymentSettings(
+            in.flag(
+                "payment.required",
+                false,
+                "require a payment receipt for calls that no project pays for"),
+            in.duration(
+                "payment.life",
+                Duration.ofMinutes(5),
+                "how long a receipt is accepted after the payment"),
+            in.text("payment.verifyUrl", "", "service that confirms payments")
+                .transform(URI::create),
+            in.flag(
+                "payment.acceptUnverified",
+                false,
+                "accept receipts without payment.verifyUrl; any caller can make one up"),
+            in.duration(
+                "payment.verifyTimeout",
+                Duration.ofSeconds(5),
+                "timeout of a request to payment.verifyUrl"),
+            in.intBetween(
+                "payment.verifyAttempts", 1, 20, 3, "attempts to reach payment.verifyUrl"),
+            in.longBetween(
+                "payment.mostFeeSats", 0, BILLION, 1000, "maximum router fee in satoshis"),
+            in.intBetween(
+                "payment.mostFeeBasisPoints",
+                0,
+                10_000,
+                1000,
+                "maximum router fee in basis points of the provider's share"));
+    in.require(
+        !settings.required() || settings.acceptsReceipts(),
+        "payment.required: needs payment.verifyUrl, or payment.acceptUnverified to accept receipts that any caller can make up");
+    return settings;
   }
 
   private static HeartbeatSettings readHeartbeat(ConfigReader in) {

@@ -2,6 +2,7 @@ package network.mandala.gateway.payment;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import network.mandala.gateway.metering.JdbiMetering;
 import network.mandala.gateway.metering.Payer;
 import network.mandala.gateway.request.InferenceRequest;
@@ -41,6 +42,13 @@ public final class Payments {
    */
   public Payer.Receipt take(
       InferenceRequest request, byte[] callId, long price, Instant now, Duration holdDuration) {
+    if (!settings.acceptsReceipts()) {
+      throw new Refused(
+          402,
+          "payment-required",
+          List.of(
+              "this gateway cannot verify receipts, so do not pay: ask its provider to set gateway.payment.verifyUrl"));
+    }
     var receipt = ReceiptCheck.require(request, nodeId, profile, price, now, settings);
     question.requireSettled(receipt);
     boolean first =

@@ -1,0 +1,42 @@
+package network.mandala.gateway.payment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import network.mandala.gateway.config.GatewayConfig;
+import network.mandala.gateway.request.Refused;
+import network.mandala.identity.fedai.KeyProfile;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PaymentsTest {
+  @Test
+  void requiredPaymentNeedsAVerifier(@TempDir Path folder) throws IOException {
+    var file = Files.writeString(folder.resolve("gateway.yaml"), "payment: {required: true}");
+    assertThatThrownBy(() -> GatewayConfig.load(file, Map.of()))
+        .hasMessageContaining("needs payment.verifyUrl");
+  }
+
+  /** A Runner can ask for receipts although the gateway requires none. */
+  @Test
+  void withoutAVerifierNoReceiptIsEvenRead() {
+    var minute = Duration.ofMinutes(1);
+    var payments =
+        new Payments(
+            new PaymentSettings(false, minute, URI.create(""), false, minute, 1, 0, 0),
+            "node",
+            KeyProfile.SCHNORR,
+            null);
+    assertThatThrownBy(() -> payments.take(null, new byte[0], 1, Instant.EPOCH, minute))
+        .isInstanceOfSatisfying(
+            Refused.class,
+            refused -> assertThat(refused.details().getFirst()).contains("cannot verify receipts"));
+  }
+}
