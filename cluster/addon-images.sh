@@ -29,7 +29,7 @@ make_image() { # name, file with the program, target
   copy_libraries "$2" "$folder"
   layout_begin "$work"
   layer=$(layout_layer "$work" "$folder")
-  layout_image "$work" "$(reference "$1")" "\"User\":\"65532:65532\",\"Entrypoint\":[\"/$1\"]" "network.mandala.program=$1" "$layer"
+  layout_image "$work" "$(reference "$1")" "\"User\":\"65532:65532\",\"Env\":[\"PATH=/\"],\"Entrypoint\":[\"/$1\"]" "network.mandala.program=$1" "$layer"
   layout_end "$work" "$3"
   rm -rf "$folder"
 }

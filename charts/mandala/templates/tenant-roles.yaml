@@ -73,6 +73,10 @@ rules:
   - apiGroups: [""]
     resources: [configmaps]
     verbs: [create, update, patch, delete]
+  # mandala data: the policy mandala-claims allows only requests about removed volumes.
+  - apiGroups: [""]
+    resources: [persistentvolumeclaims]
+    verbs: [patch]
   # mandala agent exec, and kubectl exec: a WebSocket begins with get, the older protocol with create. The policy below says in which pods.
   - apiGroups: [""]
     resources: [pods/exec]

@@ -171,7 +171,7 @@ spec:
                   description: "Dedicated database servers; {} uses the defaults. Variable precedence: env, databases, envFrom. Adding or removing one restarts pods."
                   properties:
                     mongo:
-                      description: "MongoDB, at MONGO_URL. Removal deletes its data unless retained."
+                      description: "MongoDB, at MONGO_URL."
                       properties:
                         backup:
                           description: "Scheduled backups. Unset: on request only."
@@ -182,6 +182,11 @@ spec:
                               maximum: 1000
                               minimum: 1
                               type: integer
+                            s3Secret:
+                              description: Secret with the address and keys of a bucket that gets an encrypted copy of each backup.
+                              maxLength: 253
+                              pattern: "^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$"
+                              type: string
                             schedule:
                               description: "Cron expression in UTC, or @hourly, @daily, @weekly, @monthly. Unset: nightly."
                               maxLength: 100
@@ -189,7 +194,7 @@ spec:
                               type: string
                             size:
                               default: 5Gi
-                              description: Volume size. Cannot shrink. Default 5Gi.
+                              description: Volume size. A larger volume keeps its size. Default 5Gi.
                               maxLength: 30
                               pattern: "^[0-9]{1,15}(\\.[0-9]{1,9})?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$"
                               anyOf:
@@ -200,9 +205,6 @@ spec:
                                 - message: "databases.mongo.backup.size is in bytes, and less than 1Mi is too little: write 512Mi or 2Gi, not 512m, 512 or 2GB"
                                   rule: isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('1Mi'))
                           type: object
-                          x-kubernetes-validations:
-                            - message: the size of the volume of backups can grow but not shrink
-                              rule: quantity(string(self.size)).compareTo(quantity(string(oldSelf.size))) >= 0
                         memory:
                           description: "Request and limit, at least 128Mi. Unset: 512Mi, for Redis 256Mi. Changes restart the server."
                           maxLength: 30
@@ -216,14 +218,14 @@ spec:
                               rule: isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('1Mi'))
                         retain:
                           default: delete
-                          description: "Whether volumes outlive removal. Kept claims are billed, and reused under the same name. Default delete."
+                          description: "After removal, volumes are deleted when the provider's period ends, or kept, billed and reused under the same name. Default delete."
                           enum:
                             - delete
                             - keep
                           type: string
                         size:
                           default: 5Gi
-                          description: Volume size. Cannot shrink. Default 5Gi.
+                          description: Volume size. A larger volume keeps its size. Default 5Gi.
                           maxLength: 30
                           pattern: "^[0-9]{1,15}(\\.[0-9]{1,9})?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$"
                           anyOf:
@@ -235,12 +237,10 @@ spec:
                               rule: isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('1Mi'))
                       type: object
                       x-kubernetes-validations:
-                        - message: the size of a database can grow but not shrink
-                          rule: quantity(string(self.size)).compareTo(quantity(string(oldSelf.size))) >= 0
                         - message: the memory of a database is at least 128Mi
                           rule: '!has(self.memory) || quantity(string(self.memory)).compareTo(quantity(''128Mi'')) >= 0'
                     mysql:
-                      description: "MySQL, at MYSQL_URL. Removal deletes its data unless retained."
+                      description: "MySQL, at MYSQL_URL."
                       properties:
                         backup:
                           description: "Scheduled backups. Unset: on request only."
@@ -251,6 +251,11 @@ spec:
                               maximum: 1000
                               minimum: 1
                               type: integer
+                            s3Secret:
+                              description: Secret with the address and keys of a bucket that gets an encrypted copy of each backup.
+                              maxLength: 253
+                              pattern: "^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$"
+                              type: string
                             schedule:
                               description: "Cron expression in UTC, or @hourly, @daily, @weekly, @monthly. Unset: nightly."
                               maxLength: 100
@@ -258,7 +263,7 @@ spec:
                               type: string
                             size:
                               default: 5Gi
-                              description: Volume size. Cannot shrink. Default 5Gi.
+                              description: Volume size. A larger volume keeps its size. Default 5Gi.
                               maxLength: 30
                               pattern: "^[0-9]{1,15}(\\.[0-9]{1,9})?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$"
                               anyOf:
@@ -269,9 +274,6 @@ spec:
                                 - message: "databases.mysql.backup.size is in bytes, and less than 1Mi is too little: write 512Mi or 2Gi, not 512m, 512 or 2GB"
                                   rule: isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('1Mi'))
                           type: object
-                          x-kubernetes-validations:
-                            - message: the size of the volume of backups can grow but not shrink
-                              rule: quantity(string(self.size)).compareTo(quantity(string(oldSelf.size))) >= 0
                         memory:
                           description: "Request and limit, at least 128Mi. Unset: 512Mi, for Redis 256Mi. Changes restart the server."
                           maxLength: 30
@@ -285,14 +287,14 @@ spec:
                               rule: isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('1Mi'))
                         retain:
                           default: delete
-                          description: "Whether volumes outlive removal. Kept claims are billed, and reused under the same name. Default delete."
+                          description: "After removal, volumes are deleted when the provider's period ends, or kept, billed and reused under the same name. Default delete."
                           enum:
                             - delete
                             - keep
                           type: string
                         size:
                           default: 5Gi
-                          description: Volume size. Cannot shrink. Default 5Gi.
+                          description: Volume size. A larger volume keeps its size. Default 5Gi.
                           maxLength: 30
                           pattern: "^[0-9]{1,15}(\\.[0-9]{1,9})?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$"
                           anyOf:
@@ -304,12 +306,10 @@ spec:
                               rule: isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('1Mi'))
                       type: object
                       x-kubernetes-validations:
-                        - message: the size of a database can grow but not shrink
-                          rule: quantity(string(self.size)).compareTo(quantity(string(oldSelf.size))) >= 0
                         - message: the memory of a database is at least 128Mi
                           rule: '!has(self.memory) || quantity(string(self.memory)).compareTo(quantity(''128Mi'')) >= 0'
                     redis:
-                      description: "Redis, at REDIS_URL. Removal deletes its data unless retained."
+                      description: "Redis, at REDIS_URL."
                       properties:
                         backup:
                           description: "Scheduled backups. Unset: on request only."
@@ -320,6 +320,11 @@ spec:
                               maximum: 1000
                               minimum: 1
                               type: integer
+                            s3Secret:
+                              description: Secret with the address and keys of a bucket that gets an encrypted copy of each backup.
+                              maxLength: 253
+                              pattern: "^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$"
+                              type: string
                             schedule:
                               description: "Cron expression in UTC, or @hourly, @daily, @weekly, @monthly. Unset: nightly."
                               maxLength: 100
@@ -327,7 +332,7 @@ spec:
                               type: string
                             size:
                               default: 5Gi
-                              description: Volume size. Cannot shrink. Default 5Gi.
+                              description: Volume size. A larger volume keeps its size. Default 5Gi.
                               maxLength: 30
                               pattern: "^[0-9]{1,15}(\\.[0-9]{1,9})?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$"
                               anyOf:
@@ -338,9 +343,6 @@ spec:
                                 - message: "databases.redis.backup.size is in bytes, and less than 1Mi is too little: write 512Mi or 2Gi, not 512m, 512 or 2GB"
                                   rule: isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('1Mi'))
                           type: object
-                          x-kubernetes-validations:
-                            - message: the size of the volume of backups can grow but not shrink
-                              rule: quantity(string(self.size)).compareTo(quantity(string(oldSelf.size))) >= 0
                         memory:
                           description: "Request and limit, at least 128Mi. Unset: 512Mi, for Redis 256Mi. Changes restart the server."
                           maxLength: 30
@@ -354,14 +356,14 @@ spec:
                               rule: isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('1Mi'))
                         retain:
                           default: delete
-                          description: "Whether volumes outlive removal. Kept claims are billed, and reused under the same name. Default delete."
+                          description: "After removal, volumes are deleted when the provider's period ends, or kept, billed and reused under the same name. Default delete."
                           enum:
                             - delete
                             - keep
                           type: string
                         size:
                           default: 5Gi
-                          description: Volume size. Cannot shrink. Default 5Gi.
+                          description: Volume size. A larger volume keeps its size. Default 5Gi.
                           maxLength: 30
                           pattern: "^[0-9]{1,15}(\\.[0-9]{1,9})?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$"
                           anyOf:
@@ -373,8 +375,6 @@ spec:
                               rule: isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('1Mi'))
                       type: object
                       x-kubernetes-validations:
-                        - message: the size of a database can grow but not shrink
-                          rule: quantity(string(self.size)).compareTo(quantity(string(oldSelf.size))) >= 0
                         - message: the memory of a database is at least 128Mi
                           rule: '!has(self.memory) || quantity(string(self.memory)).compareTo(quantity(''128Mi'')) >= 0'
                   type: object
@@ -784,14 +784,14 @@ spec:
                       type: string
                     retain:
                       default: delete
-                      description: "Whether volumes outlive removal. Kept claims are billed, and reused under the same name. Default delete."
+                      description: "After removal, volumes are deleted when the provider's period ends, or kept, billed and reused under the same name. Default delete."
                       enum:
                         - delete
                         - keep
                       type: string
                     size:
                       default: 10Gi
-                      description: Volume size. Cannot shrink. Default 10Gi.
+                      description: Volume size. A larger volume keeps its size. Default 10Gi.
                       maxLength: 30
                       pattern: "^[0-9]{1,15}(\\.[0-9]{1,9})?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$"
                       anyOf:
@@ -803,8 +803,6 @@ spec:
                           rule: isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('1Mi'))
                   type: object
                   x-kubernetes-validations:
-                    - message: storage.size can grow but not shrink
-                      rule: quantity(string(self.size)).compareTo(quantity(string(oldSelf.size))) >= 0
                     - message: "storage.mountPath must not hide the program or the system: use a folder of its own such as /data"
                       rule: "!self.mountPath.split('/').exists(part, part == '..' || part == '.') && !(self.mountPath.split('/')[1] in ['app', 'bin', 'deps', 'dev', 'etc', 'lib', 'proc', 'sys', 'tmp', 'usr'])"
                 suspend:

@@ -362,7 +362,7 @@ spec:
                           rule: isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('1Mi'))
                     modelStorage:
                       default: 10Gi
-                      description: Model volume size. Cannot shrink. Default 10Gi.
+                      description: Model volume size. Default 10Gi.
                       maxLength: 30
                       pattern: "^[0-9]{1,15}(\\.[0-9]{1,9})?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$"
                       anyOf:
@@ -380,8 +380,6 @@ spec:
                       rule: '!has(self.memoryLimit) || quantity(string(self.memoryLimit)).compareTo(quantity(string(self.memory))) >= 0'
                     - message: resources.gpuMemory needs resources.gpu above 0
                       rule: '!has(self.gpuMemory) || self.gpu > 0'
-                    - message: resources.modelStorage can grow but not shrink
-                      rule: quantity(string(self.modelStorage)).compareTo(quantity(string(oldSelf.modelStorage))) >= 0
                 sandbox:
                   default:
                     mode: restricted

@@ -50,6 +50,10 @@ rules:
   - apiGroups: [""]
     resources: [pods/exec]
     verbs: [get, create]
+  # mandala data: the policy mandala-claims allows only requests about removed volumes.
+  - apiGroups: [""]
+    resources: [persistentvolumeclaims]
+    verbs: [get, list, patch]
   # The log of an agent's last build, <agent>-build-log.
   - apiGroups: [""]
     resources: [configmaps]

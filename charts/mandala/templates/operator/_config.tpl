@@ -138,6 +138,8 @@ bridge:
 market:
   projects: {{ include "mandala.market.projects" . }}
   namespace: {{ .Release.Namespace }}
+data:
+  keepRemoved: {{ (.Values.data).keepRemoved | default "7d" | quote }}
 gpu:
   runtimeClassName: {{ .Values.gpu.runtimeClassName | quote }}
 tee:

@@ -93,4 +93,3 @@
 - case: a smaller volume for the model
   spec: {backend: mock, model: {id: a}, resources: {modelStorage: 2Gi}}
   changedTo: {backend: mock, model: {id: a}, resources: {modelStorage: 1Gi}}
-  refused: resources.modelStorage can grow but not shrink

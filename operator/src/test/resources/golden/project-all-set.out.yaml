@@ -233,6 +233,38 @@ spec:
   policyTypes:
   - "Egress"
 ---
+apiVersion: "networking.k8s.io/v1"
+kind: "NetworkPolicy"
+metadata:
+  labels:
+    app.kubernetes.io/managed-by: "mandala"
+    mandala.network/project: "all-set"
+  name: "buckets"
+  namespace: "mandala-project-all-set"
+spec:
+  egress:
+  - ports:
+    - port: 53
+      protocol: "UDP"
+    - port: 53
+      protocol: "TCP"
+    to:
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: "dns"
+      podSelector:
+        matchLabels:
+          app: "coredns"
+    - ipBlock:
+        cidr: "169.254.20.10/32"
+  - to:
+    - podSelector: {}
+  podSelector:
+    matchLabels:
+      mandala.network/bucket: "true"
+  policyTypes:
+  - "Egress"
+---
 apiVersion: "v1"
 kind: "ResourceQuota"
 metadata:

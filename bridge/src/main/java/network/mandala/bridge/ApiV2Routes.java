@@ -15,6 +15,7 @@ import network.mandala.bridge.v2.ExecResource;
 import network.mandala.bridge.v2.LogResource;
 import network.mandala.bridge.v2.Problem;
 import network.mandala.bridge.v2.ProjectResource;
+import network.mandala.bridge.v2.RemovedDataResource;
 import network.mandala.bridge.v2.RootResource;
 import network.mandala.bridge.v2.V2Access;
 
@@ -29,6 +30,7 @@ final class ApiV2Routes {
   private static final String DOMAIN = PROJECT + "/domains/:host";
   private static final String AGENTS = PROJECT + "/agents";
   private static final String AGENT = AGENTS + "/:agent";
+  private static final String REMOVED = PROJECT + "/removed-data";
   private static final String COMMAND = AGENT + "/exec/:command";
 
   private ApiV2Routes() {}
@@ -54,6 +56,7 @@ final class ApiV2Routes {
             services.deployments, services.deploymentStore, store, tokens, clock);
     var events =
         new DeploymentEvents(services.deploymentStore, store, services.logs, tokens, clock);
+    var removed = new RemovedDataResource(client);
     var logs = new LogResource(new ResourceLogs(client));
     var domains = new DomainResource(services.claims);
     var billing = new BillingResource(services.ledger, tokens);
@@ -83,6 +86,9 @@ final class ApiV2Routes {
         // Starting a command is audited; its input is not.
         .reading(COMMAND + "/input")
         .signed("DELETE", AGENT, access.admin(agents::delete))
+        .signed("GET", REMOVED, access.reader(removed::list))
+        .signed("POST", REMOVED + "/restore", access.admin(removed::restore))
+        .signed("POST", REMOVED + "/purge", access.admin(removed::purge))
         .signed("POST", DEPLOYMENTS, access.admin(deployments::create))
         .signed("GET", DEPLOYMENTS, access.reader(deployments::list))
         .signed("GET", DEPLOYMENT, access.reader(deployments::get))

@@ -7,6 +7,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import network.mandala.registry.Transport;
 
@@ -36,6 +37,9 @@ public final class Main {
   }
 
   int run(String... arguments) {
+    if (List.of(arguments).equals(List.of(BackupTransfer.STEP))) {
+      return BackupTransfer.run(environment, out);
+    }
     int exitCode;
     Outcome outcome;
     try {

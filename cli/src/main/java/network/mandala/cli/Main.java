@@ -10,6 +10,7 @@ import network.mandala.cli.connection.DefaultProject;
 import network.mandala.cli.connection.WhoamiCommand;
 import network.mandala.cli.console.DurationConverter;
 import network.mandala.cli.console.FailureReport;
+import network.mandala.cli.data.DataCommand;
 import network.mandala.cli.database.DatabaseCommand;
 import network.mandala.cli.domain.DomainsCommand;
 import network.mandala.cli.help.CompletionCommand;
@@ -61,6 +62,7 @@ public final class Main {
           InferCommand.class,
           ReceiptCommand.class,
           DatabaseCommand.class,
+          DataCommand.class,
           LedgerCommand.class,
           QuoteCommand.class,
           OfferCommand.class,

@@ -4,8 +4,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.util.Optional;
 import network.mandala.crds.agent.Agent;
-import network.mandala.kubernetes.AgentWriter;
 import network.mandala.kubernetes.FieldManager;
+import network.mandala.kubernetes.agent.AgentWriter;
 
 /** Pins releases, reads build logs and deletes agents. */
 public final class AgentReleases {
@@ -21,7 +21,7 @@ public final class AgentReleases {
   /** Runs an earlier release, until something is deployed. */
   public void pin(Agent agent, String release) {
     new AgentWriter(client, FieldManager.BRIDGE, agent.getMetadata().getNamespace())
-        .pin(agent.getMetadata().getName(), release);
+        .rollBack(agent.getMetadata().getName(), release);
   }
 
   /** Runs what was deployed last. */

@@ -17,10 +17,11 @@ import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.project.Project;
 import network.mandala.identity.PublicKey;
-import network.mandala.kubernetes.AgentWriter;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.kubernetes.OptimisticUpdate;
 import network.mandala.kubernetes.admission.Rejection;
+import network.mandala.kubernetes.agent.AgentWriter;
+import network.mandala.kubernetes.agent.DataGuard;
 import network.mandala.runtime.http.Refusal;
 
 /** Writes the Agents of deployments: their specs, and which variables they are given. */
@@ -76,6 +77,10 @@ public final class DeployedAgents {
     } catch (KubernetesClientException e) {
       return Rejection.messageOf(e);
     }
+  }
+
+  DataGuard dataGuard(Project project) {
+    return new DataGuard(client, FieldManager.BRIDGE, ProjectNamespace.of(project));
   }
 
   private static Map<String, String> warnOnly(Map<String, String> annotations) {

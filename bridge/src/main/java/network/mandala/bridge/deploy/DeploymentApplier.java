@@ -2,10 +2,13 @@ package network.mandala.bridge.deploy;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 import network.mandala.bridge.project.ProjectStore;
 import network.mandala.crds.project.Project;
 import network.mandala.kubernetes.admission.Rejection;
+import network.mandala.kubernetes.agent.DataConflict;
+import network.mandala.kubernetes.agent.DataGuard;
 import network.mandala.ledger.database.LedgerUnavailable;
 import network.mandala.runtime.http.Refusal;
 import org.slf4j.Logger;
@@ -46,6 +49,21 @@ public final class DeploymentApplier {
     var rejection = agents.findRejection(project, requested);
     if (rejection.isPresent()) {
       throw Refusal.of(400, rejection.get());
+    }
+  }
+
+  /** See {@link DataGuard#admit}; its refusal is a 409. */
+  public Optional<String> admitData(
+      Project project, RequestedAgent requested, DataGuard.Intent intent) {
+    try {
+      return agents.dataGuard(project).admit(requested.agent(), requested.spec(), intent);
+    } catch (DataConflict e) {
+      throw Refusal.of(409, e.getMessage());
+    } catch (KubernetesClientException e) {
+      if (intent == DataGuard.Intent.UNSTATED) {
+        return Optional.empty();
+      }
+      throw e;
     }
   }
 

@@ -5,9 +5,11 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import network.mandala.bridge.audit.Audit;
 import network.mandala.http.Json;
 import network.mandala.identity.PublicKey;
+import network.mandala.kubernetes.agent.DataGuard;
 import network.mandala.runtime.http.IncomingRequest;
 import network.mandala.runtime.http.Reply;
 
@@ -37,7 +39,13 @@ public final class UploadEndpoints {
         () ->
             Reply.json(
                 202,
-                answer(uploads.take(admitted, service(request), request.body().stream(), length))));
+                answer(
+                    uploads.take(
+                        admitted,
+                        service(request),
+                        dataIntent(request),
+                        request.body().stream(),
+                        length))));
   }
 
   /** Hosts without a scheme, as in the answers of the older servers. */
@@ -83,6 +91,16 @@ public final class UploadEndpoints {
       }
     }
     return request.header("x-mandala-service").orElse("");
+  }
+
+  private static DataGuard.Intent dataIntent(IncomingRequest request) {
+    return Stream.of(request.search().split("[?&]"))
+        .filter(part -> part.startsWith("deleteData="))
+        .findFirst()
+        .map(
+            part ->
+                part.equals("deleteData=true") ? DataGuard.Intent.DELETE : DataGuard.Intent.KEEP)
+        .orElse(DataGuard.Intent.UNSTATED);
   }
 
   private static String decoded(String text) {

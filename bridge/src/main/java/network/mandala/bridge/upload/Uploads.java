@@ -19,6 +19,7 @@ import network.mandala.bridge.project.CustomHosts;
 import network.mandala.bridge.project.ProjectStore;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.project.Project;
+import network.mandala.kubernetes.agent.DataGuard;
 import network.mandala.runtime.http.Refusal;
 import network.mandala.runtime.http.Reply;
 import org.slf4j.Logger;
@@ -89,6 +90,7 @@ public final class Uploads {
   Accepted take(
       UploadAuthorizer.Admitted admitted,
       String serviceName,
+      DataGuard.Intent data,
       InputStream body,
       OptionalLong length) {
     if (!permits.tryAcquire()) {
@@ -97,7 +99,7 @@ public final class Uploads {
               .with("retry-after", "10"));
     }
     try (var file = folder.receive(body, length)) {
-      return accept(admitted, file, serviceName);
+      return accept(admitted, file, serviceName, data);
     } catch (Refusal refusal) {
       publish(admitted.deployment(), "Upload not accepted: " + refusal.error());
       throw refusal;
@@ -107,11 +109,17 @@ public final class Uploads {
   }
 
   private Accepted accept(
-      UploadAuthorizer.Admitted admitted, UploadedFile file, String serviceName) {
+      UploadAuthorizer.Admitted admitted,
+      UploadedFile file,
+      String serviceName,
+      DataGuard.Intent data) {
     var deployment = admitted.deployment();
     var artifact = reader.read(file.path(), admitted.project(), serviceName);
     var requested = requested(admitted.project(), artifact, file);
     applier.requireAdmissible(admitted.project(), requested);
+    applier
+        .admitData(admitted.project(), requested, data)
+        .ifPresent(note -> publish(deployment, note));
     if (!deployments.accept(deployment.id(), requested)) {
       throw UploadAuthorizer.alreadyAccepted();
     }

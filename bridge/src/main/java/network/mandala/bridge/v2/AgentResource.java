@@ -14,6 +14,7 @@ import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.Release;
 import network.mandala.crds.format.Formats;
 import network.mandala.crds.project.Project;
+import network.mandala.kubernetes.agent.DataConflict;
 import network.mandala.manifest.SecretVariable;
 import network.mandala.runtime.http.Reply;
 
@@ -87,7 +88,11 @@ public final class AgentResource {
       releases.unpin(agent);
     } else {
       requireKnown(agent, release);
-      releases.pin(agent, release);
+      try {
+        releases.pin(agent, release);
+      } catch (DataConflict e) {
+        throw Problem.of(ProblemType.CONFLICT, e.getMessage());
+      }
     }
     return Reply.json(202, Map.of("agent", name(agent), "release", release));
   }

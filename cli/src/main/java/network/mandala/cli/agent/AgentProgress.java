@@ -10,6 +10,7 @@ import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentCondition;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.condition.StatusConditions;
+import network.mandala.kubernetes.agent.AgentClaim;
 
 /** Reads from an Agent's status how far a push has come. Pure. */
 final class AgentProgress {
@@ -53,6 +54,15 @@ final class AgentProgress {
         .map(Agent::getStatus)
         .flatMap(status -> StatusConditions.find(status.conditions(), "Ready"))
         .flatMap(AgentProgress::problem);
+  }
+
+  /** What a ready agent's status says about its volumes. */
+  static Optional<String> volumeNote(Agent agent) {
+    return Optional.ofNullable(agent.getStatus())
+        .flatMap(status -> StatusConditions.find(status.conditions(), "Ready"))
+        .map(Condition::getMessage)
+        .filter(message -> message.contains(AgentClaim.NOTE))
+        .map(message -> message.substring(message.indexOf(AgentClaim.NOTE)).strip());
   }
 
   private static Optional<String> problem(Condition condition) {

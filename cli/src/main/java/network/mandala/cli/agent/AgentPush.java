@@ -19,8 +19,9 @@ import network.mandala.cli.project.Projects;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.project.Namespaces;
-import network.mandala.kubernetes.AgentWriter;
 import network.mandala.kubernetes.FieldManager;
+import network.mandala.kubernetes.agent.AgentWriter;
+import network.mandala.kubernetes.agent.DataGuard;
 import network.mandala.manifest.Dependencies;
 import network.mandala.manifest.Link;
 import network.mandala.source.BuildPlan;
@@ -72,7 +73,9 @@ public final class AgentPush {
     var source = SourceFolder.of(folder);
     var program = new ProgramChoice(null, "", null, null, null, null, null);
     var wanted = RequestedAgent.of(project, name, flags.about(program));
-    return awaitReady(push(source, plan(source, wanted)), timeout).getStatus().url();
+    return awaitReady(push(source, plan(source, wanted), DataGuard.Intent.KEEP), timeout)
+        .getStatus()
+        .url();
   }
 
   /** What {@code item} is to be told of the agents that it is linked to. */
@@ -146,7 +149,7 @@ public final class AgentPush {
    * Stores the source in the registry and applies the Agent that asks for it. Returns the Agent as
    * it was applied.
    */
-  Agent push(SourceFolder source, Planned planned) {
+  Agent push(SourceFolder source, Planned planned, DataGuard.Intent data) {
     var wanted = planned.wanted();
     var before = planned.before();
     var project = wanted.project();
@@ -160,6 +163,9 @@ public final class AgentPush {
     if (planned.needsSessionAffinity(source)) {
       new RunChoice(null, true, null).putInSpec(spec);
     }
+    new DataGuard(client, FieldManager.CLI, Namespaces.ofProject(project))
+        .admit(wanted.name(), spec, data)
+        .ifPresent(console::progress);
     var writer = new AgentWriter(client, FieldManager.CLI, Namespaces.ofProject(project));
     var stored = writer.storeSecrets(project, wanted.givenSecrets());
     if (stored.isEmpty()) {

@@ -11,9 +11,9 @@ import network.mandala.cli.console.Failure;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.reference.SecretKey;
 import network.mandala.http.Json;
-import network.mandala.kubernetes.AgentWriter;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.kubernetes.OptimisticUpdate;
+import network.mandala.kubernetes.agent.AgentWriter;
 import network.mandala.manifest.SecretVariable;
 
 /** Changes an Agent's variables as a push would, so that later pushes keep and can remove them. */

@@ -14,8 +14,8 @@ import network.mandala.cli.console.Failure;
 import network.mandala.cli.project.Projects;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.project.Namespaces;
-import network.mandala.kubernetes.AgentWriter;
 import network.mandala.kubernetes.FieldManager;
+import network.mandala.kubernetes.agent.AgentWriter;
 import network.mandala.registry.PushAccess;
 
 /** The agents of a cluster, with the rights of a kubeconfig. */
@@ -57,7 +57,7 @@ final class ClusterAgents implements AgentBackend {
   }
 
   private static Agent push(AgentPush push, PushRequest request, AgentPush.Planned planned) {
-    var applied = push.push(request.source(), planned);
+    var applied = push.push(request.source(), planned, request.data());
     return request.timeout() == null ? applied : push.awaitReady(applied, request.timeout());
   }
 
@@ -98,7 +98,7 @@ final class ClusterAgents implements AgentBackend {
     console.progress("rolling back to " + (newest ? "the newest" : target));
     var changed =
         new AgentWriter(client, FieldManager.CLI, Namespaces.ofProject(project))
-            .pin(name, newest ? null : target);
+            .rollBack(name, newest ? null : target);
     return new Rolled(new AgentPush(client, console).awaitReady(changed, timeout), target);
   }
 

@@ -8,11 +8,12 @@ import network.mandala.cli.console.TimeoutOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Deletes an Agent and waits until nothing of it is left. */
+/** Deletes an Agent and waits until it is gone. */
 @Command(
     name = "delete",
     aliases = "rm",
-    description = "Deletes an agent with its pods, its address and its data.",
+    description =
+        "Deletes an agent with its pods and its address. Its data is kept for a while: see 'mandala data'.",
     mixinStandardHelpOptions = true)
 final class DeleteCommand implements Runnable {
   @Mixin private OutputOption output;
@@ -31,6 +32,8 @@ final class DeleteCommand implements Runnable {
       console.progress("deleting agent " + reference.name() + " of project " + reference.project());
       AgentBackend.at(at, console)
           .delete(reference.project(), reference.name(), timeout.duration());
+      console.progress(
+          "volumes and databases, if it had any, are kept for a while: see 'mandala data list'");
       console.answer(
           () -> "agent " + reference.name() + " is deleted", Map.of("deleted", reference.name()));
     }

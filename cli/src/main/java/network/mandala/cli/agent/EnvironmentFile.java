@@ -20,7 +20,7 @@ import network.mandala.cli.console.Failure;
  * line. Without quotes, a {@code #} after a space begins a comment. Nothing else in a value is
  * replaced. A message never repeats a line: it may be a secret.
  */
-final class EnvironmentFile {
+public final class EnvironmentFile {
   private static final Pattern NAME =
       Pattern.compile("\\s*(?:export\\s+)?([A-Za-z_][A-Za-z0-9_]*)[ \\t]*=[ \\t]*");
   private static final Pattern EMPTY = Pattern.compile("[ \\t]*(?:#.*)?(?:\\R|$)");
@@ -33,7 +33,7 @@ final class EnvironmentFile {
 
   private EnvironmentFile() {}
 
-  static Map<String, String> read(Path file) {
+  public static Map<String, String> read(Path file) {
     try {
       return parse(text(Files.readAllBytes(file)), file.toString());
     } catch (CharacterCodingException e) {

@@ -3,7 +3,6 @@ package network.mandala.cli.agent;
 import network.mandala.cli.console.Console;
 import network.mandala.cli.console.Failure;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.agent.Databases;
 import picocli.CommandLine.Option;
 
 /** Options for an image that is run in place of a folder. */
@@ -53,11 +52,7 @@ final class ImageOptions {
             .findFirst()
             .map(Agent::getSpec)
             .orElse(null);
-    if (before != null && !before.databases().equals(Databases.none())) {
-      throw new Failure(
-          "agent %s has databases, which --image would remove: name the image as agent.image in its agent-manifest.json"
-              .formatted(agent));
-    }
+
     console.progress("reading the image " + image);
     var settings = named.load(backend, project);
     console.progress(

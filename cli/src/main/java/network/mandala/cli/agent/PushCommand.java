@@ -16,6 +16,7 @@ import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.TimeoutOption;
 import network.mandala.cli.network.NetworkOption;
 import network.mandala.crds.agent.Agent;
+import network.mandala.kubernetes.agent.DataGuard;
 import network.mandala.manifest.Manifest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -89,6 +90,12 @@ final class PushCommand implements Runnable {
       description = "Wait until it answers (default).")
   private boolean wait;
 
+  @Option(
+      names = "--delete-data",
+      description =
+          "Remove the volume and databases that the source no longer declares. Without it, such a push is refused.")
+  private boolean deleteData;
+
   @Override
   public void run() {
     var console = output.console();
@@ -132,7 +139,13 @@ final class PushCommand implements Runnable {
     var plan = PushPlan.of(manifest, project(manifest), named, flags);
     SecretWarning.warning(flags.environment()).ifPresent(console::progress);
     plan.notes().forEach(note -> console.progress(Manifest.FILE + ": " + note));
-    return new PushRequest(source, manifest, plan, flags, wait ? timeout.duration() : null);
+    return new PushRequest(
+        source,
+        manifest,
+        plan,
+        flags,
+        wait ? timeout.duration() : null,
+        deleteData ? DataGuard.Intent.DELETE : DataGuard.Intent.KEEP);
   }
 
   private List<Agent> pushImage(
@@ -155,6 +168,9 @@ final class PushCommand implements Runnable {
     }
     try (var at = place.open()) {
       var pushed = push.apply(at, console);
+      if (wait) {
+        pushed.forEach(agent -> AgentProgress.volumeNote(agent).ifPresent(console::progress));
+      }
       console.answer(
           () -> pushed.stream().map(agent -> text(agent, "")).collect(Collectors.joining("\n")),
           pushed.size() == 1 ? pushed.getFirst() : pushed);

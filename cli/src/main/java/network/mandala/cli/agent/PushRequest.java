@@ -1,6 +1,7 @@
 package network.mandala.cli.agent;
 
 import java.time.Duration;
+import network.mandala.kubernetes.agent.DataGuard;
 import network.mandala.manifest.Manifest;
 
 /**
@@ -10,4 +11,9 @@ import network.mandala.manifest.Manifest;
  * @param timeout for each agent; null: nobody waits
  */
 record PushRequest(
-    SourceFolder source, Manifest manifest, PushPlan plan, PushFlags flags, Duration timeout) {}
+    SourceFolder source,
+    Manifest manifest,
+    PushPlan plan,
+    PushFlags flags,
+    Duration timeout,
+    DataGuard.Intent data) {}

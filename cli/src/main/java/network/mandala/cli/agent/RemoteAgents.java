@@ -59,7 +59,7 @@ final class RemoteAgents implements AgentBackend {
       try (var source =
           RemoteSource.pack(
               request.source(), manifest.of(request, item.name(), secrets), console)) {
-        push.push(item.name(), source.file(), request.timeout());
+        push.push(item.name(), source.file(), request.data(), request.timeout());
       }
       var agent = get(id, item.name());
       if (request.timeout() != null) {
@@ -132,7 +132,11 @@ final class RemoteAgents implements AgentBackend {
                 view ->
                     view.path("ready").asBoolean()
                         ? new Progress.Arrived()
-                        : new Progress.Underway("the release is being rolled out"),
+                        : AgentProgress.whyNotReady(AgentViews.agent(id, view))
+                            .filter(_ -> !target.equals(RollbackTarget.NEWEST))
+                            .<Progress>map(Progress.Stuck::new)
+                            .orElseGet(
+                                () -> new Progress.Underway("the release is being rolled out")),
                 timeout);
     return new Rolled(AgentViews.agent(id, ready), target);
   }

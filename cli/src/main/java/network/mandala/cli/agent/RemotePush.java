@@ -10,6 +10,7 @@ import java.util.Map;
 import network.mandala.cli.console.Console;
 import network.mandala.cli.console.Failure;
 import network.mandala.cli.remote.BridgeClient;
+import network.mandala.kubernetes.agent.DataGuard;
 import network.mandala.manifest.Manifest;
 
 /** Brings a packed source to a bridge and tells what becomes of it. */
@@ -29,14 +30,15 @@ final class RemotePush {
   /**
    * @param timeout null: nobody waits for more than that it was taken
    */
-  void push(String agent, Path source, Duration timeout) {
+  void push(String agent, Path source, DataGuard.Intent data, Duration timeout) {
     var deployments = BridgeClient.path("projects", project, "deployments");
     var opened = bridge.post(deployments, Map.of());
-    var url = opened.path("uploadUrl").asText();
+    var url =
+        opened.path("uploadUrl").asText() + "?deleteData=" + (data == DataGuard.Intent.DELETE);
     bridge.upload(
         agent.equals(Manifest.AGENT)
             ? url
-            : url + "?serviceName=" + URLEncoder.encode(agent, StandardCharsets.UTF_8),
+            : url + "&serviceName=" + URLEncoder.encode(agent, StandardCharsets.UTF_8),
         source);
     console.progress("the source is uploaded");
     if (timeout != null) {

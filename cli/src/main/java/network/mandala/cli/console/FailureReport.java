@@ -5,6 +5,7 @@ import java.io.PrintWriter;
 import java.net.ConnectException;
 import java.nio.channels.ClosedChannelException;
 import network.mandala.kubernetes.admission.Rejection;
+import network.mandala.kubernetes.agent.DataConflict;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.ParseResult;
@@ -20,6 +21,7 @@ public final class FailureReport implements IExecutionExceptionHandler {
     PrintWriter err = command.getErr();
     switch (exception) {
       case Failure failure -> err.println("mandala: " + failure.getMessage());
+      case DataConflict conflict -> err.println("mandala: " + conflict.getMessage());
       case KubernetesClientException refused ->
           err.println(
               "mandala: "

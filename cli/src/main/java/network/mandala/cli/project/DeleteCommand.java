@@ -1,10 +1,13 @@
 package network.mandala.cli.project;
 
 import java.util.Map;
+import java.util.Optional;
 import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.ConfirmOption;
 import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.TimeoutOption;
+import network.mandala.crds.project.Balance;
+import network.mandala.crds.project.ProjectStatus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -28,10 +31,24 @@ final class DeleteCommand implements Runnable {
   public void run() {
     var console = output.console();
     try (var at = place.open()) {
+      var projects = ProjectBackend.at(at, console);
+      long balanceSatoshis =
+          Optional.ofNullable(projects.get(name).getStatus())
+              .map(ProjectStatus::balance)
+              .map(Balance::satoshis)
+              .orElse(0L);
+      if (balanceSatoshis > 0) {
+        console.progress(
+            "project %s has a balance of %d satoshis, which deleting it does not refund"
+                .formatted(name, balanceSatoshis));
+      }
       confirmation.require(
-          "Delete project %s at %s with everything in it?".formatted(name, at.url()));
-      ProjectBackend.at(at, console).delete(name, timeout.duration());
-      console.answer(() -> "project " + name + " is deleted", Map.of("deleted", name));
+          "Delete project %s at %s with everything in it? Its data cannot be restored."
+              .formatted(name, at.url()));
+      projects.delete(name, timeout.duration());
+      console.answer(
+          () -> "project " + name + " is deleted",
+          Map.of("deleted", name, "balanceSatoshis", balanceSatoshis));
     }
   }
 }

@@ -14,6 +14,7 @@ import network.mandala.cli.console.Console;
 import network.mandala.cli.console.OutputFormat;
 import network.mandala.crds.project.Network;
 import network.mandala.crds.reference.SecretKey;
+import network.mandala.kubernetes.agent.DataGuard;
 import network.mandala.manifest.Manifest;
 import network.mandala.manifest.ManifestReader;
 import network.mandala.registry.artifact.Limits;
@@ -163,7 +164,10 @@ class RemoteManifestTest {
     var manifest = source.manifest().orElse(null);
     var plan = PushPlan.of(manifest, PROJECT, agent, flags);
     return new RemoteManifest("http://localhost:7777", PROJECT, Network.TEST)
-        .of(new PushRequest(source, manifest, plan, flags, null), agent, secrets);
+        .of(
+            new PushRequest(source, manifest, plan, flags, null, DataGuard.Intent.KEEP),
+            agent,
+            secrets);
   }
 
   private Manifest read(byte[] json) {

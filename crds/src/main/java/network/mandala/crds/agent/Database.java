@@ -13,16 +13,13 @@ import network.mandala.crds.format.Formats;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
-    value = "quantity(string(self.size)).compareTo(quantity(string(oldSelf.size))) >= 0",
-    message = "the size of a database can grow but not shrink")
-@ValidationRule(
     value = "!has(self.memory) || quantity(string(self.memory)).compareTo(quantity('128Mi')) >= 0",
     message = "the memory of a database is at least 128Mi")
 public record Database(
     @Default("5Gi")
         @Pattern(Formats.QUANTITY)
         @Size(max = 30)
-        @JsonPropertyDescription("Volume size. Cannot shrink. Default 5Gi.")
+        @JsonPropertyDescription("Volume size. A larger volume keeps its size. Default 5Gi.")
         String size,
     @Pattern(Formats.QUANTITY)
         @Size(max = 30)
@@ -32,8 +29,7 @@ public record Database(
         String memory,
     @Default("delete")
         @JsonPropertyDescription(
-            "Whether volumes outlive removal. Kept claims are billed, and reused under the"
-                + " same name. Default delete.")
+            "After removal, volumes are deleted when the provider's period ends, or kept, billed and reused under the same name. Default delete.")
         Retain retain,
     @JsonPropertyDescription("Scheduled backups. Unset: on request only.") DatabaseBackup backup) {
   public Database {

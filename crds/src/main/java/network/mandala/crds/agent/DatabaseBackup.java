@@ -8,15 +8,11 @@ import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Size;
-import io.fabric8.generator.annotation.ValidationRule;
 import network.mandala.crds.format.Formats;
 
 /** When a database is backed up, and how many backups are kept. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
-@ValidationRule(
-    value = "quantity(string(self.size)).compareTo(quantity(string(oldSelf.size))) >= 0",
-    message = "the size of the volume of backups can grow but not shrink")
 public record DatabaseBackup(
     @Pattern("^(@(hourly|daily|weekly|monthly)|[0-9*/,-]+( [0-9*/,-]+){4})$")
         @Size(max = 100)
@@ -31,8 +27,19 @@ public record DatabaseBackup(
     @Default("5Gi")
         @Pattern(Formats.QUANTITY)
         @Size(max = 30)
-        @JsonPropertyDescription("Volume size. Cannot shrink. Default 5Gi.")
-        String size) {
+        @JsonPropertyDescription("Volume size. A larger volume keeps its size. Default 5Gi.")
+        String size,
+    @Pattern("^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$")
+        @Size(max = 253)
+        @JsonPropertyDescription(
+            "Secret with the address and keys of a bucket that gets an encrypted copy of each backup.")
+        String s3Secret) {
+
+  /** Without a bucket. */
+  public DatabaseBackup(String schedule, Integer keep, String size) {
+    this(schedule, keep, size, null);
+  }
+
   public DatabaseBackup {
     keep = keep == null ? 7 : keep;
     size = size == null ? "5Gi" : size;

@@ -10,12 +10,9 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Databases(
-    @JsonPropertyDescription("MySQL, at MYSQL_URL. Removal deletes its data unless retained.")
-        Database mysql,
-    @JsonPropertyDescription("MongoDB, at MONGO_URL. Removal deletes its data unless retained.")
-        Database mongo,
-    @JsonPropertyDescription("Redis, at REDIS_URL. Removal deletes its data unless retained.")
-        Database redis) {
+    @JsonPropertyDescription("MySQL, at MYSQL_URL.") Database mysql,
+    @JsonPropertyDescription("MongoDB, at MONGO_URL.") Database mongo,
+    @JsonPropertyDescription("Redis, at REDIS_URL.") Database redis) {
 
   /** No database. */
   public static Databases none() {

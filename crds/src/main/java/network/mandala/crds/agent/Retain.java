@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 
 /** What happens to a volume when its agent is deleted. */
 public enum Retain {
-  /** It is deleted with the agent. */
+  /** It is deleted when the provider's period for removed data ends. */
   @JsonProperty("delete")
   DELETE,
   /**

@@ -13,9 +13,6 @@ import network.mandala.crds.format.Formats;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
-    value = "quantity(string(self.size)).compareTo(quantity(string(oldSelf.size))) >= 0",
-    message = "storage.size can grow but not shrink")
-@ValidationRule(
     value =
         "!self.mountPath.split('/').exists(part, part == '..' || part == '.') && "
             + "!(self.mountPath.split('/')[1] in ['app', 'bin', 'deps', 'dev', 'etc', 'lib', "
@@ -27,7 +24,7 @@ public record Storage(
     @Default("10Gi")
         @Pattern(Formats.QUANTITY)
         @Size(max = 30)
-        @JsonPropertyDescription("Volume size. Cannot shrink. Default 10Gi.")
+        @JsonPropertyDescription("Volume size. A larger volume keeps its size. Default 10Gi.")
         String size,
     @Default("/data")
         @Pattern("^(/[A-Za-z0-9._-]+)+$")
@@ -37,8 +34,7 @@ public record Storage(
         String mountPath,
     @Default("delete")
         @JsonPropertyDescription(
-            "Whether volumes outlive removal. Kept claims are billed, and reused under the"
-                + " same name. Default delete.")
+            "After removal, volumes are deleted when the provider's period ends, or kept, billed and reused under the same name. Default delete.")
         Retain retain) {
   public Storage {
     size = size == null ? "10Gi" : size;

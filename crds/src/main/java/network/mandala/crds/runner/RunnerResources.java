@@ -27,11 +27,6 @@ import network.mandala.crds.format.Formats;
 @ValidationRule(
     value = "!has(self.gpuMemory) || self.gpu > 0",
     message = "resources.gpuMemory needs resources.gpu above 0")
-@ValidationRule(
-    value =
-        "quantity(string(self.modelStorage)).compareTo(quantity(string(oldSelf.modelStorage))) "
-            + ">= 0",
-    message = "resources.modelStorage can grow but not shrink")
 public record RunnerResources(
     @Default("1")
         @Pattern(Formats.QUANTITY)
@@ -54,7 +49,7 @@ public record RunnerResources(
     @Default("10Gi")
         @Pattern(Formats.QUANTITY)
         @Size(max = 30)
-        @JsonPropertyDescription("Model volume size. Cannot shrink. Default 10Gi.")
+        @JsonPropertyDescription("Model volume size. Default 10Gi.")
         String modelStorage,
     @Default("0") @Min(0) @Max(64) @JsonPropertyDescription("Number of GPUs. Default 0.")
         Integer gpu,

@@ -43,19 +43,17 @@ public record FieldManager(String name) {
         .patch(context(PatchType.SERVER_SIDE_APPLY).withForce(true).build());
   }
 
-  /** Fails as applying the spec would, but stores nothing. */
-  public void dryRun(
+  /** Fails as applying the spec would, but stores nothing. Returns the resulting spec. */
+  public Map<String, Object> dryRun(
       KubernetesClient client,
       Class<? extends HasMetadata> type,
       String namespace,
       String name,
       Map<String, Object> spec) {
-    resource(client, type, namespace, name, Map.of(), spec)
+    return resource(client, type, namespace, name, Map.of(), spec)
         .patch(
-            context(PatchType.SERVER_SIDE_APPLY)
-                .withForce(true)
-                .withDryRun(List.of("All"))
-                .build());
+            context(PatchType.SERVER_SIDE_APPLY).withForce(true).withDryRun(List.of("All")).build())
+        .get("spec");
   }
 
   private static Resource<GenericKubernetesResource> resource(

@@ -1,6 +1,7 @@
 package network.mandala.operator.agent;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -51,10 +52,17 @@ final class AgentActions {
   private final BuildLogArchiver buildLogs;
   private final ModelKeys modelKeys;
   private final RouteObjects routes;
+  private final ClaimWriter claims;
   private final StatusWriter<AgentStatus, Agent> statusWriter =
       new StatusWriter<>(Agent::new, status -> status == null ? AgentStatus.empty() : status);
 
-  AgentActions(Platform platform, BuildGrants grants, ModelKeys modelKeys, RouteObjects routes) {
+  AgentActions(
+      Platform platform,
+      BuildGrants grants,
+      ModelKeys modelKeys,
+      RouteObjects routes,
+      ClaimWriter claims) {
+    this.claims = claims;
     this.platform = platform;
     this.grants = grants;
     this.modelKeys = modelKeys;
@@ -69,17 +77,20 @@ final class AgentActions {
         new AgentChildren(observed, input -> grants.secret(input, observed.projectUid(), now), now);
     var agent = observed.agent();
     Problem fault = null;
+    var desired = new ArrayList<HasMetadata>();
     // Before the status records the end of the build, so that a crash in between loses no log.
     buildLogs.archive(plan, observed);
     try {
+      var rest = children.desired(plan);
+      claims.markRemoved(observed, plan, rest.desired(), now);
+      claims.fitSizes(observed, rest.desired());
       if (plan instanceof AgentPlan.Run run
           && !run.releases().equals(observed.status().releases())) {
         // Record a release in the status before creating its pods.
         platform.children().apply(agent, context, children.records(plan), Set.of());
         agent = report(agent, AgentStatuses.of(observed, plan, null, now), context, now);
       }
-      var rest = children.desired(plan);
-      var desired = new ArrayList<HasMetadata>();
+
       if (!(plan instanceof AgentPlan.Leave)) {
         modelKeys.desired(observed).ifPresent(desired::add);
       }
@@ -93,11 +104,16 @@ final class AgentActions {
       fault = WorkloadKind.AGENT.problemOrRethrow(e);
     }
     report(agent, AgentStatuses.of(observed, plan, fault, now), context, now);
+    claims.markInUse(observed, desired);
     return fault;
   }
 
-  /** Deletes all children now, even if the registry cleanup has to wait. */
+  /** Deletes all children but claims now, even if the registry cleanup has to wait. */
   void stop(Agent agent, Context<Agent> context) {
+    claims.markAllRemoved(
+        agent,
+        context.getSecondaryResources(PersistentVolumeClaim.class),
+        platform.clock().instant());
     if (agent.getSpec().models() != null) {
       Namespaces.projectOf(agent.getMetadata().getNamespace())
           .ifPresent(project -> modelKeys.revoke(project, agent.getMetadata().getName()));

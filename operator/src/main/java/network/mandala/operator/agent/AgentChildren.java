@@ -1,7 +1,6 @@
 package network.mandala.operator.agent;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
@@ -36,7 +35,6 @@ import network.mandala.operator.agent.release.EnvironmentSecret;
 import network.mandala.operator.agent.release.FrontendImage;
 import network.mandala.operator.agent.release.ImageResolution;
 import network.mandala.operator.agent.release.ReleaseContent;
-import network.mandala.operator.agent.release.Rollout;
 import network.mandala.operator.agent.release.Target;
 import network.mandala.operator.agent.workload.AgentAutoscaler;
 import network.mandala.operator.agent.workload.AgentCronJob;
@@ -73,7 +71,8 @@ public final class AgentChildren {
       Stream.concat(SUSPENDED.stream(), Stream.of(StatefulSet.class, CronJob.class))
           .collect(Collectors.toUnmodifiableSet());
 
-  private static final Set<Class<? extends HasMetadata>> RUNNING =
+  /** Every kind of child but claims, which outlive their agent. */
+  static final Set<Class<? extends HasMetadata>> ALL =
       Set.of(
           Job.class,
           Secret.class,
@@ -87,11 +86,6 @@ public final class AgentChildren {
           StatefulSet.class,
           CronJob.class,
           Deployment.class);
-
-  /** Every kind of child. */
-  static final Set<Class<? extends HasMetadata>> ALL =
-      Stream.concat(RUNNING.stream(), Stream.of(PersistentVolumeClaim.class))
-          .collect(Collectors.toUnmodifiableSet());
 
   private final Observed observed;
   private final Function<BuildInput, Secret> grants;
@@ -150,7 +144,8 @@ public final class AgentChildren {
     desired.addAll(databases(run));
     desired.addAll(records(run));
     if (observed.spec().storage() != null) {
-      desired.add(AgentVolume.desired(observed.names(), observed.spec().storage()));
+      desired.add(
+          AgentVolume.desired(observed.names(), claimName(observed), observed.spec().storage()));
     }
     desired.add(
         content.isScheduled()
@@ -178,10 +173,7 @@ public final class AgentChildren {
       desired.add(AgentDisruptionBudget.desired(observed.names()));
     }
     desired.addAll(RetainedObjects.of(observed, desired, run.releases()));
-    // Prune a volume only after the release without it is complete: a rollback may need it.
-    boolean complete = Rollout.of(observed, run.target()) == Rollout.COMPLETE;
-    boolean needsVolume = content.hasVolume() && observed.spec().storage() == null;
-    return new DesiredObjects(desired, complete && !needsVolume ? ALL : RUNNING);
+    return new DesiredObjects(desired, ALL);
   }
 
   /** Deployments stay at zero replicas; the agent's records which release ran. */
@@ -228,7 +220,12 @@ public final class AgentChildren {
         target,
         ImageResolution.forPods(observed, target),
         new ContainerEnvironment(observed.names(), observed.spec(), observed.settings()),
-        sharesProcesses(observed, target));
+        sharesProcesses(observed, target),
+        claimName(observed));
+  }
+
+  private static String claimName(Observed observed) {
+    return observed.volumes().nameFor(observed.names().volume());
   }
 
   /**

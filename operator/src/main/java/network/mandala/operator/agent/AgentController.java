@@ -17,6 +17,7 @@ import network.mandala.operator.domain.DomainProofs;
 import network.mandala.operator.reconcile.Controllers;
 import network.mandala.operator.registry.TagDigests;
 import network.mandala.operator.registry.Usage;
+import network.mandala.runtime.PeriodicTasks;
 
 /** Wires the Agent controller. The only class that other packages may use. */
 public final class AgentController {
@@ -51,8 +52,7 @@ public final class AgentController {
     var cleaner = context.cleaner();
     var dns = NameServers.of(config.domains().nameServers(), config.domains().nameServerTimeout());
     var proofs = context.lifecycle().closeOnShutdown(new DomainProofs(dns, platform.clock()));
-    var tags =
-        context.lifecycle().closeOnShutdown(new TagDigests(cleaner::digestOf, platform.clock()));
+    var tags = context.lifecycle().closeOnShutdown(new TagDigests(cleaner::pin, platform.clock()));
     var settings = AgentSettings.of(config);
     var gateway = config.ingress().gateway();
     var routes = new RouteObjects(platform.client(), gateway);
@@ -80,13 +80,26 @@ public final class AgentController {
             ledgerClient,
             eventSources,
             new SymptomReader(client));
+    var claims = new ClaimWriter(client, config.keepRemovedData());
+    var tasks = new PeriodicTasks();
+    context.lifecycle().onShutdown(tasks::cancel);
+    context
+        .lifecycle()
+        .onLeading(
+            () ->
+                tasks.every(
+                    ClaimSweep.INTERVAL,
+                    "claim-sweep",
+                    new ClaimSweep(platform, eventSources, claims)));
     var actions =
         new AgentActions(
             platform,
             new BuildGrants(context.registry().grants(), settings.registryHost(), settings.build()),
             new ModelKeys(client, ledgerClient, eventSources),
-            routes);
-    var removal = new AgentRemoval(cleaner::deleteRepository, eventSources);
+            routes,
+            claims);
+    var usage = new ImagesInUse(eventSources, client, config.inference().sharedProjects());
+    var removal = new AgentRemoval(cleaner, eventSources, usage);
     var reconciler =
         new AgentReconciler(platform, eventSources, observer, actions, removal, certificates, tags);
     context
@@ -98,6 +111,6 @@ public final class AgentController {
               // One-time requests are annotations, which do not change the generation.
               configuration.withGenerationAware(false).withOnUpdateFilter(AgentController::matters);
             });
-    return new ImagesInUse(eventSources);
+    return usage;
   }
 }

@@ -194,6 +194,10 @@ final class AgentEventSources {
         .forEach(agent -> woken.propagateEvent(ResourceID.fromResource(agent)));
   }
 
+  Optional<Agent> agent(String namespace, String name) {
+    return context.getPrimaryCache().get(new ResourceID(name, namespace));
+  }
+
   List<Agent> agentsIn(String namespace) {
     return context.getPrimaryCache().byIndex(BY_NAMESPACE, namespace);
   }

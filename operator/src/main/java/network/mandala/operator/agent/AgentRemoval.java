@@ -3,14 +3,10 @@ package network.mandala.operator.agent;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashSet;
-import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Stream;
+import java.util.List;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.agent.Release;
 import network.mandala.crds.project.Namespaces;
-import network.mandala.webhook.rule.ImageName;
+import network.mandala.operator.registry.RegistryCleaner;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * Deletes an agent's images and sources from the registry.
  *
  * <p>A registry outage must not block the deletion of an agent that is still billed. After a
- * timeout the images are left until the project is deleted.
+ * timeout the images are left to the sweep.
  */
 final class AgentRemoval {
 
@@ -26,22 +22,14 @@ final class AgentRemoval {
   private static final String FRONTEND = "/frontend";
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-  /** The registry operation that removal needs. */
-  @FunctionalInterface
-  interface Repositories {
-    /**
-     * @param digests of manifests that may have no tag
-     * @throws IOException when the registry does not answer, or refuses
-     */
-    void remove(String repository, Set<String> digests) throws IOException, InterruptedException;
-  }
-
-  private final Repositories repositories;
+  private final RegistryCleaner registry;
   private final AgentEventSources sources;
+  private final ImagesInUse usage;
 
-  AgentRemoval(Repositories repositories, AgentEventSources sources) {
-    this.repositories = repositories;
+  AgentRemoval(RegistryCleaner registry, AgentEventSources sources, ImagesInUse usage) {
+    this.registry = registry;
     this.sources = sources;
+    this.usage = usage;
   }
 
   /** Returns whether the removal is done; call again if not. */
@@ -53,16 +41,11 @@ final class AgentRemoval {
       return true;
     }
     var repository = project.get().getMetadata().getName() + "/" + agent.getMetadata().getName();
-    if (isUsedByOthers(agent, repository)) {
-      log.info("Keeping repository {}: another agent uses it", repository);
-      return true;
-    }
+    var needed = usage.without(agent, project.get().getMetadata().getName());
     try {
-      repositories.remove(
-          repository + "/source", digests(Stream.of(agent.getSpec().source().artifact())));
-      repositories.remove(
-          repository + FRONTEND, digests(releases(agent).map(Release::frontendImage)));
-      repositories.remove(repository, digests(releases(agent).map(Release::image)));
+      for (var part : List.of("/source", FRONTEND, "")) {
+        registry.deleteUnused(repository + part, needed);
+      }
       return true;
     } catch (IOException e) {
       boolean late =
@@ -77,37 +60,5 @@ final class AgentRemoval {
       Thread.currentThread().interrupt();
       return false;
     }
-  }
-
-  /** Another agent of the project may run an image that this one built, or build its source. */
-  private boolean isUsedByOthers(Agent agent, String repository) {
-    return sources.agentsIn(agent.getMetadata().getNamespace()).stream()
-        .filter(other -> !other.getMetadata().getUid().equals(agent.getMetadata().getUid()))
-        .flatMap(
-            other ->
-                Stream.of(
-                    other.getSpec().source().image(),
-                    other.getSpec().source().artifact(),
-                    other.getSpec().frontend() == null ? null : other.getSpec().frontend().image()))
-        .filter(Objects::nonNull)
-        .map(reference -> ImageName.parse(reference).repository())
-        .anyMatch(
-            name ->
-                Stream.of("", "/source", FRONTEND)
-                    .anyMatch(part -> name.equals(repository + part)));
-  }
-
-  private static Stream<Release> releases(Agent agent) {
-    return agent.getStatus() == null ? Stream.of() : agent.getStatus().releases().stream();
-  }
-
-  private static Set<String> digests(Stream<String> references) {
-    var digests = new HashSet<String>();
-    references
-        .filter(Objects::nonNull)
-        .map(reference -> ImageName.parse(reference).digest())
-        .filter(digest -> !digest.isEmpty())
-        .forEach(digests::add);
-    return digests;
   }
 }

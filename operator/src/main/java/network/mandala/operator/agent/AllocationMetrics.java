@@ -11,9 +11,12 @@ import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.math.BigDecimal;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import network.mandala.kubernetes.agent.AgentClaim;
 
 /**
  * Metrics for billing on what tenants reserve: volume sizes, and the devices and confidential VMs
@@ -67,7 +70,9 @@ final class AllocationMetrics implements MultiCollector {
             .name("mandala_tee_allocated")
             .help("1 for each running pod of a tenant that is a confidential VM");
     for (var pod : pods.get().toList()) {
-      if (pod.getStatus() == null || !RUNNING.equals(pod.getStatus().getPhase())) {
+      if (pod.getStatus() == null
+          || !RUNNING.equals(pod.getStatus().getPhase())
+          || hasLostItsNode(pod)) {
         continue;
       }
       var namespace = pod.getMetadata().getNamespace();
@@ -87,14 +92,34 @@ final class AllocationMetrics implements MultiCollector {
     return MetricSnapshots.of(volumes.build(), devices.build(), confidential.build());
   }
 
-  /** Null until the claim is bound. */
+  /**
+   * The phase stays Running. Kubernetes turns Ready off, which only a kubelet would do for
+   * ContainersReady too, and later evicts the pod.
+   */
+  private static boolean hasLostItsNode(Pod pod) {
+    var conditions = pod.getStatus().getConditions();
+    var states =
+        conditions.stream()
+            .map(condition -> condition.getType() + "=" + condition.getStatus())
+            .collect(Collectors.toSet());
+    return states.containsAll(Set.of("Ready=False", "ContainersReady=True"))
+        || conditions.stream()
+            .anyMatch(condition -> "DeletionByTaintManager".equals(condition.getReason()));
+  }
+
+  /** Null until the claim is bound, and while it awaits deletion. Growth counts once it is done. */
   private static BigDecimal sizeOf(PersistentVolumeClaim claim) {
     var status = claim.getStatus();
-    if (status == null || !"Bound".equals(status.getPhase())) {
+    if (status == null
+        || !"Bound".equals(status.getPhase())
+        || new AgentClaim(claim).keptUntil().isPresent()) {
       return null;
     }
     var size = claim.getSpec().getResources().getRequests().get("storage");
-    return size == null ? null : size.getNumericalAmount();
+    return size == null
+        ? null
+        : size.getNumericalAmount()
+            .min(status.getCapacity().getOrDefault("storage", size).getNumericalAmount());
   }
 
   /** Extended resources: those with a vendor prefix. */

@@ -2,27 +2,39 @@ package network.mandala.operator.agent;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.client.CustomResource;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.job.InferenceJob;
 import network.mandala.crds.project.Namespaces;
+import network.mandala.crds.runner.Runner;
+import network.mandala.crds.spore.Spore;
 import network.mandala.operator.project.ProjectNames;
 import network.mandala.operator.reconcile.Jobs;
 import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.registry.Usage;
 
 /**
- * The sources and images that a project's agents need. Any mention in an Agent, revision,
- * Deployment or pod counts, so a new field can never cause an image in use to be deleted.
+ * The sources and images that a project needs. Any mention in a resource, release, Deployment or
+ * pod counts.
  */
 final class ImagesInUse implements Usage {
 
   private final AgentEventSources sources;
 
-  ImagesInUse(AgentEventSources sources) {
+  private final KubernetesClient client;
+  private final Collection<String> sharedProjects;
+
+  ImagesInUse(
+      AgentEventSources sources, KubernetesClient client, Collection<String> sharedProjects) {
+    this.client = client;
+    this.sharedProjects = sharedProjects;
     this.sources = sources;
   }
 
@@ -36,7 +48,47 @@ final class ImagesInUse implements Usage {
         Stream.of(namespace, ProjectNames.buildsOf(project))
             .flatMap(place -> sources.jobsIn(place).stream())
             .toList();
-    return of(sources.agentsIn(namespace), jobs, sources.recordsIn(namespace));
+    return of(sources.agentsIn(namespace), jobs, loadOthers(project));
+  }
+
+  /** What is still needed once this agent is gone. */
+  Mentions without(Agent agent, String project) {
+    var name = agent.getMetadata().getName();
+    return new Mentions(
+        Stream.concat(
+                sources.agentsIn(agent.getMetadata().getNamespace()).stream()
+                    .filter(other -> !other.getMetadata().getName().equals(name)),
+                loadOthers(project).stream()
+                    .filter(
+                        other ->
+                            other instanceof CustomResource<?, ?>
+                                || !name.equals(other.getMetadata().getLabels().get(Labels.AGENT))))
+            .map(Serialization::asJson));
+  }
+
+  /** The Runners of all projects may use a shared project's models. */
+  private List<HasMetadata> loadOthers(String project) {
+    var namespace = Namespaces.ofProject(project);
+    var others = new ArrayList<>(sources.recordsIn(namespace));
+    var runners = client.resources(Runner.class);
+    others.addAll(
+        (sharedProjects.contains(project)
+                ? runners.inAnyNamespace().list()
+                : runners.inNamespace(namespace).list())
+            .getItems());
+    others.addAll(client.resources(Spore.class).inNamespace(namespace).list().getItems());
+    others.addAll(client.resources(InferenceJob.class).inNamespace(namespace).list().getItems());
+    others.addAll(
+        client.pods().inNamespace(namespace).withoutLabel(Labels.AGENT).list().getItems());
+    others.addAll(
+        client
+            .apps()
+            .controllerRevisions()
+            .inNamespace(namespace)
+            .withoutLabel(Labels.AGENT)
+            .list()
+            .getItems());
+    return others;
   }
 
   static Optional<Mentions> of(
@@ -45,11 +97,8 @@ final class ImagesInUse implements Usage {
         || !jobs.stream().allMatch(ImagesInUse::isOver)) {
       return Optional.empty();
     }
-    var said =
-        Stream.concat(agents.stream(), others.stream())
-            .map(Serialization::asJson)
-            .collect(Collectors.joining("\n"));
-    return Optional.of(said::contains);
+    return Optional.of(
+        new Mentions(Stream.concat(agents.stream(), others.stream()).map(Serialization::asJson)));
   }
 
   /** The status is current and nothing is being built. */

@@ -5,7 +5,6 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSpec;
-import network.mandala.crds.agent.Retain;
 import network.mandala.operator.project.PodRemoval;
 import network.mandala.operator.reconcile.Labels;
 
@@ -24,12 +23,12 @@ final class QuickStop {
     this.client = client;
   }
 
-  /** Not if the agent has a longer grace period or a retained volume. */
+  /** Not if the agent has a longer grace period or a volume, which may be restored. */
   static boolean suits(AgentSpec spec) {
     return spec.schedule() == null
         && !spec.ports().isEmpty()
         && spec.terminationGraceSeconds() <= DEFAULT_GRACE_SECONDS
-        && (spec.storage() == null || spec.storage().retain() == Retain.DELETE);
+        && spec.storage() == null;
   }
 
   /** Returns whether it is done. A remaining owner may still create a pod. */

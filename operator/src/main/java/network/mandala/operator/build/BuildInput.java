@@ -7,6 +7,7 @@ import network.mandala.crds.agent.AgentType;
 import network.mandala.crds.agent.Runtime;
 import network.mandala.operator.reconcile.Hashes;
 import network.mandala.operator.reconcile.Labels;
+import network.mandala.operator.registry.Usage;
 
 /**
  * One build: everything that the image depends on, and where it goes.
@@ -151,10 +152,10 @@ public record BuildInput(
   }
 
   String siteTargetImage() {
-    return siteRepository() + ":" + key();
+    return siteRepository() + ":" + Usage.BUILD_TAG_PREFIX + key();
   }
 
   String targetImage() {
-    return repository + ":" + key();
+    return repository + ":" + Usage.BUILD_TAG_PREFIX + key();
   }
 }

@@ -44,6 +44,7 @@ public record OperatorConfig(
     LeaderElection leaderElection,
     Canary canary,
     Http http,
+    Duration keepRemovedData,
     String podSecurityVersion) {
 
   /** The form of public URLs. Port 0 is the scheme's default. */
@@ -380,6 +381,10 @@ public record OperatorConfig(
         new Http(
             in.intBetween("http.port", 0, 65535, 8081, "port of health and metrics"),
             in.intBetween("http.tokenPort", 0, 65535, 8082, "port of the token endpoint")),
+        in.duration(
+            "data.keepRemoved",
+            Duration.ofDays(7),
+            "how long removed volumes, databases and their backups are kept"),
         in.text(
             "podSecurityVersion",
             "v1.31",

@@ -102,7 +102,9 @@ public final class DatabaseBackups {
     return scheduled.stream()
         .flatMap(DatabaseReport::ends)
         .filter(end -> end.getFinishedAt() != null)
-        .max(Comparator.comparing(ContainerStateTerminated::getFinishedAt))
+        .max(
+            Comparator.comparing(ContainerStateTerminated::getFinishedAt)
+                .thenComparing(ContainerStateTerminated::getExitCode))
         .filter(last -> last.getExitCode() != 0)
         .map(last -> failureOutput(scheduled));
   }

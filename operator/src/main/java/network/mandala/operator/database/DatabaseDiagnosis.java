@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.DatabaseState;
 import network.mandala.operator.reconcile.LastLines;
@@ -40,7 +41,9 @@ public final class DatabaseDiagnosis {
           "%s is ready.".formatted(input.engine().title()));
     }
     return pods.stream()
-        .flatMap(pod -> PodProblem.of(pod, DatabaseStatefulSet.CONTAINER).stream())
+        .flatMap(
+            pod ->
+                ofImport(pod).or(() -> PodProblem.of(pod, DatabaseStatefulSet.CONTAINER)).stream())
         .flatMap(problem -> diagnosis.explain(problem).stream())
         .findFirst()
         .orElseGet(
@@ -49,6 +52,15 @@ public final class DatabaseDiagnosis {
                     DatabaseState.PREPARING,
                     AgentReason.DATABASE_PREPARING,
                     "%s is starting.".formatted(input.engine().title())));
+  }
+
+  private static Optional<PodProblem> ofImport(Pod pod) {
+    return Stream.of(pod)
+        .filter(PodProblem::isActive)
+        .flatMap(active -> active.getStatus().getInitContainerStatuses().stream())
+        .filter(status -> !Boolean.TRUE.equals(status.getReady()))
+        .findFirst()
+        .flatMap(PodProblem::of);
   }
 
   /** Whether the pod of the current template is ready. */

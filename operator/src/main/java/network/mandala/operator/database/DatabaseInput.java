@@ -30,7 +30,15 @@ public record DatabaseInput(
     String runtimeClassName,
     boolean stopped,
     String rotation,
-    String restored) {
+    String restored,
+    Claims claims) {
+
+  /**
+   * The names of its claims.
+   *
+   * @param importsDump whether the data volume was restored as a dump
+   */
+  public record Claims(String data, String backups, boolean importsDump) {}
 
   /** Of the StatefulSet, the Service, the Secret and the volume: {@code hello-mysql}. */
   public String name() {

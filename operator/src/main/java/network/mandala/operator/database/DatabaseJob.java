@@ -1,12 +1,16 @@
 package network.mandala.operator.database;
 
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.JobSpec;
 import io.fabric8.kubernetes.api.model.batch.v1.JobSpecBuilder;
+import java.util.List;
+import java.util.Map;
 import network.mandala.operator.reconcile.Hashes;
 import network.mandala.operator.reconcile.Labels;
 
@@ -60,7 +64,7 @@ final class DatabaseJob {
         .endPodFailurePolicy()
         .withNewTemplate()
         .withNewMetadata()
-        .withLabels(input.labels(Labels.COMPONENT_DATABASE_JOB))
+        .withLabels(podLabels(input))
         .endMetadata()
         .withSpec(pod(input, task, backup))
         .endTemplate()
@@ -81,11 +85,11 @@ final class DatabaseJob {
             .withRestartPolicy("Never")
             .withActiveDeadlineSeconds(LONGEST_SECONDS)
             .withTerminationGracePeriodSeconds(5L)
-            .addToVolumes(DatabasePod.claim("backups", DatabaseVolume.backupsName(input.name())));
+            .addToVolumes(DatabasePod.claim("backups", input.claims().backups()));
     if (input.engine() == DatabaseEngine.MONGO) {
       // FerretDB is backed up by copying files, so the Job runs on the node with its volume.
       container.addToVolumeMounts(DatabasePod.mount("data", "/data"));
-      pod.addToVolumes(DatabasePod.claim("data", input.name()))
+      pod.addToVolumes(DatabasePod.claim("data", input.claims().data()))
           .withNewAffinity()
           .withNewPodAffinity()
           .addNewRequiredDuringSchedulingIgnoredDuringExecution()
@@ -97,7 +101,48 @@ final class DatabaseJob {
           .endPodAffinity()
           .endAffinity();
     }
-    return pod.withContainers(container.build()).build();
+    if (input.backup().s3Secret() == null) {
+      return pod.withContainers(container.build()).build();
+    }
+    // Optional, so that a missing Secret fails the step with words instead of blocking the pod.
+    pod.addNewVolume()
+        .withName("bucket")
+        .withNewSecret()
+        .withSecretName(input.backup().s3Secret())
+        .withOptional(true)
+        .endSecret()
+        .endVolume();
+    var transfer = transfer(input, backup);
+    return switch (task) {
+      case BACKUP -> pod.withInitContainers(container.build()).withContainers(transfer).build();
+      case RESTORE -> pod.withInitContainers(transfer).withContainers(container.build()).build();
+    };
+  }
+
+  private static Container transfer(DatabaseInput input, String backup) {
+    return DatabasePod.container(input, "transfer", "")
+        .withImage(input.images().builder())
+        .withCommand(List.of())
+        .withArgs("transfer-backup")
+        .withEnv(
+            new EnvVar("DATABASE", input.name(), null),
+            new EnvVar("COPIES_KEPT", input.backup().keep().toString(), null),
+            new EnvVar("COPY", backup, null))
+        .editResources()
+        .addToRequests("memory", Quantity.parse("128Mi"))
+        .addToLimits("memory", Quantity.parse("512Mi"))
+        .endResources()
+        .addToVolumeMounts(
+            DatabasePod.mount("backups", "/backups"), DatabasePod.mount("bucket", "/bucket"))
+        .build();
+  }
+
+  private static Map<String, String> podLabels(DatabaseInput input) {
+    var labels = input.labels(Labels.COMPONENT_DATABASE_JOB);
+    if (input.backup().s3Secret() != null) {
+      labels.put(Labels.BUCKET, "true");
+    }
+    return labels;
   }
 
   private static EnvVar field(String name, String path) {

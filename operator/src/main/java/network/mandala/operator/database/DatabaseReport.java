@@ -56,11 +56,13 @@ record DatabaseReport(String name, List<DatabaseCopy> copies) {
         .findFirst();
   }
 
-  /** How the container of a pod ended; nothing while it runs. */
+  /** How the containers of a pod ended. */
   static Stream<ContainerStateTerminated> ends(Pod pod) {
     return pod.getStatus() == null
         ? Stream.empty()
-        : pod.getStatus().getContainerStatuses().stream()
+        : Stream.concat(
+                pod.getStatus().getInitContainerStatuses().stream(),
+                pod.getStatus().getContainerStatuses().stream())
             .filter(status -> status.getState() != null)
             .map(status -> status.getState().getTerminated())
             .filter(Objects::nonNull);

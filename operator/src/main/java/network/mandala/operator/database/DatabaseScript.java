@@ -18,6 +18,11 @@ final class DatabaseScript {
     return text(engine.word() + "-probe.sh");
   }
 
+  /** Imports the dump of an installation's backup, if the volume has one. */
+  static String importDump(DatabaseEngine engine) {
+    return text(engine.word() + "-import.sh");
+  }
+
   /** Backs up or restores. */
   static String task(DatabaseEngine engine, DatabaseTask task) {
     return text("copies.sh") + text(engine.word() + "-" + task.word() + ".sh");

@@ -1,10 +1,12 @@
 package network.mandala.operator.database;
 
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
+import java.util.List;
 import java.util.TreeMap;
 import network.mandala.operator.reconcile.Labels;
 
@@ -87,8 +89,16 @@ public final class DatabaseStatefulSet {
             .build();
     return DatabasePod.pod(input)
         .withTerminationGracePeriodSeconds(GRACE_SECONDS)
+        .withInitContainers(input.claims().importsDump() ? List.of(importer(input)) : List.of())
         .withContainers(container)
-        .addToVolumes(DatabasePod.claim("data", input.name()))
+        .addToVolumes(DatabasePod.claim("data", input.claims().data()))
+        .build();
+  }
+
+  /** Not part of the server's start, whose probe would end a long import. */
+  private static Container importer(DatabaseInput input) {
+    return DatabasePod.container(input, "import", DatabaseScript.importDump(input.engine()))
+        .addToVolumeMounts(DatabasePod.mount("data", "/data"))
         .build();
   }
 

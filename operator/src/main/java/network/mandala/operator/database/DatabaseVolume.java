@@ -16,7 +16,8 @@ final class DatabaseVolume {
 
   static PersistentVolumeClaim ofData(DatabaseInput input) {
     return claim(
-        input.volumeMetadata(input.name(), Labels.COMPONENT_DATABASE), input.spec().size());
+        input.volumeMetadata(input.claims().data(), Labels.COMPONENT_DATABASE),
+        input.spec().size());
   }
 
   /**
@@ -25,7 +26,7 @@ final class DatabaseVolume {
   static PersistentVolumeClaim ofBackups(DatabaseInput input, String present) {
     var size = input.spec().backup() == null && present != null ? present : input.backup().size();
     return claim(
-        input.volumeMetadata(backupsName(input.name()), Labels.COMPONENT_DATABASE_JOB), size);
+        input.volumeMetadata(input.claims().backups(), Labels.COMPONENT_DATABASE_JOB), size);
   }
 
   private static PersistentVolumeClaim claim(ObjectMeta metadata, String size) {

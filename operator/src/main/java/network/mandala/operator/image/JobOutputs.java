@@ -3,7 +3,6 @@ package network.mandala.operator.image;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Supplier;
 import network.mandala.operator.registry.Access;
 import network.mandala.operator.registry.RegistryCleaner;
@@ -54,7 +53,7 @@ public final class JobOutputs {
   /** If this fails, the output is deleted with the project. */
   public void delete(String project, String job) {
     try {
-      cleaner.deleteRepository(repository(project, job), Set.of());
+      cleaner.deleteRepository(repository(project, job));
     } catch (IOException e) {
       log.warn("Cannot delete a job's output from the registry: {}", e.toString());
     } catch (InterruptedException e) {

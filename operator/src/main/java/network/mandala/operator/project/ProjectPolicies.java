@@ -81,7 +81,8 @@ final class ProjectPolicies {
         policies.builds(egress),
         policies.databases(),
         policies.programs(),
-        policies.models());
+        policies.models(),
+        policies.buckets(egress));
   }
 
   /** The policies of the namespace for Dockerfile builds. */
@@ -186,6 +187,17 @@ final class ProjectPolicies {
         .withPolicyTypes("Ingress", "Egress")
         .withIngress(new NetworkPolicyIngressRuleBuilder().withFrom(sameNamespace()).build())
         .withEgress(dns(), to(List.of(), sameNamespace()))
+        .endSpec()
+        .build();
+  }
+
+  /** A backup reaches its bucket wherever an agent could. */
+  private NetworkPolicy buckets(Egress egress) {
+    return named("buckets")
+        .editSpec()
+        .withPodSelector(labels(Map.of(Labels.BUCKET, "true")))
+        .withPolicyTypes("Egress")
+        .withEgress(agents(egress).getSpec().getEgress())
         .endSpec()
         .build();
   }

@@ -3,6 +3,7 @@ package network.mandala.operator.reconcile;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
@@ -30,9 +31,9 @@ import org.slf4j.LoggerFactory;
  * desired object has changed, which detects removed fields. Jobs, revisions and immutable Secrets
  * are created once, so their names must change with their content.
  *
- * <p>Every child must carry our {@link Labels}. One annotated with {@link Labels#RETAIN} gets no
- * owner and is never deleted. One in another namespace gets no owner either, because the garbage
- * collector would delete it; the owner's cleanup must do that.
+ * <p>Every child must carry our {@link Labels}. A claim gets no owner and is never deleted. One in
+ * another namespace gets no owner either, because the garbage collector would delete it; the
+ * owner's cleanup must do that.
  */
 public final class Children {
 
@@ -106,6 +107,7 @@ public final class Children {
         return;
       }
       prepare(child);
+      GpuPod.hideUnrequested(child);
       var desired = asMap(child);
       var hash = Hashes.of(desired);
       child.getMetadata().getAnnotations().put(Labels.DESIRED_HASH, hash);
@@ -181,7 +183,7 @@ public final class Children {
       }
       metadata.setAnnotations(annotations);
       metadata.setOwnerReferences(
-          annotations.containsKey(Labels.RETAIN) || isElsewhere(child)
+          child instanceof PersistentVolumeClaim || isElsewhere(child)
               ? List.of()
               : List.of(owner));
     }

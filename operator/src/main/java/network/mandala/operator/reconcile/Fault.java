@@ -73,7 +73,12 @@ public sealed interface Fault {
     }
     var message = e.getStatus() == null ? "" : String.valueOf(e.getStatus().getMessage());
     if (code == 403 && message.contains("exceeded quota")) {
-      return new UserError(QUOTA_EXCEEDED, message.substring(message.indexOf("exceeded quota")));
+      return new UserError(
+          QUOTA_EXCEEDED,
+          message.substring(message.indexOf("exceeded quota"))
+              + (message.startsWith("persistentvolumeclaims")
+                  ? ". Removed volumes count until they are purged: see 'mandala data list'."
+                  : ""));
     }
     if (code == 404 || isNamespaceTerminating(e)) {
       // An object is being deleted; its event triggers the next reconcile.
@@ -89,12 +94,7 @@ public sealed interface Fault {
           message.substring(message.indexOf("maximum storage usage"))
               + " Ask for a smaller volume, or for a higher quota.");
     }
-    if (code == 403 && message.contains("must support resize")) {
-      return new UserError(
-          INVALID_SPEC,
-          "The volume's storage class does not allow expansion. Restore its previous size. Kubernetes reports: "
-              + message);
-    }
+
     if (code == 422) {
       return new UserError(INVALID_SPEC, "Kubernetes rejected " + refusal(e, message));
     }

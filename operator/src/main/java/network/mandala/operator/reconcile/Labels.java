@@ -50,6 +50,9 @@ public final class Labels {
   /** A database backup or restore. */
   public static final String COMPONENT_DATABASE_JOB = "database-job";
 
+  /** On backup pods that may reach a bucket, with the value true. */
+  public static final String BUCKET = "mandala.network/bucket";
+
   /** On pods that may reach the gateway, with the value true. */
   public static final String MODELS = "mandala.network/models";
 
@@ -64,10 +67,7 @@ public final class Labels {
   /** Annotation: hash of what we last applied; see {@link Children}. */
   public static final String DESIRED_HASH = "mandala.network/desired-hash";
 
-  /**
-   * Annotation of a child that outlives its owner (a volume that is to be kept): no owner
-   * reference.
-   */
+  /** Annotation of a claim that is kept after its removal until it is purged. */
   public static final String RETAIN = "mandala.network/retain";
 
   /** Annotation of a resource that exists only to prove that reconciling works. */

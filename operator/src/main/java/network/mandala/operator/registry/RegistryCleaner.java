@@ -11,12 +11,10 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import network.mandala.http.Json;
@@ -68,20 +66,18 @@ public final class RegistryCleaner {
   public int deleteRepositoriesBelow(String prefix) throws IOException, InterruptedException {
     int deleted = 0;
     for (var repository : repositoriesBelow(prefix + "/")) {
-      deleted += deleteRepository(repository, Set.of());
+      deleted += deleteRepository(repository);
     }
     return deleted;
   }
 
   /**
-   * Deletes the tagged manifests of a repository, and those of the given digests, tagged or not.
+   * Deletes the tagged manifests of a repository.
    *
    * @return how many manifests were deleted
    */
-  public int deleteRepository(String repository, Collection<String> digests)
-      throws IOException, InterruptedException {
-    var all = new LinkedHashSet<String>(digests);
-    all.addAll(tagsOf(repository).values());
+  public int deleteRepository(String repository) throws IOException, InterruptedException {
+    var all = new LinkedHashSet<>(tagsOf(repository).values());
     int deleted = 0;
     for (var digest : all) {
       deleted += delete(repository, digest) ? 1 : 0;
@@ -90,6 +86,24 @@ public final class RegistryCleaner {
       log.info("Deleted {} manifests of repository {}", deleted, repository);
     }
     return deleted;
+  }
+
+  /** Deletes what Mandala pushed to a repository, unless it is needed. Tenants' own tags stay. */
+  public void deleteUnused(String repository, Usage.Mentions needed)
+      throws IOException, InterruptedException {
+    for (var digest : Retention.unused(repository, tagsOf(repository), needed)) {
+      delete(repository, digest);
+    }
+  }
+
+  /** As {@link #digestOf}, and tags the image so that it outlives a move of this tag. */
+  public Optional<String> pin(String repository, String tag)
+      throws IOException, InterruptedException {
+    var digest = digestOf(repository, tag);
+    if (digest.isPresent()) {
+      tag(repository, digest.get(), Retention.pinOf(digest.get()));
+    }
+    return digest;
   }
 
   /** All repositories, in alphabetical order. */

@@ -3,7 +3,12 @@ package network.mandala.operator.registry;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,14 +68,18 @@ public final class RegistrySweep implements Runnable {
    * @throws IOException when the registry does not answer, or refuses
    */
   int once() throws IOException, InterruptedException {
-    int deleted = 0;
+    var byProject = new TreeMap<String, List<String>>();
     for (var repository : registry.repositories()) {
       var project = repository.substring(0, Math.max(0, repository.indexOf('/')));
       if (!project.isEmpty()
           && !ProjectDirectory.RESERVED.contains(project)
           && !exempt.contains(repository)) {
-        deleted += sweep(project, repository);
+        byProject.computeIfAbsent(project, _ -> new ArrayList<>()).add(repository);
       }
+    }
+    int deleted = 0;
+    for (var project : byProject.entrySet()) {
+      deleted += sweep(project.getKey(), project.getValue());
     }
     if (deleted > 0) {
       log.info("Deleted {} sources and images that were unused for {}", deleted, keepFor);
@@ -78,8 +87,12 @@ public final class RegistrySweep implements Runnable {
     return deleted;
   }
 
-  private int sweep(String project, String repository) throws IOException, InterruptedException {
-    var tags = registry.tagsOf(repository);
+  private int sweep(String project, List<String> repositories)
+      throws IOException, InterruptedException {
+    var tags = new HashMap<String, Map<String, String>>();
+    for (var repository : repositories) {
+      tags.put(repository, registry.tagsOf(repository));
+    }
     // Read usage after the tags, so a concurrent push is never taken for unused.
     var mentions = usage.of(project);
     // Shutdown clears the caches, which would make everything look unused.
@@ -87,7 +100,20 @@ public final class RegistrySweep implements Runnable {
       return 0;
     }
     int deleted = 0;
-    for (var step : Retention.decide(repository, tags, mentions.get(), keepFor, clock.instant())) {
+    for (var repository : repositories) {
+      deleted +=
+          apply(
+              repository,
+              Retention.decide(
+                  repository, tags.get(repository), mentions.get(), keepFor, clock.instant()));
+    }
+    return deleted;
+  }
+
+  private int apply(String repository, List<Retention.Step> steps)
+      throws IOException, InterruptedException {
+    int deleted = 0;
+    for (var step : steps) {
       switch (step) {
         case Retention.Step.Mark mark -> registry.tag(repository, mark.digest(), mark.tag());
         case Retention.Step.Unmark unmark -> registry.untag(repository, unmark.tag());

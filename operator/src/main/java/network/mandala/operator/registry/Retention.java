@@ -4,8 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -30,8 +32,10 @@ final class Retention {
 
   private static final Pattern MARK = Pattern.compile("unneeded-(\\d{1,12})-[0-9a-f]{12}");
 
-  /** Generated tags: a build key, or the digest prefix of a push. */
-  private static final Pattern GENERATED = Pattern.compile("[0-9a-f]{32}|[0-9a-f]{12}");
+  private static final Pattern BUILT = Pattern.compile(Usage.BUILD_TAG_PREFIX + "[0-9a-f]{32}");
+
+  /** Only builds push here. */
+  private static final Pattern CACHE = Pattern.compile("[^/]+/build_cache(/.*)?");
 
   /** The tag of an image's referrer or referrers index. */
   private static final Pattern REFERRER =
@@ -53,7 +57,61 @@ final class Retention {
     manifests.forEach(
         (digest, names) ->
             decide(repository, digest, names, manifests.keySet(), needed, keepFor, now, steps));
+    needed.digestsIn(repository).stream()
+        .filter(
+            digest -> needsPin(repository, digest, manifests.getOrDefault(digest, new TreeSet<>())))
+        .forEach(digest -> steps.add(new Step.Mark(digest, pinOf(digest))));
     return steps;
+  }
+
+  /**
+   * What goes at once with a deleted agent: what Mandala pushed and nothing else uses, with its
+   * referrers.
+   */
+  static Set<String> unused(String repository, Map<String, String> tags, Usage.Mentions needed) {
+    var kept = new HashSet<String>();
+    tags.forEach(
+        (tag, digest) -> {
+          boolean ours =
+              isGenerated(repository, tag, digest)
+                  || MARK.matcher(tag).matches()
+                  || REFERRER.matcher(tag).matches();
+          if (!ours || needed.has(digest) || needed.has(repository + ":" + tag)) {
+            kept.add(digest);
+          }
+        });
+    var unused = new TreeSet<>(tags.values());
+    tags.forEach(
+        (tag, digest) -> {
+          if (kept.contains(digest) || kept.contains(imageOf(tag))) {
+            unused.remove(digest);
+          }
+        });
+    return unused;
+  }
+
+  /** The tag that keeps an image in use from garbage collection after its own tag has moved. */
+  static String pinOf(String digest) {
+    return "mandala-in-use-" + shortForm(digest);
+  }
+
+  /** Tags that are made of a digest never move. */
+  private static boolean needsPin(String repository, String digest, Set<String> tags) {
+    return !tags.contains(pinOf(digest))
+        && tags.stream()
+            .noneMatch(
+                tag -> isGenerated(repository, tag, digest) || tag.matches(".*[0-9a-f]{64}.*"));
+  }
+
+  /** A source's tag is the start of its own digest, which a commit ID is not. */
+  private static boolean isGenerated(String repository, String tag, String digest) {
+    return BUILT.matcher(tag).matches()
+        || tag.equals(shortForm(digest))
+        || (CACHE.matcher(repository).matches() && tag.matches("[0-9a-f]{32}|[0-9a-f]{12}"));
+  }
+
+  private static String shortForm(String digest) {
+    return digest.substring("sha256:".length(), 19);
   }
 
   private static void decide(
@@ -67,13 +125,18 @@ final class Retention {
       List<Step> steps) {
     if (names.stream().allMatch(name -> REFERRER.matcher(name).matches())) {
       // A referrer is deleted once its image is gone.
-      if (names.stream().noneMatch(name -> manifests.contains(imageOf(name)))) {
+      if (names.stream()
+          .noneMatch(name -> manifests.contains(imageOf(name)) || needed.has(imageOf(name)))) {
         steps.add(new Step.Delete(digest));
       }
       return;
     }
+    if (names.contains(pinOf(digest)) && !needed.has(digest)) {
+      steps.add(new Step.Unmark(digest, pinOf(digest)));
+      return;
+    }
     var marks = names.stream().filter(name -> MARK.matcher(name).matches()).toList();
-    var generated = names.stream().filter(name -> GENERATED.matcher(name).matches()).toList();
+    var generated = names.stream().filter(name -> isGenerated(repository, name, digest)).toList();
     boolean foreign = names.size() > marks.size() + generated.size();
     boolean stays =
         foreign
@@ -94,7 +157,7 @@ final class Retention {
   }
 
   private static String markOf(String digest, Instant now) {
-    return "unneeded-" + now.getEpochSecond() + "-" + digest.substring("sha256:".length(), 19);
+    return "unneeded-" + now.getEpochSecond() + "-" + shortForm(digest);
   }
 
   private static Instant since(String mark) {

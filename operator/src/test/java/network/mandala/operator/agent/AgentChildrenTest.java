@@ -4,7 +4,6 @@ import static network.mandala.operator.agent.AnAgent.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.ResourceQuota;
 import io.fabric8.kubernetes.api.model.ResourceQuotaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -15,10 +14,13 @@ import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.Runtime;
+import network.mandala.crds.agent.Storage;
 import network.mandala.crds.project.PodSecurity;
 import network.mandala.crds.project.ProjectSpec;
+import network.mandala.kubernetes.agent.AgentClaim;
 import network.mandala.operator.agent.observed.AgentSettings;
 import network.mandala.operator.agent.observed.LiveDeployment;
 import network.mandala.operator.agent.observed.Observed;
@@ -26,6 +28,7 @@ import network.mandala.operator.agent.observed.ObservedGateway;
 import network.mandala.operator.agent.plan.AgentPlan;
 import network.mandala.operator.agent.plan.BuildStep;
 import network.mandala.operator.agent.workload.AgentCronJob;
+import network.mandala.operator.agent.workload.AgentVolume;
 import network.mandala.operator.build.BuildGrantSecret;
 import network.mandala.operator.config.GatewayRef;
 import network.mandala.operator.config.OperatorConfig;
@@ -228,9 +231,15 @@ class AgentChildrenTest {
     var agent = AnAgent.asking("source: {image: a}");
     var target = agent.target("a");
 
-    assertThat(wanted(agent.observed()).kinds()).doesNotContain(PersistentVolumeClaim.class);
-    assertThat(wanted(agent.recorded(target).running(target, 1, 1).observed()).kinds())
-        .contains(PersistentVolumeClaim.class);
+    var claim =
+        new AgentClaim(
+            AgentVolume.desired(agent.observed().names(), "data", new Storage(null, null, null)));
+    Predicate<Observed> unused =
+        observed -> ClaimChanges.isUnused(claim, observed, AgentPlan.decide(observed, AnAgent.NOW));
+
+    assertThat(unused)
+        .rejects(agent.observed())
+        .accepts(agent.recorded(target).running(target, 1, 1).observed());
   }
 
   @Test

@@ -490,10 +490,10 @@ class AgentsOnTheApiServerIT {
             () -> {
               // The test cluster has no controller that removes the claim's protection finalizer.
               assertThat(tenant.children("leaves")).isSubsetOf("PersistentVolumeClaim/leaves-data");
-              assertThat(tenant.deleted("leaves-data")).isTrue();
+              assertThat(tenant.expires("leaves-data")).isTrue();
               assertThat(tenant.children("keeps"))
                   .containsExactly("PersistentVolumeClaim/keeps-data");
-              assertThat(tenant.deleted("keeps-data")).isFalse();
+              assertThat(tenant.expires("keeps-data")).isFalse();
             });
   }
 

@@ -6,14 +6,52 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodConditionBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
+import network.mandala.kubernetes.agent.AgentClaim;
 import org.junit.jupiter.api.Test;
 
 class AllocationMetricsTest {
+
+  @Test
+  void aDeadNodesGpusAreNotCharged() {
+    var stranded = pod("stranded", "Running", "kata-cc-tdx", "nvidia.com/gpu", "1");
+    var loading = pod("loading", "Running", "", "nvidia.com/gpu", "1");
+    Map.of(stranded, "True", loading, "False")
+        .forEach(
+            (pod, containers) ->
+                pod.getStatus()
+                    .setConditions(
+                        List.of(
+                            new PodConditionBuilder().withType("Ready").withStatus("False").build(),
+                            new PodConditionBuilder()
+                                .withType("ContainersReady")
+                                .withStatus(containers)
+                                .build())));
+
+    assertThat(series(Stream.empty(), Stream.of(stranded, loading)))
+        .singleElement()
+        .asString()
+        .contains("loading");
+  }
+
+  @Test
+  void neitherRemovedDataNorUnfinishedGrowthIsCharged() {
+    var removed = claim("removed", "Bound", "1Gi");
+    removed.getMetadata().setAnnotations(Map.of(AgentClaim.KEPT_UNTIL, "2026-01-01T00:00:00Z"));
+    var growing = claim("growing", "Bound", "2k");
+    growing.getStatus().setCapacity(Map.of("storage", Quantity.parse("1k")));
+
+    assertThat(series(Stream.of(removed, growing), Stream.empty()))
+        .singleElement()
+        .asString()
+        .endsWith(" 1000.0");
+  }
 
   @Test
   void sayWhatBoundVolumesAndRunningPodsHave() {

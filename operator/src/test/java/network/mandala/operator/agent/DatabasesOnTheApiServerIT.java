@@ -183,8 +183,8 @@ class DatabasesOnTheApiServerIT {
               assertThat(tenant.children("shrinks"))
                   .noneMatch(child -> child.startsWith("StatefulSet/"))
                   .doesNotContain("Secret/shrinks-mysql", "Service/shrinks-mysql");
-              assertThat(tenant.deleted("shrinks-mysql")).isTrue();
-              assertThat(tenant.deleted("shrinks-redis")).isFalse();
+              assertThat(tenant.expires("shrinks-mysql")).isTrue();
+              assertThat(tenant.expires("shrinks-redis")).isFalse();
               assertThat(databases("shrinks")).isEmpty();
             });
   }
@@ -208,7 +208,7 @@ class DatabasesOnTheApiServerIT {
   }
 
   @Test
-  void deletionLeavesOnlyRetainedVolumes() {
+  void deletionLeavesOnlyVolumes() {
     run("leaves", "databases: {mysql: {}, redis: {retain: keep}}");
 
     tenant.delete("leaves");
@@ -220,8 +220,8 @@ class DatabasesOnTheApiServerIT {
               assertThat(tenant.children("leaves"))
                   .isSubsetOf(
                       "PersistentVolumeClaim/leaves-mysql", "PersistentVolumeClaim/leaves-redis");
-              assertThat(tenant.deleted("leaves-mysql")).isTrue();
-              assertThat(tenant.deleted("leaves-redis")).isFalse();
+              assertThat(tenant.expires("leaves-mysql")).isTrue();
+              assertThat(tenant.expires("leaves-redis")).isFalse();
             });
   }
 
@@ -399,7 +399,7 @@ class DatabasesOnTheApiServerIT {
     tenant.apply("pinned", "{source: {image: a}, release: %s}".formatted(first));
 
     assertThat(tenant.awaitReason("pinned", AgentReason.INVALID_SPEC))
-        .contains("uses a database that is not in spec.databases: redis");
+        .contains("uses data that the agent no longer has: redis");
   }
 
   @Test

@@ -10,7 +10,7 @@ class QuickStopTest {
   @ParameterizedTest
   @CsvSource({
     "ports: [3000], true",
-    "storage: {}, true",
+    "storage: {}, false",
     "storage: {retain: keep}, false",
     "terminationGraceSeconds: 330, false",
     "ports: [], false"

@@ -31,6 +31,7 @@ import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectCondition;
 import network.mandala.crds.project.ProjectSpec;
+import network.mandala.kubernetes.agent.AgentClaim;
 import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.testing.RecordedEvents;
 import network.mandala.operator.testing.TestOperator;
@@ -202,6 +203,14 @@ final class Tenant {
         .stream()
         .map(rule -> rule.getHost())
         .toList();
+  }
+
+  /** Whether a claim is kept only until a date. */
+  boolean expires(String claim) {
+    return new AgentClaim(
+            client.persistentVolumeClaims().inNamespace(namespace).withName(claim).require())
+        .keptUntil()
+        .isPresent();
   }
 
   /** Whether a claim is gone, or going. */

@@ -31,6 +31,8 @@ class ChartIT {
         "--values",
         Helm.LOCAL,
         "--set",
+        "backup.s3Secret=bucket,bridge.payments.testPayers={*}",
+        "--set",
         "metrics.serviceMonitor.enabled=true,metrics.serviceMonitor.labels.release=prometheus",
         "--set",
         "ingress.annotations.a=b,build.environment.HTTPS_PROXY=http://proxy:3128",

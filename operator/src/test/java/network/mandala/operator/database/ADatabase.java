@@ -28,6 +28,17 @@ final class ADatabase {
 
   static DatabaseInput of(DatabaseEngine engine, Database spec) {
     return new DatabaseInput(
-        "demo", "mandala-project-demo", "hello", engine, spec, IMAGES, "", false, "", "");
+        "demo",
+        "mandala-project-demo",
+        "hello",
+        engine,
+        spec,
+        IMAGES,
+        "",
+        false,
+        "",
+        "",
+        new DatabaseInput.Claims(
+            "hello-" + engine.word(), "hello-" + engine.word() + "-backups", false));
   }
 }

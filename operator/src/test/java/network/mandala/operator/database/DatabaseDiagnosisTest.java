@@ -49,7 +49,8 @@ class DatabaseDiagnosisTest {
             "",
             false,
             "second",
-            "");
+            "",
+            ADatabase.of(DatabaseEngine.MYSQL).claims());
 
     assertThat(DatabaseDiagnosis.of(rotated, server(INPUT, 1, 1, 1, 1), List.of()).isReady())
         .isFalse();

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
+import java.util.stream.Stream;
 import network.mandala.crds.condition.StatusConditions;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectSpec;
@@ -78,6 +80,42 @@ class ProjectRemovalIT {
     try (var next = pusher("leaves")) {
       assertThat(next.pull("leaves/hello/source", "v1")).isEqualTo(404);
     }
+  }
+
+  @Test
+  void aDeletedAgentSparesTheImagesOfRunnersAndJobsAndTheTenantsTags() {
+    create("shares");
+    var tags = Stream.of("a", "b", "c").map(digit -> "mandala-build-" + digit.repeat(32)).toList();
+    var image = registry.host() + "/shares/shop/source:";
+    try (var pusher = pusher("shares")) {
+      Stream.concat(tags.stream(), Stream.of("0123456789ab"))
+          .forEach(tag -> assertThat(pusher.push("shares/shop/source", tag, tag)).isEqualTo(201));
+      workload(
+          "Runner", "{backend: mock, model: {id: a}, image: '%s'}".formatted(image + tags.get(0)));
+      workload(
+          "InferenceJob",
+          "{input: {text: a}, program: {image: '%s'}}".formatted(image + tags.get(1)));
+      var agent = client.resource(workload("Agent", "{source: {image: a}}"));
+      await().atMost(SOON).until(() -> !agent.get().getFinalizers().isEmpty());
+
+      agent.delete();
+
+      await().atMost(SOON).until(() -> agent.get() == null);
+      assertThat(tags)
+          .map(tag -> pusher.pull("shares/shop/source", tag))
+          .containsExactly(200, 200, 404);
+      assertThat(pusher.pull("shares/shop/source", "0123456789ab")).isEqualTo(200);
+    } finally {
+      client.resources(Project.class).withName("shares").delete();
+    }
+  }
+
+  private static HasMetadata workload(String kind, String spec) {
+    return client
+        .resource(
+            "apiVersion: mandala.network/v1alpha1\nkind: %s\nmetadata: {name: shop, namespace: mandala-project-shares}\nspec: %s"
+                .formatted(kind, spec))
+        .create();
   }
 
   @Test

@@ -79,6 +79,7 @@ class ProjectsOnTheApiServerIT {
             "LimitRange/mandala",
             "Namespace/mandala-project-makes",
             "NetworkPolicy/agents",
+            "NetworkPolicy/buckets",
             "NetworkPolicy/builds",
             "NetworkPolicy/databases",
             "NetworkPolicy/default-deny",

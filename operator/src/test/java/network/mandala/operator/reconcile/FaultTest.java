@@ -31,10 +31,6 @@ class FaultTest {
             "persistentvolumeclaims \"x\" is forbidden: maximum storage usage per PersistentVolumeClaim is 2Gi",
             Fault.UserError.class),
         Arguments.of(422, "invalid", Fault.UserError.class),
-        Arguments.of(
-            403,
-            "persistentvolumeclaims \"x\" is forbidden: the storageclass must support resize",
-            Fault.UserError.class),
         Arguments.of(403, "User cannot patch", Fault.Bug.class),
         Arguments.of(400, "bad request", Fault.Bug.class));
   }

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import network.mandala.operator.testing.RegistryClient;
 import network.mandala.operator.testing.TestKeys;
 import network.mandala.operator.testing.TestRegistry;
@@ -153,13 +154,14 @@ class RealRegistryIT {
 
   @Test
   void whatNobodyNeedsGoesAfterAWhile() throws Exception {
-    var key = "0123456789abcdef0123456789abcdef";
+    var key = "mandala-build-0123456789abcdef0123456789abcdef";
     var clock = new AtomicReference<>(Instant.parse("2026-01-01T00:00:00Z"));
     var judged = new AtomicBoolean(true);
     Usage usage =
         project ->
             judged.get() && project.equals("swept")
-                ? Optional.of("swept/hello:needed swept/kept:%s".formatted(key)::contains)
+                ? Optional.of(
+                    new Usage.Mentions(Stream.of("swept/hello:needed", "swept/kept:" + key)))
                 : Optional.empty();
     try (var mine = client("swept", List.of(Access.pullAndPush("swept/*")));
         var theirs = client("building", List.of(Access.pullAndPush("building/*")));
@@ -167,7 +169,7 @@ class RealRegistryIT {
       assertThat(mine.push("swept/hello", key, "old")).isEqualTo(201);
       assertThat(mine.push("swept/hello", "by-hand", "tagged by hand")).isEqualTo(201);
       assertThat(mine.push("swept/kept", key, "needed")).isEqualTo(201);
-      assertThat(mine.push("swept/hello/source", "0123456789ab", "source")).isEqualTo(201);
+      assertThat(mine.push("swept/hello/source", key, "source")).isEqualTo(201);
       assertThat(mine.push("swept/build_cache", key, "shared with all")).isEqualTo(201);
       assertThat(theirs.push("building/hello", key, "old")).isEqualTo(201);
       assertThat(base.push("mandala/node", key, "base")).isEqualTo(201);
@@ -186,7 +188,7 @@ class RealRegistryIT {
       assertThat(sweep(usage, clock::get).once()).isEqualTo(2);
 
       assertThat(mine.pull("swept/hello", key)).isEqualTo(404);
-      assertThat(mine.pull("swept/hello/source", "0123456789ab")).isEqualTo(404);
+      assertThat(mine.pull("swept/hello/source", key)).isEqualTo(404);
       assertThat(mine.pull("swept/hello", "by-hand")).isEqualTo(200);
       assertThat(mine.pull("swept/kept", key)).isEqualTo(200);
       assertThat(mine.pull("swept/build_cache", key)).isEqualTo(200);
@@ -197,8 +199,23 @@ class RealRegistryIT {
   }
 
   @Test
+  void deletingAJobsOutputSparesAJobWithALongerName() throws Exception {
+    try (var mine = client("outputs", List.of(Access.pullAndPush("outputs/*")))) {
+      var repositories = List.of("outputs/job_outputs/a", "outputs/job_outputs/a2");
+      repositories.forEach(
+          repository -> assertThat(mine.push(repository, TAG, "same")).isEqualTo(201));
+
+      assertThat(cleaner().deleteRepository(repositories.getFirst())).isOne();
+
+      assertThat(repositories)
+          .map(repository -> mine.pull(repository, TAG))
+          .containsExactly(404, 200);
+    }
+  }
+
+  @Test
   void whatIsNeededAgainLosesItsMark() throws Exception {
-    var key = "0123456789abcdef0123456789abcdef";
+    var key = "mandala-build-0123456789abcdef0123456789abcdef";
     var now = Instant.parse("2026-01-01T00:00:00Z");
     try (var mine = client("again", List.of(Access.pullAndPush("again/*")))) {
       assertThat(mine.push("again/hello", key, "image")).isEqualTo(201);
@@ -216,9 +233,10 @@ class RealRegistryIT {
   void aTagIsTheDigestThatItNamesAtTheMoment() throws Exception {
     try (var mine = client("tags", List.of(Access.pullAndPush("tags/*")))) {
       assertThat(mine.push("tags/app", TAG, "one")).isEqualTo(201);
-      var first = cleaner().digestOf("tags/app", TAG);
+      var first = cleaner().pin("tags/app", TAG);
       assertThat(mine.push("tags/app", TAG, "two")).isEqualTo(201);
 
+      assertThat(cleaner().tagsOf("tags/app")).containsValue(first.orElseThrow());
       assertThat(first).isPresent().get(STRING).matches("sha256:[0-9a-f]{64}");
       assertThat(cleaner().digestOf("tags/app", TAG)).isPresent().isNotEqualTo(first);
       assertThat(cleaner().digestOf("tags/app", "absent")).isEmpty();
@@ -228,7 +246,8 @@ class RealRegistryIT {
   }
 
   private static Usage only(String project, String said) {
-    return asked -> asked.equals(project) ? Optional.of(said::contains) : Optional.empty();
+    return asked ->
+        asked.equals(project) ? Optional.of(new Usage.Mentions(Stream.of(said))) : Optional.empty();
   }
 
   private static RegistrySweep sweep(Usage usage, InstantSource now) {

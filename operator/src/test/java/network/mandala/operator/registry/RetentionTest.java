@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -14,7 +15,7 @@ class RetentionTest {
 
   private static final String A = "sha256:" + "a".repeat(64);
   private static final String B = "sha256:" + "b".repeat(64);
-  private static final String KEY = "0123456789abcdef0123456789abcdef";
+  private static final String KEY = "mandala-build-0123456789abcdef0123456789abcdef";
   private static final Instant NOW = Instant.ofEpochSecond(1_000_000);
 
   /** Tags of A and B by letter; what is mentioned; what is done, in words. */
@@ -28,7 +29,12 @@ class RetentionTest {
           KEY=A                                     | demo/hello:KEY   | -
           KEY=A                                     | demo/other:KEY   | mark A
           KEY=A                                     | B                | mark A
-          0123456789ab=A                            | -                | mark A
+          aaaaaaaaaaaa=A                            | -                | mark A
+          0123456789ab=A                            | -                | -
+          0123456789abcdef0123456789abcdef=A        | -                | -
+          0123456789ab=A unneeded-1-aaaaaaaaaaaa=A  | -                | unmark A
+          mandala-in-use-aaaaaaaaaaaa=A             | A                | -
+          mandala-in-use-aaaaaaaaaaaa=A             | -                | unmark A
           KEY=A latest=A                            | -                | -
           latest=A                                  | -                | -
           v1.2=A unneeded-1-aaaaaaaaaaaa=A          | -                | unmark A
@@ -43,19 +49,43 @@ class RetentionTest {
           sha256-AAAA=B                             | -                | delete B
           KEY=A sha256-AAAA.0123456789ab=B          | A                | -
           sha256-AAAA.0123456789ab=B                | -                | delete B
-          KEY=A 0123456789ab=B                      | B                | mark A
+          KEY=A bbbbbbbbbbbb=B                      | B                | mark A
           """)
   void staysWhileItIsNeededAndForAWhileAfter(String tags, String mentioned, String done) {
     var steps =
         Retention.decide(
             "demo/hello",
             tags(tags),
-            Set.of(mentioned == null ? "" : words(mentioned))::contains,
+            new Usage.Mentions(Stream.of(mentioned == null ? "" : words(mentioned))),
             Duration.ofHours(1),
             NOW);
 
     assertThat(steps.stream().map(RetentionTest::words).toList())
         .isEqualTo(done == null ? java.util.List.of() : java.util.List.of(done));
+  }
+
+  @Test
+  void anImageInUseWhoseTagHasMovedGetsAnother() {
+    var needed =
+        new Usage.Mentions(Stream.of("{\"image\":\"registry:5000/demo/hello:v1@" + A + "\"}"));
+    assertThat(Retention.decide("demo/hello", tags("v1=B"), needed, Duration.ZERO, NOW))
+        .containsExactly(new Retention.Step.Mark(A, "mandala-in-use-aaaaaaaaaaaa"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "KEY=A sha256-AAAA=B, -, AB",
+    "KEY=A sha256-AAAA=B, A, ''",
+    "KEY=A v1=B, -, A",
+    "KEY=A v1=A, -, ''",
+    "KEY=A, demo/hello:KEY, ''"
+  })
+  void aDeletedAgentTakesOnlyItsOwnUnusedImages(String tags, String mentioned, String deleted) {
+    assertThat(
+            Retention.unused(
+                "demo/hello", tags(tags), new Usage.Mentions(Stream.of(words(mentioned)))))
+        .containsExactlyElementsOf(
+            deleted.chars().mapToObj(letter -> words(Character.toString(letter))).toList());
   }
 
   private static Map<String, String> tags(String text) {

@@ -65,6 +65,11 @@ public record AgentNames(String name, String namespace, String domain, OperatorC
         .collect(Collectors.joining(","));
   }
 
+  /** The base name of the claim for {@code spec.storage}. */
+  public String volume() {
+    return name + "-data";
+  }
+
   /** The Service that leads to the activator. */
   public String activatorService() {
     return name + "-door";

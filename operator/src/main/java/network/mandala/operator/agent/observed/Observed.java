@@ -20,6 +20,7 @@ import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.agent.DomainStatus;
 import network.mandala.identity.HexId;
+import network.mandala.kubernetes.agent.AgentClaim;
 import network.mandala.ledger.price.PriceList;
 import network.mandala.operator.certificate.ProvidedNames;
 import network.mandala.operator.project.ProjectGate;
@@ -152,6 +153,11 @@ public record Observed(
     }
     var deployment = annotations.get(AgentAnnotations.DEPLOYMENT);
     return deployment != null && HexId.isValid(deployment) ? deployment : null;
+  }
+
+  public AgentClaims volumes() {
+    return new AgentClaims(
+        agent.getMetadata().getUid(), claims.stream().map(AgentClaim::new).toList());
   }
 
   public AgentNames names() {

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -16,6 +17,7 @@ import network.mandala.crds.agent.Database;
 import network.mandala.crds.agent.DatabaseState;
 import network.mandala.crds.agent.DatabaseStatus;
 import network.mandala.crds.agent.Retain;
+import network.mandala.kubernetes.agent.AgentClaim;
 import network.mandala.operator.agent.diagnosis.QuotaDiagnosis;
 import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.agent.release.DatabaseUse;
@@ -159,7 +161,43 @@ public final class AgentDatabases {
         stopped,
         DatabaseUse.currentRotation(observed, engine),
         backups(observed, engine)
-            .restored(server(observed, engine).map(DatabaseStatefulSet::restoredOf).orElse("")));
+            .restored(server(observed, engine).map(DatabaseStatefulSet::restoredOf).orElse("")),
+        claims(observed, engine));
+  }
+
+  private static DatabaseInput.Claims claims(Observed observed, DatabaseEngine engine) {
+    var volumes = observed.volumes();
+    var data = DatabaseInput.name(observed.name(), engine);
+    return new DatabaseInput.Claims(
+        volumes.nameFor(data),
+        volumes.nameFor(DatabaseBackups.volumeOf(observed.name(), engine)),
+        volumes.find(data).flatMap(claim -> claim.annotation(AgentClaim.IMPORT)).isPresent());
+  }
+
+  /** A database that returns brings its list of backups, and must not repeat its last restore. */
+  private static DatabaseStatus lastStatus(Observed observed, DatabaseEngine engine) {
+    var current =
+        observed.status().databases().stream()
+            .filter(database -> engine.word().equals(database.name()))
+            .findFirst();
+    var saved =
+        observed
+            .volumes()
+            .find(DatabaseBackups.volumeOf(observed.name(), engine))
+            .flatMap(claim -> claim.annotation(AgentClaim.DATABASE_STATUS))
+            .map(json -> Serialization.unmarshal(json, DatabaseStatus.class));
+    if (current.isEmpty() || saved.isEmpty()) {
+      return current.or(() -> saved).orElse(null);
+    }
+    var status = current.get();
+    return new DatabaseStatus(
+        status.name(),
+        status.state(),
+        status.secret(),
+        status.rotation(),
+        saved.get().backups(),
+        status.backup(),
+        status.restore());
   }
 
   private static DatabaseBackups backups(Observed observed, DatabaseEngine engine) {
@@ -167,10 +205,7 @@ public final class AgentDatabases {
         observed.name(),
         engine,
         observed.agent().getMetadata().getAnnotations(),
-        observed.status().databases().stream()
-            .filter(database -> database.name().equals(engine.word()))
-            .findFirst()
-            .orElse(null),
+        lastStatus(observed, engine),
         observed.jobs(),
         pods(observed, Labels.COMPONENT_DATABASE_JOB, engine));
   }
@@ -182,6 +217,14 @@ public final class AgentDatabases {
   /** Reconstructs a database that was removed from the spec from its live objects. */
   private static Optional<Database> live(Observed observed, DatabaseEngine engine) {
     var volume = volume(observed, engine);
+    if (observed
+        .volumes()
+        .find(DatabaseInput.name(observed.name(), engine))
+        .filter(claim -> !claim.isRemoved())
+        .isEmpty()) {
+      // Its server is being deleted.
+      return Optional.empty();
+    }
     return server(observed, engine)
         .map(
             server ->
@@ -234,7 +277,7 @@ public final class AgentDatabases {
   }
 
   private static Optional<PersistentVolumeClaim> claim(Observed observed, String name) {
-    return observed.claims().stream().filter(claim -> is(claim, name)).findFirst();
+    return observed.volumes().find(name).map(AgentClaim::claim);
   }
 
   private static List<Pod> pods(Observed observed, String component, DatabaseEngine engine) {

@@ -1,6 +1,7 @@
 package network.mandala.operator.agent.plan;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import network.mandala.crds.agent.AgentReason;
@@ -12,6 +13,7 @@ import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.agent.release.AgentRevision;
 import network.mandala.operator.agent.release.DesiredRelease;
 import network.mandala.operator.agent.release.FrontendImage;
+import network.mandala.operator.agent.release.ReleaseContent;
 import network.mandala.operator.agent.release.Releases;
 import network.mandala.operator.agent.release.Rollout;
 import network.mandala.operator.agent.release.Target;
@@ -174,14 +176,23 @@ public sealed interface AgentPlan {
           now);
     }
     var releases = ofDeployment(observed, desired, ReleaseProgress.advance(observed, desired, now));
+    return waitsForDatabases(observed, desired)
+        ? runCurrent(observed, project, build, now)
+        : runOrFallBack(observed, project, desired, releases, build, now);
+  }
+
+  private static AgentPlan runOrFallBack(
+      Observed observed,
+      ProjectGate.Open project,
+      Target desired,
+      List<Release> releases,
+      BuildStep build,
+      Instant now) {
     var failed =
         Releases.find(releases, desired.id())
             .filter(release -> release.state() == ReleaseState.FAILED)
             .isPresent();
     var good = Releases.active(releases).flatMap(release -> recorded(observed, release.id()));
-    if (waitsForDatabases(observed, desired)) {
-      return runCurrent(observed, project, build, now);
-    }
     if (failed && good.isPresent()) {
       return new Run(
           project,
@@ -191,6 +202,20 @@ public sealed interface AgentPlan {
           RolloutFailure.of(observed, desired, good.get(), now));
     }
     return new Run(project, desired, releases, build, null);
+  }
+
+  private static List<String> missingData(Observed observed, ReleaseContent content) {
+    var missing = new ArrayList<>(AgentDatabases.missing(observed, content));
+    if (content.hasVolume()
+        && observed.spec().storage() == null
+        && observed
+            .volumes()
+            .find(observed.names().volume())
+            .filter(claim -> !claim.isRemoved())
+            .isEmpty()) {
+      missing.add("the volume at " + content.mountPath());
+    }
+    return missing;
   }
 
   /** Records the deployment ID, even if the same content was deployed before. */
@@ -210,7 +235,7 @@ public sealed interface AgentPlan {
   private static AgentPlan runPinned(Observed observed, ProjectGate.Open project, Instant now) {
     var id = observed.spec().release();
     var pinned = recorded(observed, id);
-    var missing = pinned.map(target -> AgentDatabases.missing(observed, target.content()));
+    var missing = pinned.map(target -> missingData(observed, target.content()));
     if (missing.isPresent() && !missing.get().isEmpty()) {
       return runCurrent(
           observed,
@@ -218,17 +243,18 @@ public sealed interface AgentPlan {
           new BuildStep.Refused(
               new Problem(
                   AgentReason.INVALID_SPEC,
-                  "spec.release is %s, which uses a database that is not in spec.databases: %s. Add it, or choose another release."
+                  "spec.release is %s, which uses data that the agent no longer has: %s. Bring it back with 'mandala data restore', or choose another release."
                       .formatted(id, String.join(", ", missing.get())))),
           now);
     }
     if (pinned.isPresent()) {
-      return new Run(
+      return runOrFallBack(
+          observed,
           project,
           pinned.get(),
           ReleaseProgress.advance(observed, pinned.get(), now),
           new BuildStep.None(),
-          null);
+          now);
     }
     return runCurrent(
         observed,

@@ -72,7 +72,7 @@ final class AgentConditions {
               run,
               conditions.built(run.build()),
               conditions.databases(plan),
-              targetsDesiredRelease(run)
+              targetsDesiredRelease(run) && !VolumeNotes.isRestoring(observed)
                   ? RolloutCondition.of(observed, run, now)
                   : Conditions.pending(AgentCondition.ROLLED_OUT),
               run.target().content().hasPort() ? DomainConditions.routed(observed) : null,
@@ -211,13 +211,17 @@ final class AgentConditions {
                                 AgentCondition.READY.word(),
                                 Conditions.TRUE,
                                 step.getReason(),
-                                step.getMessage()))
+                                step.getMessage() + VolumeNotes.of(observed)))
                     .orElseGet(
                         () ->
                             met(
                                 AgentCondition.READY,
                                 AgentReason.RUNNING,
-                                summary(run) + fewer + whyNoSleep() + withoutAffinity())));
+                                summary(run)
+                                    + fewer
+                                    + whyNoSleep()
+                                    + withoutAffinity()
+                                    + VolumeNotes.of(observed))));
   }
 
   private String summary(AgentPlan.Run run) {

@@ -41,7 +41,8 @@ public record AgentPod(
     Target target,
     String image,
     ContainerEnvironment environment,
-    boolean sharesProcesses) {
+    boolean sharesProcesses,
+    String claim) {
 
   public static final String CONTAINER = "agent";
 
@@ -208,7 +209,7 @@ public record AgentPod(
           new VolumeBuilder()
               .withName("data")
               .withNewPersistentVolumeClaim()
-              .withClaimName(AgentVolume.nameFor(agent))
+              .withClaimName(claim)
               .endPersistentVolumeClaim()
               .build());
     }

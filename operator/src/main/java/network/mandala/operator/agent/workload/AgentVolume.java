@@ -13,14 +13,10 @@ public final class AgentVolume {
 
   private AgentVolume() {}
 
-  static String nameFor(AgentNames agent) {
-    return agent.name() + "-data";
-  }
-
-  public static PersistentVolumeClaim desired(AgentNames agent, Storage storage) {
+  public static PersistentVolumeClaim desired(AgentNames agent, String name, Storage storage) {
     var claim =
         new PersistentVolumeClaimBuilder()
-            .withMetadata(agent.metadata(nameFor(agent)))
+            .withMetadata(agent.metadata(name))
             .withNewSpec()
             .withAccessModes("ReadWriteOnce")
             .withNewResources()

@@ -186,6 +186,27 @@ class AgentPlanTest {
   }
 
   @Test
+  void aRollbackThatNeverBecomesReadyIsUndone() {
+    var old = AnAgent.asking("source: {image: 'a:2'}").target("a:1");
+    var agent = AnAgent.asking("{source: {image: 'a:2'}, release: %s}".formatted(old.id()));
+    var good = agent.target("a:2");
+
+    var plan =
+        run(
+            agent
+                .recorded(old)
+                .recorded(good)
+                .running(old, 0, 1)
+                .withDeploymentCondition("Progressing", "False", "ProgressDeadlineExceeded", "late")
+                .with(
+                    releases(
+                        release(good, ReleaseState.ACTIVE),
+                        release(old, ReleaseState.ROLLING_OUT))));
+
+    assertThat(plan.target()).isEqualTo(good);
+  }
+
+  @Test
   void aReleaseThatIsNotThereCannotBePinned() {
     var agent = AnAgent.asking("{source: {image: 'a:2'}, release: r00000000}");
     var running = agent.target("a:2");

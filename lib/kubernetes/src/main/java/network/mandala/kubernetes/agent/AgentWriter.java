@@ -1,7 +1,9 @@
-package network.mandala.kubernetes;
+package network.mandala.kubernetes.agent;
 
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.net.HttpURLConnection;
 import java.util.Collections;
@@ -9,14 +11,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.agent.AgentCondition;
+import network.mandala.crds.agent.AgentReason;
+import network.mandala.crds.condition.StatusConditions;
 import network.mandala.crds.reference.SecretKey;
+import network.mandala.kubernetes.FieldManager;
 import network.mandala.manifest.SecretVariable;
 
 /** Writes Agents and their secret variables, the same way for the CLI and the bridge. */
 public final class AgentWriter {
   private static final String PUSH_SECRET = "mandala-registry-push";
+  private static final long VERDICT_SECONDS = 15;
 
   private final KubernetesClient client;
   private final FieldManager manager;
@@ -40,6 +48,9 @@ public final class AgentWriter {
     boolean pinned = before != null && before.getSpec().release() != null;
     long expected = before == null ? 1 : before.getMetadata().getGeneration() + (pinned ? 2 : 1);
     manager.apply(client, Agent.class, namespace, name, annotations.apply(expected), spec);
+    if (before != null) {
+      new DataGuard(client, manager, namespace).dropRestored(before, spec);
+    }
     if (pinned) {
       pin(name, null);
     }
@@ -52,8 +63,49 @@ public final class AgentWriter {
     return Optional.ofNullable(applied);
   }
 
-  /** Runs an earlier release until the next push; null runs the newest again. */
-  public Agent pin(String name, String release) {
+  /**
+   * Runs an earlier release until the next push; null runs the newest again.
+   *
+   * @throws DataConflict if the release needs data that was removed; the spec is then as before
+   */
+  public Agent rollBack(String name, String release) {
+    var before = agent(name).require();
+    var pinned = pin(name, release);
+    var refusal =
+        release != null && isObserved(before) ? awaitRefusal(name) : Optional.<String>empty();
+    if (refusal.isPresent()) {
+      pin(name, before.getSpec().release());
+      throw new DataConflict("the rollback is refused, and nothing has changed: " + refusal.get());
+    }
+    return pinned;
+  }
+
+  /** Only the operator knows what a release needs. A late refusal shows in the conditions. */
+  private Optional<String> awaitRefusal(String name) {
+    try {
+      return Optional.ofNullable(
+              agent(name)
+                  .waitUntilCondition(
+                      agent -> agent == null || isObserved(agent),
+                      VERDICT_SECONDS,
+                      TimeUnit.SECONDS))
+          .flatMap(
+              agent ->
+                  StatusConditions.find(
+                      agent.getStatus().conditions(), AgentCondition.BUILT.word()))
+          .filter(built -> AgentReason.INVALID_SPEC.word().equals(built.getReason()))
+          .map(Condition::getMessage);
+    } catch (KubernetesClientTimeoutException _) {
+      return Optional.empty();
+    }
+  }
+
+  private static boolean isObserved(Agent agent) {
+    return agent.getStatus() != null
+        && agent.getMetadata().getGeneration().equals(agent.getStatus().observedGeneration());
+  }
+
+  private Agent pin(String name, String release) {
     return manager.merge(agent(name), Map.of("spec", Collections.singletonMap("release", release)));
   }
 

@@ -1,0 +1,41 @@
+package network.mandala.cli.agent;
+
+import java.time.Duration;
+import java.util.stream.Stream;
+import network.mandala.cli.connection.Target;
+import network.mandala.cli.console.Console;
+import network.mandala.cli.follow.Polling;
+import network.mandala.cli.follow.Progress;
+import network.mandala.crds.agent.Agent;
+import network.mandala.crds.agent.AgentCondition;
+import network.mandala.crds.condition.StatusConditions;
+
+/** Follows an agent for commands of other groups. */
+public record AgentState(Target target, String project, String name, Console console) {
+
+  /** Whether it exists and is not suspended. */
+  public boolean isWanted() {
+    return AgentBackend.at(target, console).list(project).stream()
+        .anyMatch(
+            agent -> agent.getMetadata().getName().equals(name) && !agent.getSpec().suspend());
+  }
+
+  /** Waits until its current pods answer. */
+  public void awaitRollout(Duration timeout) {
+    var backend = AgentBackend.at(target, console);
+    var agent =
+        new Polling(console)
+            .follow(() -> backend.get(project, name), AgentState::progress, timeout);
+    new UrlProbe(console).probe(agent.getStatus(), () -> backend.get(project, name));
+  }
+
+  private static Progress progress(Agent agent) {
+    var conditions = agent.getStatus().conditions();
+    return Stream.of(AgentCondition.READY, AgentCondition.ROLLED_OUT)
+        .flatMap(type -> StatusConditions.find(conditions, type.word()).stream())
+        .filter(condition -> !"True".equals(condition.getStatus()))
+        .findFirst()
+        .<Progress>map(condition -> new Progress.Underway(StatusConditions.describe(condition)))
+        .orElseGet(Progress.Arrived::new);
+  }
+}

@@ -1,0 +1,2 @@
+/** The commands about removed volumes and databases. */
+package network.mandala.cli.data;

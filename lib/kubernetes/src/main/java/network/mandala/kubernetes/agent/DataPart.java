@@ -1,0 +1,61 @@
+package network.mandala.kubernetes.agent;
+
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.Collections;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import network.mandala.crds.agent.Agent;
+import network.mandala.crds.agent.AgentSpec;
+import network.mandala.kubernetes.FieldManager;
+
+/** A part of an Agent's spec that holds data. */
+public enum DataPart {
+  STORAGE,
+  MYSQL,
+  MONGO,
+  REDIS;
+
+  /** The name of its field. */
+  public String word() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  public Optional<Object> in(AgentSpec spec) {
+    return Optional.ofNullable(
+        switch (this) {
+          case STORAGE -> spec.storage();
+          case MYSQL -> spec.databases().mysql();
+          case MONGO -> spec.databases().mongo();
+          case REDIS -> spec.databases().redis();
+        });
+  }
+
+  boolean isIn(Map<String, Object> spec) {
+    var holder = this == STORAGE ? spec : spec.get("databases");
+    return holder instanceof Map<?, ?> fields && fields.get(word()) != null;
+  }
+
+  /** A spec with only this part. In a merge patch, null removes it. */
+  Map<String, Object> spec(Object definition) {
+    Map<String, Object> field = Collections.singletonMap(word(), definition);
+    return this == STORAGE ? field : Map.of("databases", field);
+  }
+
+  /** Marks a part that a restore has added. Pushes treat it as their own. */
+  FieldManager restoreManager() {
+    return new FieldManager("mandala-restore-" + word());
+  }
+
+  boolean isRestoredIn(Agent agent) {
+    return agent.getMetadata().getManagedFields().stream()
+        .filter(entry -> restoreManager().name().equals(entry.getManager()))
+        .anyMatch(entry -> Serialization.asJson(entry.getFieldsV1()).contains("f:" + word()));
+  }
+
+  String describe(AgentSpec spec) {
+    return this == STORAGE
+        ? "its volume at " + spec.storage().mountPath()
+        : "its %s database with its backups".formatted(word());
+  }
+}

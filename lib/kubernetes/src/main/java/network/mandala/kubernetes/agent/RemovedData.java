@@ -1,0 +1,136 @@
+package network.mandala.kubernetes.agent;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import network.mandala.crds.agent.Agent;
+import network.mandala.kubernetes.FieldManager;
+import network.mandala.kubernetes.admission.Rejection;
+
+/** Lists, restores and purges a project's removed volumes, with a tenant's rights. */
+public record RemovedData(KubernetesClient client, FieldManager manager, String namespace) {
+
+  /** An operator that restarts may take this long to mark the claims of one removal. */
+  private static final Duration ONE_REMOVAL = Duration.ofMinutes(2);
+
+  private static final int INVALID = 422;
+
+  public List<RemovedVolume> list() {
+    return views(removed());
+  }
+
+  /**
+   * Gives volumes back to the agent, or to the next one of its name. Those that they replace are
+   * kept as removed ones.
+   *
+   * @param names empty for those of the last removal
+   */
+  public List<RemovedVolume> restore(String agent, Set<String> names) {
+    var found = get(agent, names);
+    var chosen = names.isEmpty() ? lastRemoval(found) : found;
+    if (chosen.isEmpty()) {
+      throw new DataConflict(
+          "the data of agent %s is restored already; to undo that, name volumes from 'mandala data list'"
+              .formatted(agent));
+    }
+    if (chosen.stream().map(AgentClaim::baseName).distinct().count() < chosen.size()) {
+      throw new DataConflict("two of these volumes would take the same place: name only one");
+    }
+    var requested = request(chosen, AgentClaim.RESTORE);
+    chosen.forEach(this::declare);
+    return requested;
+  }
+
+  /**
+   * Deletes volumes for good.
+   *
+   * @param names empty for all of the agent's removed ones
+   */
+  public List<RemovedVolume> purge(String agent, Set<String> names) {
+    return request(get(agent, names), AgentClaim.PURGE);
+  }
+
+  /** Empty if the last removal was caused by a restore, so that repeating one does not undo it. */
+  private static List<AgentClaim> lastRemoval(List<AgentClaim> newestFirst) {
+    var since = newestFirst.getFirst().removedAt().minus(ONE_REMOVAL);
+    var places = new HashSet<String>();
+    return newestFirst.stream()
+        .filter(claim -> claim.removedAt().isAfter(since) && places.add(claim.baseName()))
+        .filter(claim -> claim.annotation(AgentClaim.REPLACED_BY).isEmpty())
+        .toList();
+  }
+
+  private void declare(AgentClaim claim) {
+    var resource = client.resources(Agent.class).inNamespace(namespace).withName(claim.agent());
+    var agent = resource.get();
+    var part = claim.part();
+    if (agent == null || agent.isMarkedForDeletion() || part.in(agent.getSpec()).isPresent()) {
+      return;
+    }
+    var definition =
+        claim
+            .annotation(AgentClaim.DEFINITION)
+            .<Object>map(json -> Serialization.unmarshal(json, Map.class))
+            .orElseGet(() -> Map.of("size", claim.size().toString()));
+    try {
+      part.restoreManager()
+          .apply(client, Agent.class, namespace, claim.agent(), part.spec(definition));
+    } catch (KubernetesClientException e) {
+      if (e.getCode() != INVALID && Rejection.messageOf(e).isEmpty()) {
+        throw e;
+      }
+      throw new DataConflict(
+          "agent %s cannot use %s as it is now: %s"
+              .formatted(claim.agent(), claim.name(), e.getStatus().getMessage()));
+    }
+    if (agent.getSpec().release() != null) {
+      // The pinned release does not use this part.
+      manager.merge(resource, Map.of("spec", Collections.singletonMap("release", null)));
+    }
+  }
+
+  private List<RemovedVolume> request(List<AgentClaim> claims, String request) {
+    Map<String, Object> patch =
+        Map.of("metadata", Map.of("annotations", Map.of(AgentClaim.REQUEST, request)));
+    return views(
+        claims.stream()
+            .map(claim -> new AgentClaim(manager.merge(client.resource(claim.claim()), patch)))
+            .toList());
+  }
+
+  private List<AgentClaim> get(String agent, Set<String> names) {
+    var found =
+        removed().stream()
+            .filter(claim -> claim.agent().equals(agent))
+            .filter(claim -> names.isEmpty() || names.contains(claim.name()))
+            .toList();
+    if (found.isEmpty() || found.size() < names.size()) {
+      var missing = new TreeSet<>(names);
+      found.forEach(claim -> missing.remove(claim.name()));
+      throw new DataConflict(
+          "agent %s has no removed %s: see 'mandala data list'"
+              .formatted(agent, names.isEmpty() ? "data" : "volume " + String.join(", ", missing)));
+    }
+    return found;
+  }
+
+  private List<AgentClaim> removed() {
+    return AgentClaim.load(client, namespace).stream()
+        .filter(AgentClaim::isRemoved)
+        .sorted(
+            Comparator.comparing(AgentClaim::removedAt).reversed().thenComparing(AgentClaim::name))
+        .toList();
+  }
+
+  private static List<RemovedVolume> views(List<AgentClaim> claims) {
+    return claims.stream().map(RemovedVolume::of).toList();
+  }
+}

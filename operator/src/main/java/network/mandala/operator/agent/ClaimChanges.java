@@ -1,0 +1,84 @@
+package network.mandala.operator.agent;
+
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import network.mandala.crds.agent.Agent;
+import network.mandala.crds.agent.AgentSpec;
+import network.mandala.kubernetes.agent.AgentClaim;
+import network.mandala.kubernetes.agent.DataPart;
+import network.mandala.operator.agent.observed.Observed;
+import network.mandala.operator.agent.plan.AgentPlan;
+import network.mandala.operator.agent.release.Rollout;
+import network.mandala.operator.reconcile.Labels;
+
+/** The annotations that move a claim between use and removal. A null value deletes one. Pure. */
+final class ClaimChanges {
+  private static final List<String> OF_REMOVAL =
+      List.of(
+          AgentClaim.REMOVED_AT,
+          AgentClaim.KEPT_UNTIL,
+          AgentClaim.RETURNS_TO,
+          AgentClaim.REPLACED_BY,
+          AgentClaim.REQUEST,
+          AgentClaim.DATABASE_STATUS);
+
+  private ClaimChanges() {}
+
+  static Map<String, String> inUse(AgentClaim claim, AgentSpec spec) {
+    var changes = new HashMap<String, String>();
+    OF_REMOVAL.forEach(key -> changes.put(key, null));
+    claim
+        .part()
+        .in(spec)
+        .ifPresent(part -> changes.put(AgentClaim.DEFINITION, Serialization.asJson(part)));
+    return changes;
+  }
+
+  /** For a claim whose agent is gone. */
+  static Map<String, String> orphaned(AgentClaim claim, Duration keepFor, Instant now) {
+    var second = now.truncatedTo(ChronoUnit.SECONDS);
+    var changes = new HashMap<String, String>();
+    changes.put(AgentClaim.REMOVED_AT, second.toString());
+    if (claim.annotation(Labels.RETAIN).isEmpty()) {
+      changes.put(AgentClaim.KEPT_UNTIL, second.plus(keepFor).toString());
+    }
+    return changes;
+  }
+
+  static Map<String, String> removed(AgentClaim claim, Agent agent, Duration keepFor, Instant now) {
+    var changes = orphaned(claim, keepFor, now);
+    if (!Labels.annotation(agent, AgentClaim.DISCARDED)
+        .contains(claim.claim().getMetadata().getUid())) {
+      changes.put(AgentClaim.RETURNS_TO, agent.getMetadata().getUid());
+    }
+    if (claim.holdsBackups() && agent.getStatus() != null) {
+      agent.getStatus().databases().stream()
+          .filter(database -> database.name().equals(claim.part().word()))
+          .forEach(
+              database -> changes.put(AgentClaim.DATABASE_STATUS, Serialization.asJson(database)));
+    }
+    return changes;
+  }
+
+  /** Only once the release without it is complete: until then, a rollback may need it. */
+  static boolean isUnused(AgentClaim claim, Observed observed, AgentPlan plan) {
+    if (!(plan instanceof AgentPlan.Run run) || claim.part().in(observed.spec()).isPresent()) {
+      return false;
+    }
+    return claim.part() == DataPart.STORAGE
+        ? !run.target().content().hasVolume()
+            && Rollout.of(observed, run.target()) == Rollout.COMPLETE
+        : run.databases(observed).stream()
+            .noneMatch(database -> database.engine().word().equals(claim.part().word()));
+  }
+
+  static boolean isDue(AgentClaim claim, Instant now) {
+    return claim.isRequested(AgentClaim.PURGE)
+        || (claim.isRemoved() && claim.keptUntil().filter(end -> !now.isBefore(end)).isPresent());
+  }
+}

@@ -1,0 +1,116 @@
+package network.mandala.operator.agent;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Stream;
+import network.mandala.crds.agent.Agent;
+import network.mandala.kubernetes.agent.AgentClaim;
+import network.mandala.operator.agent.observed.AgentClaims;
+import network.mandala.operator.reconcile.Labels;
+import network.mandala.operator.reconcile.Platform;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Deletes removed claims that are purged or past their time, unless something uses them. Runs on
+ * the leader.
+ */
+record ClaimSweep(Platform platform, AgentEventSources sources, ClaimWriter writer)
+    implements Runnable {
+  static final Duration INTERVAL = Duration.ofSeconds(3);
+
+  private static final Logger log = LoggerFactory.getLogger(ClaimSweep.class);
+
+  @Override
+  public void run() {
+    var now = platform.clock().instant();
+    for (var claim :
+        sources
+            .claims()
+            .filter(found -> !found.isMarkedForDeletion())
+            .map(AgentClaim::new)
+            .toList()) {
+      try {
+        sweep(claim, now);
+      } catch (KubernetesClientException e) {
+        log.warn("Claim {} is checked again later: {}", claim.name(), e.getMessage());
+      }
+    }
+  }
+
+  private void sweep(AgentClaim claim, Instant now) {
+    var metadata = claim.claim().getMetadata();
+    var namespace = metadata.getNamespace();
+    if (ClaimChanges.isDue(claim, now)) {
+      if (!isAwaited(claim, namespace) && !isMounted(claim.name(), namespace)) {
+        // The version makes this fail if a restore was requested meanwhile.
+        platform
+            .client()
+            .resource(claim.claim())
+            .lockResourceVersion(metadata.getResourceVersion())
+            .delete();
+        log.info("Deleted the removed claim {} in namespace {}", claim.name(), namespace);
+      }
+    } else if (!claim.isRemoved()
+        && sources.agent(namespace, claim.agent()).isEmpty()
+        && loadAgent(claim, namespace).isEmpty()) {
+      writer.annotate(claim, ClaimChanges.orphaned(claim, writer.keepFor(), now));
+    }
+  }
+
+  /** By an agent that has not attached it yet, such as a suspended one. */
+  private boolean isAwaited(AgentClaim claim, String namespace) {
+    return loadAgent(claim, namespace)
+        .filter(agent -> claim.part().in(agent.getSpec()).isPresent())
+        .flatMap(
+            agent ->
+                new AgentClaims(
+                        agent.getMetadata().getUid(),
+                        platform
+                            .client()
+                            .persistentVolumeClaims()
+                            .inNamespace(namespace)
+                            .withLabel(Labels.AGENT, claim.agent())
+                            .list()
+                            .getItems()
+                            .stream()
+                            .map(AgentClaim::new)
+                            .toList())
+                    .find(claim.baseName()))
+        .filter(chosen -> chosen.name().equals(claim.name()))
+        .isPresent();
+  }
+
+  private Optional<Agent> loadAgent(AgentClaim claim, String namespace) {
+    return Optional.ofNullable(
+        platform
+            .client()
+            .resources(Agent.class)
+            .inNamespace(namespace)
+            .withName(claim.agent())
+            .get());
+  }
+
+  /** Deployments count, because a Runner that sleeps has no pod. */
+  private boolean isMounted(String claim, String namespace) {
+    var client = platform.client();
+    return Stream.concat(
+            client
+                .pods()
+                .inNamespace(namespace)
+                .withField("status.phase", "Running")
+                .list()
+                .getItems()
+                .stream()
+                .map(Pod::getSpec),
+            client.apps().deployments().inNamespace(namespace).list().getItems().stream()
+                .map(deployment -> deployment.getSpec().getTemplate().getSpec()))
+        .flatMap(pod -> pod.getVolumes().stream())
+        .map(Volume::getPersistentVolumeClaim)
+        .anyMatch(source -> source != null && source.getClaimName().equals(claim));
+  }
+}

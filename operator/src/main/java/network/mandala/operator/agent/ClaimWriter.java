@@ -1,0 +1,138 @@
+package network.mandala.operator.agent;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import network.mandala.crds.agent.Agent;
+import network.mandala.kubernetes.FieldManager;
+import network.mandala.kubernetes.agent.AgentClaim;
+import network.mandala.operator.agent.observed.Observed;
+import network.mandala.operator.agent.plan.AgentPlan;
+import network.mandala.operator.reconcile.Labels;
+
+/** Grows an agent's claims, and marks them as removed or in use. It deletes none. */
+record ClaimWriter(KubernetesClient client, Duration keepFor) {
+  private static final FieldManager MANAGER = new FieldManager(Labels.FIELD_MANAGER);
+  private static final Set<Integer> REFUSED = Set.of(403, 422);
+
+  /**
+   * Gives desired claims their real sizes, after trying to grow them, so that no size blocks a
+   * release.
+   */
+  void fitSizes(Observed observed, List<HasMetadata> desired) {
+    for (var claim : observed.volumes().all()) {
+      findDesired(claim, desired)
+          .filter(wanted -> wanted.name().equals(claim.name()))
+          .ifPresent(
+              wanted ->
+                  wanted
+                      .claim()
+                      .getSpec()
+                      .getResources()
+                      .getRequests()
+                      .put("storage", grow(claim, wanted.size())));
+    }
+  }
+
+  /** Call before the status forgets a removed database. */
+  void markRemoved(Observed observed, AgentPlan plan, List<HasMetadata> desired, Instant now) {
+    for (var claim : observed.volumes().all()) {
+      var successor =
+          findDesired(claim, desired)
+              .map(AgentClaim::name)
+              .filter(name -> !name.equals(claim.name()));
+      if (!claim.isRemoved()
+          && (successor.isPresent() || ClaimChanges.isUnused(claim, observed, plan))) {
+        var changes = ClaimChanges.removed(claim, observed.agent(), keepFor, now);
+        changes.put(AgentClaim.REPLACED_BY, successor.orElse(null));
+        annotate(claim, changes);
+      } else if (!claim.claim().getMetadata().getOwnerReferences().isEmpty()) {
+        annotate(claim, Map.of());
+      }
+    }
+  }
+
+  /**
+   * Call after the status shows the rollout: clients wait for a restored claim, and then for that.
+   */
+  void markInUse(Observed observed, List<HasMetadata> desired) {
+    for (var claim : observed.volumes().all()) {
+      if (findDesired(claim, desired)
+          .filter(wanted -> wanted.name().equals(claim.name()))
+          .isPresent()) {
+        annotate(claim, ClaimChanges.inUse(claim, observed.spec()));
+      }
+    }
+  }
+
+  void markAllRemoved(Agent agent, Collection<PersistentVolumeClaim> claims, Instant now) {
+    claims.stream()
+        .map(AgentClaim::new)
+        .filter(claim -> !claim.isRemoved())
+        .forEach(claim -> annotate(claim, ClaimChanges.removed(claim, agent, keepFor, now)));
+  }
+
+  /**
+   * Also drops the owner of a claim from an earlier release, with which Kubernetes would delete it.
+   */
+  void annotate(AgentClaim claim, Map<String, String> changes) {
+    boolean unchanged =
+        claim.claim().getMetadata().getOwnerReferences().isEmpty()
+            && changes.entrySet().stream()
+                .allMatch(
+                    change ->
+                        claim
+                            .annotation(change.getKey())
+                            .equals(Optional.ofNullable(change.getValue())));
+    if (!unchanged && !claim.claim().isMarkedForDeletion()) {
+      MANAGER.merge(
+          client.resource(claim.claim()),
+          Map.of("metadata", Map.of("annotations", changes, "ownerReferences", List.of())));
+    }
+  }
+
+  private Quantity grow(AgentClaim claim, Quantity wanted) {
+    var size = claim.size();
+    String failure = null;
+    if (wanted.compareTo(size) > 0) {
+      try {
+        MANAGER.merge(
+            client.resource(claim.claim()),
+            Map.of(
+                "spec",
+                Map.of("resources", Map.of("requests", Map.of("storage", wanted.toString())))));
+        size = wanted;
+      } catch (KubernetesClientException e) {
+        if (!REFUSED.contains(e.getCode())) {
+          throw e;
+        }
+        var why = String.valueOf(e.getStatus().getMessage());
+        failure =
+            why.contains("must support resize")
+                ? "the provider's storage cannot expand volumes"
+                : why.lines().findFirst().orElse("");
+      }
+    }
+    annotate(claim, Collections.singletonMap(AgentClaim.GROWTH_FAILURE, failure));
+    return size;
+  }
+
+  /** The desired claim for the same purpose. */
+  private static Optional<AgentClaim> findDesired(AgentClaim claim, List<HasMetadata> desired) {
+    return desired.stream()
+        .filter(PersistentVolumeClaim.class::isInstance)
+        .map(wanted -> new AgentClaim((PersistentVolumeClaim) wanted))
+        .filter(wanted -> wanted.baseName().equals(claim.baseName()))
+        .findFirst();
+  }
+}
