@@ -106,6 +106,10 @@
       <groupId>org.quicktheories</groupId>
       <artifactId>quicktheories</artifactId>
     </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-bucket</artifactId>
+    </dependency>
   </dependencies>
 
   <build>
@@ -155,6 +159,11 @@
         <dependency>
           <groupId>network.mandala</groupId>
           <artifactId>mandala-ledger</artifactId>
+          <type>test-jar</type>
+        </dependency>
+        <dependency>
+          <groupId>network.mandala</groupId>
+          <artifactId>mandala-bucket</artifactId>
           <type>test-jar</type>
         </dependency>
       </dependencies>

@@ -89,6 +89,14 @@ payments:
   prefixLife: {{ .prefixLife | quote }}
   most: {{ int64 .most }}
   waitTime: {{ .waitTime | quote }}
+  {{- if .testPayers }}
+  testPayers: {{ toJson .testPayers }}
+  {{- else if and .test.arcUrl (eq .verifier "arc") }}
+  {{- fail "bridge.payments.test is set, and testnet coins are free. List the identity keys that may pay with them in bridge.payments.testPayers, or [\"*\"] to host anybody for nothing." }}
+  {{- end }}
+  {{- if ($.Values.backup).s3Secret }}
+  bucketFolder: /etc/mandala-bucket
+  {{- end }}
   {{- $tokens := .tokensSecret }}
   {{- range $network, $services := dict "main" .main "test" .test }}
   {{ $network }}:

@@ -78,6 +78,9 @@ spec:
             {{- if include "mandala.trust.configMap" . }}
             - {name: trust, mountPath: /etc/mandala-trust, readOnly: true}
             {{- end }}
+            {{- if (.Values.backup).s3Secret }}
+            - {name: bucket, mountPath: /etc/mandala-bucket, readOnly: true}
+            {{- end }}
             - {name: tmp, mountPath: /tmp}
       volumes:
         - name: config
@@ -94,6 +97,10 @@ spec:
         {{- with include "mandala.trust.configMap" . }}
         - name: trust
           configMap: {name: {{ . }}}
+        {{- end }}
+        {{- with (.Values.backup).s3Secret }}
+        - name: bucket
+          secret: {secretName: {{ quote . }}, defaultMode: 0440, optional: true}
         {{- end }}
         # Uploads that are under way.
         - name: tmp

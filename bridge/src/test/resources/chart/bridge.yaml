@@ -62,6 +62,8 @@ payments:
   prefixLife: "15m"
   most: 2100000000000000
   waitTime: "10s"
+  testPayers: ["*"]
+  bucketFolder: /etc/mandala-bucket
   main:
     arcUrl: ""
     headersUrl: ""

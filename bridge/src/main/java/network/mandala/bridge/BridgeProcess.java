@@ -27,6 +27,7 @@ import network.mandala.bridge.payment.Verifiers;
 import network.mandala.bridge.route.RequestPipeline;
 import network.mandala.bridge.route.Routes;
 import network.mandala.bridge.session.Sessions;
+import network.mandala.bridge.wallet.ArchiveTask;
 import network.mandala.bridge.wallet.WalletJobs;
 import network.mandala.ledger.change.JdbiChanges;
 import network.mandala.ledger.database.GroupCommit;
@@ -65,6 +66,7 @@ public final class BridgeProcess implements Running {
   private final BridgeMetrics metrics;
   private final MoneyMetrics money;
   private final Verifiers verifiers;
+  private final ArchiveTask archive;
   private final HealthServer health;
   private final CountDownLatch closing = new CountDownLatch(1);
   private volatile Serving serving;
@@ -96,6 +98,8 @@ public final class BridgeProcess implements Running {
     verifiers = Verifiers.open(config.payments());
     database = LedgerDatabase.open(secrets.ledger());
 
+    archive =
+        new ArchiveTask(config.payments().bucketFolder(), secrets.walletKeys(), database, registry);
     health = new HealthServer(config.healthPort(), registry, Optional::empty, this::notReady);
   }
 
@@ -153,7 +157,11 @@ public final class BridgeProcess implements Running {
             key, key, config.facts(), ledger.prices(), checks, services.projects, clock);
     var pay =
         new PaymentEndpoints(
-            payments.topUps(), ledger.projects(), config.payments().most(), ACCOUNT_WAIT);
+            payments.topUps(),
+            ledger.projects(),
+            config.payments().most(),
+            ACCOUNT_WAIT,
+            config.payments()::acceptsTestCoinsOf);
     return ApiV2Routes.add(
         ApiV1Routes.create(services, info, pay), services, config.http().mostBodyBytes());
   }
@@ -184,7 +192,8 @@ public final class BridgeProcess implements Running {
         .every(SOON, "deployments", services.applier::finishAbandoned, progress::publish)
         .every(SOON, "payments", tasks.draining(payments.due()))
         .every(SOON, "commands", services.commands::endOverdue)
-        .every(config.wallet().every(), "wallets", wallet::runOnce)
+        .every(config.wallet().every(), "wallets", () -> wallet.runOnce(archive::recoverSpends))
+        .every(SOON, "archive", archive)
         .every(SPENDS, "spends", wallet::follow);
   }
 

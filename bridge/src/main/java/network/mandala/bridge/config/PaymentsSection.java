@@ -44,7 +44,12 @@ final class PaymentsSection {
             "how long a call waits for a miner to see its payment, at most 30s; after that "
                 + "it is credited in the background"),
         services(in, "main", "mainnet"),
-        services(in, "test", "testnet"));
+        services(in, "test", "testnet"),
+        in.texts(
+            "payments.testPayers", "identity keys that may pay with testnet coins, or * for all"),
+        in.pathOrNull(
+            "payments.bucketFolder",
+            "directory with the settings of the bucket that archives payments"));
   }
 
   private static Services services(ConfigReader in, String key, String network) {

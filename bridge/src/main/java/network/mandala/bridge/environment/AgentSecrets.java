@@ -7,8 +7,8 @@ import java.util.Map;
 import network.mandala.bridge.project.ProjectNamespace;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.reference.SecretKey;
-import network.mandala.kubernetes.AgentWriter;
 import network.mandala.kubernetes.FieldManager;
+import network.mandala.kubernetes.agent.AgentWriter;
 import network.mandala.manifest.SecretVariable;
 import network.mandala.runtime.http.Refusal;
 

@@ -3,8 +3,11 @@ package network.mandala.bridge.payment;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 import network.mandala.bridge.route.Call;
+import network.mandala.crds.project.Network;
 import network.mandala.crds.project.Project;
+import network.mandala.identity.PublicKey;
 import network.mandala.ledger.project.Projects;
 import network.mandala.runtime.http.Refusal;
 import network.mandala.runtime.http.Reply;
@@ -19,13 +22,20 @@ public final class PaymentEndpoints {
   private final Projects accounts;
   private final long most;
   private final Duration opening;
+  private final Predicate<PublicKey> testPayers;
 
   /**
    * @param most maximum satoshis per payment
    * @param opening how long to wait for a new project's account; some clients mistake a retry reply
    *     for a completed payment
    */
-  public PaymentEndpoints(TopUps topUps, Projects accounts, long most, Duration opening) {
+  public PaymentEndpoints(
+      TopUps topUps,
+      Projects accounts,
+      long most,
+      Duration opening,
+      Predicate<PublicKey> testPayers) {
+    this.testPayers = testPayers;
     this.topUps = topUps;
     this.accounts = accounts;
     this.most = most;
@@ -45,6 +55,12 @@ public final class PaymentEndpoints {
     var blocker = topUps.blocker(network);
     if (blocker.isPresent()) {
       return problem(NOT_OFFERED, "ERR_PAYMENT_NOT_OFFERED", blocker.get());
+    }
+    if (network == Network.TEST && !testPayers.test(call.identity())) {
+      return problem(
+          NOT_OFFERED,
+          "ERR_PAYMENT_NOT_OFFERED",
+          "This provider accepts no testnet coins from your key. Create a mainnet project, or ask the provider to add your key to payments.testPayers.");
     }
     if (!isOpened(id)) {
       return Reply.error(503, "The project is being created; try again").with("retry-after", "2");

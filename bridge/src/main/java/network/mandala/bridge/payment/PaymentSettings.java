@@ -3,6 +3,8 @@ package network.mandala.bridge.payment;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import network.mandala.identity.PublicKey;
 
 /**
  * The payment configuration.
@@ -13,6 +15,7 @@ import java.time.Duration;
  * @param waitTime how long a payment's request waits until the network has seen it
  * @param main where payments of mainnet are checked; null: none are taken
  * @param test where payments of testnet are checked; null: none are taken
+ * @param bucketFolder the settings of the bucket that archives payments; null: there is none
  */
 public record PaymentSettings(
     boolean trustsTests,
@@ -20,7 +23,14 @@ public record PaymentSettings(
     long most,
     Duration waitTime,
     Services main,
-    Services test) {
+    Services test,
+    List<String> testPayers,
+    Path bucketFolder) {
+
+  /** Testnet coins are free, so they count only where the provider says so. */
+  public boolean acceptsTestCoinsOf(PublicKey payer) {
+    return trustsTests || testPayers.contains("*") || testPayers.contains(payer.hex());
+  }
 
   /**
    * The services of one network.

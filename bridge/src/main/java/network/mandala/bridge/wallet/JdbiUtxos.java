@@ -5,8 +5,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import network.mandala.bridge.chain.AtomicBeef;
 import network.mandala.bridge.chain.TxId;
+import network.mandala.bridge.chain.TxInput;
 import network.mandala.bridge.chain.TxOutput;
 import network.mandala.bridge.chain.WalletKeys;
 import network.mandala.crds.project.Network;
@@ -160,6 +162,15 @@ final class JdbiUtxos {
         .bind("network", word(network))
         .mapTo(Long.class)
         .one();
+  }
+
+  static Optional<StoredUtxo> findFree(Handle tx, TxInput input) {
+    return tx.createQuery(
+            "select * from bridge_coin where txid = :txid and output = :output and spend_id is null")
+        .bind("txid", input.source().hex())
+        .bind("output", input.index())
+        .map(JdbiUtxos::utxo)
+        .findOne();
   }
 
   static void spend(Handle tx, List<StoredUtxo> utxos, long spend) {

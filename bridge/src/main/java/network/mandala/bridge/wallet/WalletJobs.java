@@ -42,9 +42,15 @@ public final class WalletJobs {
 
   /** Collects confirmed deposits, funds project keys, then sweeps. */
   public void runOnce() {
+    runOnce(() -> {});
+  }
+
+  /** The same, with a step before outputs are chosen. */
+  public void runOnce(Runnable afterCollecting) {
     while (utxos.collect() > 0) {
       log.debug("Deposits are in the wallet");
     }
+    afterCollecting.run();
     for (var network : Network.values()) {
       fund(network);
     }

@@ -61,6 +61,20 @@ class ChainPaymentsIT {
   }
 
   @Test
+  void aKeyThatIsNotListedPaysOnlyWithMainnetCoins() {
+    var stranger = play.caller(PlayPayments.UNLISTED);
+    var refused =
+        PlayPayments.ask(stranger, play.project(PlayPayments.UNLISTED, Network.TEST), "100");
+
+    assertThat(refused.status()).isEqualTo(501);
+    assertThat(refused.body().toString()).contains("no testnet coins");
+    assertThat(
+            PlayPayments.ask(stranger, play.project(PlayPayments.UNLISTED, Network.MAIN), "100")
+                .status())
+        .isEqualTo(402);
+  }
+
+  @Test
   void whatMinersHaveSeenIsCreditedAndFollowedIntoABlock() {
     assertThat(send().body().toString()).contains("Paid 100 sats. New balance: 100");
     assertThat(play.arc.submissions())

@@ -56,6 +56,10 @@ import network.mandala.runtime.http.HttpServer;
 /** The routes of payments with all that is behind them; only ARC and the block headers play. */
 public final class PlayPayments implements AutoCloseable {
   static final WalletKey NODE = WalletKey.parse("11".repeat(32));
+
+  /** May not pay with testnet coins. */
+  static final WalletKey UNLISTED = WalletKey.parse("7e".repeat(32));
+
   static final Duration PREFIX_LIFE = Duration.ofMinutes(15);
   static final long MOST = 1_000_000_000_000L;
 
@@ -113,7 +117,13 @@ public final class PlayPayments implements AutoCloseable {
         new DuePayments(
             payments,
             new PaymentWork(payments, verifiers, (before, after) -> all.publish(before, after)));
-    var pay = new PaymentEndpoints(all.topUps(), ledger.projects(), MOST, Duration.ofSeconds(3));
+    var pay =
+        new PaymentEndpoints(
+            all.topUps(),
+            ledger.projects(),
+            MOST,
+            Duration.ofSeconds(3),
+            key -> !key.equals(UNLISTED.publicKey()));
     var users = new JdbiUsers(ledger.database());
     var access = new ProjectAccess(users, projects);
     var sessions = new Sessions(keys, Duration.ofHours(9), Clock.systemUTC(), RANDOM);

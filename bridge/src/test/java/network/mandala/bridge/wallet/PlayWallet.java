@@ -42,7 +42,7 @@ public final class PlayWallet implements AutoCloseable {
   private final Arc client = new Arc(arc.url(), FakeArc.TOKEN, Duration.ofSeconds(2));
   private final BlockHeadersService asked =
       new BlockHeadersService(headers.url(), FakeHeaders.TOKEN, Duration.ofSeconds(5));
-  private final Verifier.Chain chain = new Verifier.Chain(client, asked);
+  final Verifier.Chain chain = new Verifier.Chain(client, asked);
   private final LedgerDatabase database;
 
   /**

@@ -1,0 +1,111 @@
+package network.mandala.bridge.wallet;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import network.mandala.bridge.chain.WalletKeys;
+import network.mandala.bridge.wallet.JdbiArchive.Kind;
+import network.mandala.bridge.wallet.JdbiArchive.PaymentRow;
+import network.mandala.bridge.wallet.JdbiArchive.SpendRow;
+import network.mandala.bucket.Bucket;
+import network.mandala.crds.project.Namespaces;
+import network.mandala.http.Json;
+import network.mandala.ledger.database.LedgerDatabase;
+import network.mandala.ledger.project.Contacts;
+import network.mandala.ledger.project.JdbiProjects;
+import network.mandala.ledger.project.LedgerProject;
+import network.mandala.ledger.project.Projects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Copies each payment and spend to a bucket, and brings back those that a restored ledger lacks.
+ * The key of an output derives from random values that only these rows hold.
+ */
+final class WalletArchive {
+  private static final Logger log = LoggerFactory.getLogger(WalletArchive.class);
+
+  private final Bucket bucket;
+  private final JdbiArchive rows;
+  private final Projects projects;
+  private final String folder;
+  private final Map<String, SpendRow> missingSpends = new ConcurrentHashMap<>();
+  private boolean compared;
+
+  WalletArchive(Bucket bucket, WalletKeys keys, LedgerDatabase database) {
+    this.bucket = bucket;
+    rows = new JdbiArchive(database);
+    projects = new JdbiProjects(database);
+    // An installation sees these only once it has the key that they were paid to.
+    folder = "wallet/" + keys.oldest().publicKey().hex();
+  }
+
+  /** For one thread. The bucket is compared once, because a restore restarts the process. */
+  void synchronize() throws IOException {
+    for (var kind : Kind.values()) {
+      for (var row : rows.unarchived(kind)) {
+        bucket.put(folder(kind) + "/" + row.txid(), out -> out.write(Json.bytes(row)));
+        rows.markArchived(kind, row.txid());
+      }
+    }
+    if (!compared) {
+      // Spends first, so that no recovered output is spent a second time.
+      for (var object : missing(Kind.SPEND)) {
+        missingSpends.put(object, Json.PLAIN.readValue(bucket.read(object), SpendRow.class));
+      }
+      for (var object : missing(Kind.PAYMENT)) {
+        recover(Json.PLAIN.readValue(bucket.read(object), PaymentRow.class));
+      }
+      compared = true;
+    }
+  }
+
+  /** Call before outputs are chosen for a new spend. Thread-safe. */
+  void recoverSpends() {
+    missingSpends.values().removeIf(rows::recover);
+  }
+
+  private void recover(PaymentRow payment) {
+    var id = payment.projectId();
+    if (payment.beef() == null) {
+      log.warn(
+          "Payment {} of {} sat is spent, and not in this ledger: credit project {} by hand",
+          payment.txid(),
+          payment.satoshis(),
+          id);
+      return;
+    }
+    if (projects.byId(id).isEmpty()) {
+      projects.register(
+          new LedgerProject(
+              id,
+              id,
+              Namespaces.ofProject(id),
+              id,
+              JdbiArchive.network(payment.network()),
+              List.of(),
+              Contacts.NONE));
+      log.warn(
+          "Project {} is younger than the restored ledger, and was paid for: create a Project of that name with {} as its owner",
+          id,
+          payment.sender());
+    }
+    rows.recover(payment);
+    log.info("Recovered payment {} of {} sat from the bucket", payment.txid(), payment.satoshis());
+  }
+
+  private List<String> missing(Kind kind) throws IOException {
+    var archived = bucket.list(folder(kind)).keySet();
+    var known = rows.transactions(kind);
+    return archived.stream()
+        .filter(txid -> !known.contains(txid))
+        .map(txid -> folder(kind) + "/" + txid)
+        .toList();
+  }
+
+  private String folder(Kind kind) {
+    return folder + "/" + kind.name().toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,145 @@
+package network.mandala.bridge.wallet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import network.mandala.bridge.chain.Transaction;
+import network.mandala.bridge.chain.WalletKeys;
+import network.mandala.bridge.log.JdbiProjectLogs;
+import network.mandala.bridge.metric.MoneyMetrics;
+import network.mandala.bridge.payment.Payments;
+import network.mandala.bridge.payment.Verifiers;
+import network.mandala.bridge.session.SessionKeys;
+import network.mandala.bucket.Bucket;
+import network.mandala.bucket.SeaweedFs;
+import network.mandala.crds.project.Network;
+import network.mandala.ledger.Ledger;
+import network.mandala.ledger.money.Satoshis;
+import network.mandala.ledger.project.Contacts;
+import network.mandala.ledger.project.LedgerProject;
+import network.mandala.ledger.testing.MySqlServer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The second ledger is a backup from before the payment, and before its project. */
+class WalletArchiveIT {
+  @RegisterExtension static final MySqlServer MYSQL = MySqlServer.shared();
+  @RegisterExtension static final SeaweedFs S3 = new SeaweedFs();
+  private static final WalletKeys KEYS = new WalletKeys(PlayWallet.NODE, List.of());
+
+  private final Ledger lost = Ledger.open(MYSQL.another());
+  private final Ledger restored = Ledger.open(MYSQL.another());
+  private Bucket bucket;
+  private PlayWallet before;
+  private PlayWallet after;
+
+  @BeforeEach
+  void start() throws IOException {
+    lost.database().migrate();
+    restored.database().migrate();
+    bucket = SeaweedFs.open(S3.variables());
+    before = new PlayWallet(lost.database());
+    after = new PlayWallet(restored.database());
+  }
+
+  @AfterEach
+  void stop() {
+    before.close();
+    after.close();
+    bucket.close();
+    lost.close();
+    restored.close();
+  }
+
+  @Test
+  void aPaymentAfterTheBackupIsCreditedOnceAndCanBeSpent() throws IOException {
+    var deposit = before.deposit(9000);
+
+    recover(deposit);
+    recover(deposit);
+
+    assertThat(restored.accounts().balance("project").value()).isEqualTo(9000);
+    assertSwept(deposit);
+    assertThat(restored.audit(List.of()).run().findings()).isEmpty();
+  }
+
+  @Test
+  void changeFromAfterTheBackupCanBeSpent() throws IOException {
+    var deposit = before.deposit(9000);
+    lost.projects()
+        .register(
+            new LedgerProject(
+                "project",
+                "project",
+                "project",
+                "project",
+                Network.MAIN,
+                List.of(),
+                Contacts.NONE));
+    lost.journal().credit("project", Satoshis.of(9000), "paid", "paid", "tenant");
+    new Fundings(lost.database(), 500)
+        .request("project", Network.MAIN, PlayWallet.PAYER.publicKey());
+    before.keeper().runOnce();
+    before.keeper().follow();
+    var funding = before.spending(List.of(deposit)).getFirst();
+    after.arc.says(funding.id(), "MINED");
+
+    recover(deposit);
+    after.keeper().runOnce();
+    after.keeper().follow();
+
+    assertSwept(funding);
+    assertThat(after.spending(List.of(deposit))).allMatch(spend -> spend.id().equals(funding.id()));
+  }
+
+  @Test
+  void anInstallationWithAnotherKeyRecoversNothing() throws IOException {
+    before.deposit(9000);
+    new WalletArchive(bucket, KEYS, lost.database()).synchronize();
+
+    new WalletArchive(bucket, new WalletKeys(PlayWallet.PAYER, List.of()), restored.database())
+        .synchronize();
+
+    assertThat(restored.projects().open()).isEmpty();
+  }
+
+  private void recover(Transaction deposit) throws IOException {
+    new WalletArchive(bucket, KEYS, lost.database()).synchronize();
+    var archive = new WalletArchive(bucket, KEYS, restored.database());
+    archive.synchronize();
+    after.arc.says(deposit.id(), "MINED");
+    var clock = Clock.systemUTC();
+    var _ =
+        new Payments(
+                KEYS,
+                SessionKeys.parse("ab".repeat(32)),
+                Duration.ofMinutes(1),
+                new Verifiers(after.chain, after.chain),
+                restored.database(),
+                new JdbiProjectLogs(restored.database(), clock),
+                MoneyMetrics.unseen(),
+                clock,
+                new SecureRandom())
+            .due()
+            .getAsBoolean();
+    after.keeper().runOnce(archive::recoverSpends);
+    after.keeper().follow();
+  }
+
+  private void assertSwept(Transaction source) {
+    assertThat(after.spending(List.of(source)))
+        .singleElement()
+        .satisfies(
+            sweep -> {
+              assertThat(PlayWallet.evidence(sweep, List.of(source)).unchecked()).isZero();
+              assertThat(sweep.outputs().getFirst().script())
+                  .isEqualTo(PlayWallet.PROVIDER.script());
+            });
+  }
+}
