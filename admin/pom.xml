@@ -22,6 +22,10 @@
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
     </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-bucket</artifactId>
+    </dependency>
   </dependencies>
 
   <profiles>
@@ -49,6 +53,11 @@
         <dependency>
           <groupId>network.mandala</groupId>
           <artifactId>mandala-ledger</artifactId>
+          <type>test-jar</type>
+        </dependency>
+        <dependency>
+          <groupId>network.mandala</groupId>
+          <artifactId>mandala-bucket</artifactId>
           <type>test-jar</type>
         </dependency>
       </dependencies>

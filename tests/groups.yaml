@@ -40,15 +40,23 @@ groups:
 
   - name: workloads
     about: Databases, releases, scaling, secrets, domains and isolation on the cluster
-    minutes: 10
+    minutes: 7
     sources: [operator, activator, charts, crds]
     classes: ["tests.e2e.{Database,Releases,Scaling,Secrets,Delete,Domains,OneDomain,NetworkIsolation,Spore,PortForward}IT"]
     cluster: installed
     images: ["node:22-build", "nginx:1", "mongo:8", "redis:8", "pebble:2"]
 
+  - name: data
+    about: Removed data, and backups of databases under writes
+    minutes: 9
+    sources: [admin, lib/kubernetes, operator]
+    classes: ["tests.e2e.{RemovedData,VolumeBackup}IT"]
+    cluster: installed
+    images: ["node:22-build", "mongo:8", "redis:8"]
+
   - name: tenants
     about: Tenants with keys, charges, models, jobs and the market on the cluster
-    minutes: 10
+    minutes: 7
     sources: [bridge, billing, gateway, market, runner-image, cli, lib/ledger]
     classes: ["tests.e2e.{Bridge,BridgeOperations,CarsCli,RemoteCli,Exec,Charges,Money,AgentModels,Infer,Jobs,Programs,OpenNetwork}IT"]
     cluster: installed
@@ -56,21 +64,21 @@ groups:
 
   - name: disruption
     about: Killed processes, and rollouts under load
-    minutes: 8
+    minutes: 6
     sources: [operator, activator, charts]
     classes: ["tests.e2e.{Disturbed,ReleaseUnderLoad,SporeRollout}IT"]
     cluster: installed
 
   - name: frameworks
     about: MCP servers and agent frameworks with a real model
-    minutes: 8
+    minutes: 5
     sources: [tests/agents, cli/src/main/resources, gateway]
     script: tests/agents/test.sh mcp frameworks
     cluster: installed
 
   - name: openclaw
     about: OpenClaw with a real model and a browser
-    minutes: 10
+    minutes: 13
     sources: [tests/agents, cli/src/main/resources, gateway]
     prepare: [cluster/packages.sh chromium]
     classes: [tests.e2e.OpenClawIT]
@@ -86,7 +94,7 @@ groups:
 
   - name: restore
     about: The package, a backup, and its restore into an empty cluster
-    minutes: 12
+    minutes: 17
     sources: [admin, dev/package, charts, tests/release]
     script: tests/release/test-restore.sh
     cluster: replaced
@@ -133,7 +141,7 @@ groups:
 
   - name: models
     about: Published agent clients with a real model, and a GPU in software
-    minutes: 8
+    minutes: 4
     sources: [gateway, runner-image, lib/llama]
     prepare: [gateway/src/test/clients/model.sh granite, cluster/service-images.sh llama-gpu]
     classes: [gateway.AgentClientsIT, runner.ServedOnGpuIT]
@@ -147,8 +155,14 @@ groups:
   - name: commands
     about: The command line, the builder and the manual with their servers
     minutes: 6
-    sources: [cli, admin, builder, docs, lib/registry, lib/source, lib/model-files]
-    classes: ["{cli,admin,builder,registry,source,tests.docs}.*"]
+    sources: [cli, admin, builder, docs, lib/bucket, lib/registry, lib/source, lib/model-files]
+    classes: ["{cli,admin,bucket,builder,registry,source,tests.docs}.*"]
+
+  - name: fuzz
+    about: Every fuzz target, guided by coverage
+    minutes: 12
+    sources: [tests/fuzz]
+    script: tests/fuzz/test.sh
 
   - name: languages
     about: The local cluster's images of each language

@@ -646,6 +646,8 @@ bridge:
     main: {arcUrl: "", headersUrl: ""}
     # The same for testnet.
     test: {arcUrl: "", headersUrl: ""}
+    # Identity keys that may pay with testnet coins, which are free, or "*" for all.
+    testPayers: []
     # Secret with main-arc, main-headers, test-arc and test-headers; values may be empty.
     tokensSecret: ""
   wallet:
@@ -788,8 +790,10 @@ gateway:
     required: false
     # Maximum receipt age.
     life: 5m
-    # Service that must also confirm settlement.
+    # Service that confirms settlement. Without it, no receipt pays.
     verifyUrl: ""
+    # Accepts receipts without `verifyUrl`. Any caller can make one up.
+    acceptUnverified: false
     verifyTimeout: 5s
     verifyAttempts: 3
     # Router fee cap.
@@ -846,12 +850,24 @@ funding:
   # Additional plain text there.
   topUpText: ""
 
+data:
+  # How long removed volumes, databases and their backups can be restored.
+  keepRemoved: 7d
+
 backup:
   # Cron expression, such as "0 3 * * *". Empty: no scheduled backups.
   schedule: ""
   timeZone: Etc/UTC
-  # How many backups stay.
+  # How many complete backups stay.
   keep: 3
+  # Secret with a bucket's address and keys. The bucket gets every backup and every payment, encrypted.
+  s3Secret: ""
+  ledger:
+    # When only the ledger, keys and resources are saved, if `backup.schedule` is set.
+    schedule: "47 * * * *"
+    keep: 24
+    # Age of the last success at which MandalaLedgerBackupOverdue fires.
+    alertAfterHours: 3
   # Copies the files on tenants' volumes.
   volumes: true
   # A run is stopped after this time.
@@ -859,7 +875,7 @@ backup:
   # Age of the last success at which MandalaBackupOverdue fires.
   alertAfterHours: 30
   storage:
-    # Must hold `keep` + 2 full backups.
+    # Must hold `keep` + 1 full backups, and `keep` more while they are incomplete.
     size: 200Gi
     className: ""
     existingClaim: ""

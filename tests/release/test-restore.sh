@@ -1,9 +1,12 @@
 #!/usr/bin/env bash
-# Proves the package: it starts the local cluster, backs it up, installs into an empty one, and restores. It replaces the local cluster.
+# Proves the package: it starts the local cluster, backs it up to a bucket, installs into an empty one, and restores. It replaces the local cluster.
 # Usage: tests/release/test-restore.sh          prints one line per check; exit code 0 when all hold.
 set -euo pipefail
 # shellcheck source=/dev/null
 . "$(dirname "${BASH_SOURCE[0]}")/installation.sh"
+# shellcheck source=/dev/null
+. "$CHECKOUT/tests/release/bucket.sh"
+trap 'stop_bucket; rm -rf "$WORK"' EXIT
 
 is_signed() (cd "$DIST" && sha256sum --check SHA256SUMS && openssl dgst -sha256 -verify "$WORK/release.pub" -signature SHA256SUMS.sig SHA256SUMS)
 
@@ -62,10 +65,18 @@ check "its command line needs no JDK" env JAVA_HOME=/nonexistent cli/mandala age
 require "it starts the local cluster" mandala up --cluster local --no-demo
 require "it runs the sample agent and model" mandala up
 require "a tenant gets an agent with MySQL, a spore, a job and a key" create_tenant package/examples
+require "an S3 server starts" create_bucket
+check "the tenant's database is restored from a bucket" restores_a_database_from_the_bucket
 require "a backup is made while they run" back_up
 check "a damaged backup is refused" refuses_damage
 check "a restore into a used installation is refused" refuses "has or had projects" mandala backup restore backup
+require "the scheduled backups go to the bucket" back_up_to_the_bucket
+stop_bucket
+check "nothing in it is readable" test -z "$(grep -rlaE 'registryHost|mandala-project-kept' weed)"
+rm -rf backup damaged
 require "an empty cluster starts" start_empty_cluster
+require "the S3 server starts again" start_bucket
+require "the backup is fetched from the bucket alone" mandala backup fetch latest backup --s3 bucket.env
 check "a dry run passes" install --dry-run
 check "a network that ignores policies is refused" refuses_a_network_without_policies
 check "neither changed anything" nothing_is_installed
@@ -74,6 +85,7 @@ check "a restore is killed" kill_a_restore
 require "and finishes when it is run again" mandala backup restore backup
 check_tenant "after the restore"
 check "project ID, release, field managers, job receipt and keys are the same" has_the_same_identity
+check "the ledger is the later one" has_the_later_ledger
 check "nothing was built again" test -z "$(kubectl -n mandala-project-kept get jobs -o name)"
 check "the agent can be changed" can_be_changed
 check "it is upgraded with images from a registry" installs_again_from_a_registry

@@ -76,6 +76,12 @@ billing:
     annotations:
       summary: A balance alert has waited for an hour. Read billing's log.
 bridge:
+  - alert: MandalaPaymentsNotArchived
+    expr: max(mandala_bridge_archive_failing) > 0
+    for: 10m
+    labels: {severity: critical}
+    annotations:
+      summary: The bridge cannot use the bucket of backup.s3Secret, so a restore would lose new coins. Its log says why.
   - alert: MandalaBridgeWithoutLedger
     expr: sum(rate(mandala_bridge_refused_total{reason="ledger"}[5m])) > 0
     for: 5m
@@ -136,6 +142,24 @@ backup:
     labels: {severity: critical}
     annotations:
       summary: The last successful backup is too old. Read the log of the last Job of the CronJob mandala-backup.
+  - alert: MandalaBackupIncomplete
+    expr: >-
+      max by (cronjob) (kube_cronjob_status_last_schedule_time{namespace="mandala-system", cronjob=~"mandala-backup(-ledger)?"})
+      > (max by (cronjob) (kube_cronjob_status_last_successful_time{namespace="mandala-system"})
+      or max by (cronjob) (kube_cronjob_created{namespace="mandala-system"}))
+      and max by (cronjob) (kube_cronjob_status_active{namespace="mandala-system"}) == 0
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: The last run of this CronJob failed, or stored an incomplete backup. The log of its Job names what is missing.
+  - alert: MandalaLedgerBackupOverdue
+    expr: >-
+      time() - (max(kube_cronjob_status_last_successful_time{namespace="mandala-system", cronjob="mandala-backup-ledger"})
+      or max(kube_cronjob_created{namespace="mandala-system", cronjob="mandala-backup-ledger"})) > 3600 * 3
+    for: 5m
+    labels: {severity: critical}
+    annotations:
+      summary: The last backup of the ledger and keys is too old. Read the log of the last Job of the CronJob mandala-backup-ledger.
   - alert: MandalaBackupUnmonitored
     expr: absent(kube_cronjob_created{namespace="mandala-system", cronjob="mandala-backup"})
     for: 30m

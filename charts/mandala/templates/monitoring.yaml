@@ -40,6 +40,7 @@ spec:
   groups:
     {{- $hours := (include "mandala.backup.values" . | fromYaml).alertAfterHours | int }}
     {{- $alerts := .Files.Get "files/alerts.yaml" | replace "mandala-system" .Release.Namespace | replace "> 30 * 3600" (printf "> %d * 3600" $hours) }}
+    {{- $alerts = replace "> 3600 * 3" (printf "> 3600 * %d" (int (include "mandala.backup.values" . | fromYaml).ledger.alertAfterHours)) $alerts }}
     {{- range $component, $rules := fromYaml $alerts }}
     {{- if get $runs $component }}
     - name: mandala-{{ $component }}

@@ -1,15 +1,19 @@
 {{- if (.Values.backup).schedule }}
 {{- $backup := include "mandala.backup.values" . | fromYaml }}
 {{- $trust := include "mandala.trust.configMap" . }}
+{{- range $ledger := list false true }}
+{{- $series := ternary $backup.ledger $backup $ledger }}
+{{- with $ }}
+---
 apiVersion: batch/v1
 kind: CronJob
 metadata:
-  name: mandala-backup
+  name: mandala-backup{{ if $ledger }}-ledger{{ end }}
   labels:
     {{- include "mandala.labels" . | nindent 4 }}
     app.kubernetes.io/component: backup
 spec:
-  schedule: {{ $backup.schedule | quote }}
+  schedule: {{ $series.schedule | quote }}
   timeZone: {{ $backup.timeZone | quote }}
   # Jobs started by hand are kept apart by a lock on the volume.
   concurrencyPolicy: Forbid
@@ -23,7 +27,7 @@ spec:
       backoffLimit: 2
       podFailurePolicy:
         rules:
-          # A backup was stored without some volume. Another attempt would displace an older one.
+          # An incomplete backup was stored. Another attempt would displace an older one.
           - action: FailJob
             onExitCodes: {containerName: backup, operator: In, values: [3]}
       template:
@@ -34,6 +38,15 @@ spec:
           automountServiceAccountToken: true
           priorityClassName: {{ include "mandala.priorityClass" . }}
           {{- include "mandala.backup.pod" . | nindent 10 }}
+          # Most volumes attach to one node at a time.
+          affinity:
+            podAffinity:
+              preferredDuringSchedulingIgnoredDuringExecution:
+                - weight: 100
+                  podAffinityTerm:
+                    topologyKey: kubernetes.io/hostname
+                    labelSelector:
+                      matchLabels: {{- include "mandala.selector" (list . "backup") | nindent 24 }}
           containers:
             - name: backup
               image: {{ include "mandala.image" (list . "backup") }}
@@ -41,7 +54,13 @@ spec:
               args:
                 - /backups
                 - --namespace={{ .Release.Namespace }}
-                - --keep={{ int $backup.keep }}
+                - --keep={{ int $series.keep }}
+                {{- if $ledger }}
+                - --ledger
+                {{- end }}
+                {{- if $backup.s3Secret }}
+                - --bucket=/etc/mandala-bucket
+                {{- end }}
                 {{- if not $backup.volumes }}
                 - --no-volumes
                 {{- end }}
@@ -56,16 +75,30 @@ spec:
                 {{- if $trust }}
                 - {name: trust, mountPath: /etc/mandala-trust, readOnly: true}
                 {{- end }}
+                {{- if $backup.s3Secret }}
+                - {name: bucket, mountPath: /etc/mandala-bucket, readOnly: true}
+                {{- end }}
                 - {name: tmp, mountPath: /tmp}
           volumes:
             - name: backups
+              {{- if and $ledger $backup.s3Secret }}
+              # So that it depends on no volume or node.
+              emptyDir: {}
+              {{- else }}
               persistentVolumeClaim: {claimName: {{ $backup.storage.existingClaim | default "mandala-backup" | quote }}}
+              {{- end }}
+            {{- with $backup.s3Secret }}
+            - name: bucket
+              secret: {secretName: {{ quote . }}, defaultMode: 0440, optional: true}
+            {{- end }}
             {{- if $trust }}
             - name: trust
               configMap: {name: {{ $trust }}}
             {{- end }}
             - name: tmp
               emptyDir: {sizeLimit: 64Mi}
+{{- end }}
+{{- end }}
 {{- if .Values.networkPolicy.enabled }}
 ---
 # Nothing connects to a backup. Egress is open, because many networks cannot select the API server.

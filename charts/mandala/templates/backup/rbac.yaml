@@ -27,13 +27,10 @@ rules:
     resources: [roles, rolebindings]
     verbs: [list]
   {{- if $backup.volumes }}
-  # Which user owns a volume's files.
-  - apiGroups: [apps]
-    resources: [deployments]
-    verbs: [list]
-  - apiGroups: [batch]
-    resources: [cronjobs]
-    verbs: [list]
+  # Whether a volume's node is ready.
+  - apiGroups: [""]
+    resources: [nodes]
+    verbs: [get]
   # The pods that copy volumes. The admission policy below allows no others.
   - apiGroups: [""]
     resources: [pods]

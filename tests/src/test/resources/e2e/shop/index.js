@@ -1,4 +1,5 @@
 // Writes a word into each of its databases and reads it again, when it is asked to; tells which of them it has.
+const fs = require('node:fs');
 const http = require('node:http');
 const mysql = require('mysql2/promise');
 const { MongoClient } = require('mongodb');
@@ -38,9 +39,46 @@ const open = {
   },
 };
 
+// Numbers rows at 100 a second, between /orders/start and /orders/stop. /orders/stored/N counts those up to N, and all.
+let acknowledged = 0, ordering = false;
+const orders = {
+  async start() {
+    const connection = await mysql.createConnection(process.env.MYSQL_URL);
+    await connection.query('CREATE TABLE orders (id INT PRIMARY KEY, filler BLOB)');
+    await connection.query('CREATE VIEW ids AS SELECT id FROM orders');
+    const began = Date.now();
+    ordering = true;
+    (async () => {
+      while (ordering) {
+        await connection.query('INSERT INTO orders VALUES (?, RANDOM_BYTES(1000))', [acknowledged + 1]);
+        acknowledged++;
+        await new Promise((resolve) => setTimeout(resolve, Math.max(0, began + acknowledged * 10 - Date.now())));
+      }
+      await connection.end();
+    })();
+  },
+  stop: () => (ordering = false),
+  acknowledged: () => acknowledged,
+  async stored(last) {
+    const connection = await mysql.createConnection(process.env.MYSQL_URL);
+    const [[counts]] = await connection.query('SELECT SUM(id <= ?) early, COUNT(*) total FROM ids', [Number(last)]);
+    await connection.end();
+    return `${counts.early} of ${counts.total}`;
+  },
+};
+
 const server = http.createServer(async (request, response) => {
   const [, kind, action, word] = request.url.split('/');
   try {
+    if (kind === 'orders') {
+      response.end(String(await orders[action](word)));
+      return;
+    }
+    if (kind === 'note') {
+      if (action === 'write') fs.writeFileSync('/data/note', word, { mode: 0o600 });
+      response.end(fs.readFileSync('/data/note'));
+      return;
+    }
     if (!open[kind]) {
       response.end(Object.keys(open).filter((name) => process.env[`${name.toUpperCase()}_URL`]).join(' '));
       return;

@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.Optional;
 import network.mandala.cli.console.Failure;
 
@@ -15,11 +14,6 @@ import network.mandala.cli.console.Failure;
  */
 record BackupClaim(KubernetesClient client, String namespace, String name, PodSpec template) {
   private static final String VOLUME = "backups";
-
-  @FunctionalInterface
-  interface Reader {
-    void read(StoredBackups backups) throws IOException, InterruptedException;
-  }
 
   /**
    * @param named empty for the schedule's claim, or the one that the chart has kept
@@ -45,16 +39,17 @@ record BackupClaim(KubernetesClient client, String namespace, String name, PodSp
         scheduled.orElseGet(() -> Installation.operatorPod(client, namespace)));
   }
 
-  void read(Reader reader) throws IOException, InterruptedException {
+  void read(BackupSource.Reader reader) throws IOException, InterruptedException {
     try (var pod = HelperPod.start(client, readerPod())) {
       reader.read(
-          new StoredBackups(
-              (script, out) ->
-                  pod.run(
-                      "cd %s || exit\n%s".formatted(VolumePod.MOUNT, script),
-                      InputStream.nullInputStream(),
-                      out,
-                      0)));
+          series ->
+              new StoredBackups(
+                  (script, out) ->
+                      pod.run(
+                          "cd %s || exit\n[ -d %s ] || exit 0\ncd %2$s || exit\n%s"
+                              .formatted(VolumePod.MOUNT, series.folderOnVolume(), script),
+                          out,
+                          0)));
     }
   }
 

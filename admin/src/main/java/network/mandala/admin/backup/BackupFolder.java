@@ -36,6 +36,16 @@ record BackupFolder(Path root) {
     return new BackupFolder(root);
   }
 
+  /** Where a later backup of only the ledger, keys and resources is, if this one came with one. */
+  Path laterLedger() {
+    return root.resolve("later");
+  }
+
+  /** The folder whose ledger and keys are restored. */
+  BackupFolder newest() {
+    return Files.isDirectory(laterLedger()) ? new BackupFolder(laterLedger()) : this;
+  }
+
   Path registry() {
     return root.resolve("registry");
   }
@@ -82,6 +92,9 @@ record BackupFolder(Path root) {
       }
     }
     ImageLayout.load(registry()).verify();
+    if (!newest().equals(this)) {
+      newest().verify();
+    }
     return manifest;
   }
 

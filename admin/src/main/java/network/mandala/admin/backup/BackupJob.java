@@ -2,10 +2,13 @@ package network.mandala.admin.backup;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import javax.net.ssl.SSLContext;
 import network.mandala.admin.backup.BackupWriter.Scope;
+import network.mandala.bucket.Bucket;
+import network.mandala.bucket.BucketSettings;
 import network.mandala.cli.connection.NamespaceOption;
 import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.FailureReport;
@@ -27,7 +30,7 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true)
 public final class BackupJob implements Runnable, IExitCodeGenerator {
   /** The CronJob does not retry after this, since each attempt would displace an older backup. */
-  private static final int LACKS_VOLUMES = 3;
+  private static final int INCOMPLETE = 3;
 
   @Mixin private OutputOption output;
   @Mixin private NamespaceOption namespace;
@@ -43,6 +46,14 @@ public final class BackupJob implements Runnable, IExitCodeGenerator {
 
   @Option(names = "--trust-bundle", description = "PEM roots for the registry's certificate.")
   private Path trustBundle;
+
+  @Option(names = "--ledger", description = "Save only the ledger, keys and resources.")
+  private boolean ledger;
+
+  @Option(
+      names = "--bucket",
+      description = "A mounted Secret with the settings of a bucket that gets a copy.")
+  private Path bucketFolder;
 
   private int exitCode;
 
@@ -66,7 +77,7 @@ public final class BackupJob implements Runnable, IExitCodeGenerator {
           if (trustBundle != null) {
             SSLContext.setDefault(Trust.in(trustBundle));
           }
-          try (var store = BackupStore.lock(path);
+          try (var store = BackupStore.lock(Files.createDirectories(root()));
               var client = KubernetesClients.create()) {
             backUp(client, store);
           }
@@ -85,17 +96,44 @@ public final class BackupJob implements Runnable, IExitCodeGenerator {
     }
     var console = output.console();
     var source = Installation.find(client, namespace.name(), Route.SERVICE);
-    var writer =
-        new BackupWriter(source, withoutVolumes ? Scope.WITHOUT_VOLUMES : Scope.ALL, console);
-    var uid = client.namespaces().withName(namespace.name()).require().getMetadata().getUid();
+    var writer = new BackupWriter(source, scope(), console);
+
     var now = Instant.now();
-    var name = BackupStore.name(now, uid);
+    var name = BackupStore.name(now, source.uid());
     var manifest = store.add(name, folder -> writer.write(folder, now));
     store.prune(name, keep).forEach(old -> console.progress("deleted " + old));
-    console.answer(() -> "saved and verified %s: %s".formatted(name, manifest.summary()), manifest);
-    if (manifest.lacksVolumes()) {
-      console.progress("the backup can be restored, but lacks the volumes named above");
-      exitCode = LACKS_VOLUMES;
+    if (bucketFolder != null) {
+      try (var bucket = new Bucket(BucketSettings.load(bucketFolder))) {
+        var backups = new BucketBackups(bucket, series());
+        backups.add(name, new BackupFolder(root().resolve(name)));
+        backups
+            .prune(name, keep)
+            .forEach(old -> console.progress("deleted from the bucket: " + old));
+      } catch (IOException e) {
+        console.progress("the bucket is not up to date: " + Failure.words(e));
+        exitCode = INCOMPLETE;
+        return;
+      }
     }
+    console.answer(
+        () ->
+            "%s %s: %s".formatted(manifest.verdict("saved and verified"), name, manifest.summary()),
+        manifest);
+    exitCode = manifest.isIncomplete() ? INCOMPLETE : 0;
+  }
+
+  private Series series() {
+    return ledger ? Series.LEDGER : Series.FULL;
+  }
+
+  private Path root() {
+    return path.resolve(series().folderOnVolume()).normalize();
+  }
+
+  private Scope scope() {
+    if (ledger) {
+      return Scope.LEDGER;
+    }
+    return withoutVolumes ? Scope.WITHOUT_VOLUMES : Scope.ALL;
   }
 }

@@ -1,7 +1,10 @@
 package network.mandala.admin.backup;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import network.mandala.cli.console.Failure;
 
 /**
  * What a backup holds.
@@ -11,6 +14,7 @@ import java.util.Map;
  * @param ledgerSchema 0 if the installation has no ledger
  * @param resources how many there are of each kind
  * @param checksums the digest of every file outside the registry's folder, by path
+ * @param problems what is missing besides volumes
  */
 record BackupManifest(
     int format,
@@ -21,26 +25,53 @@ record BackupManifest(
     Map<String, Integer> resources,
     int images,
     List<Volume> volumes,
-    Map<String, String> checksums) {
-  static final int FORMAT = 1;
+    Map<String, String> checksums,
+    List<String> problems) {
+
+  /** 2 has databases as dumps. */
+  static final int FORMAT = 2;
+
+  BackupManifest {
+    problems = problems == null ? List.of() : List.copyOf(problems);
+  }
 
   /**
    * A tenant's volume.
    *
    * @param user who owns its files
    * @param problem why the copy is missing or may be inconsistent; empty if it is neither
+   * @param dump whether the copy is a database's dump instead of the volume's files
    */
-  record Volume(String namespace, String claim, long user, boolean copied, String problem) {
+  record Volume(
+      String namespace, String claim, long user, boolean copied, String problem, boolean dump) {
     static final String LEFT_OUT = "was left out by --no-volumes";
 
+    Volume(String namespace, String claim, long user, boolean copied, String problem) {
+      this(namespace, claim, user, copied, problem, false);
+    }
+
     String path() {
-      return "volumes/%s/%s.tar.gz".formatted(namespace, claim);
+      return "volumes/%s/%s.%s.gz".formatted(namespace, claim, dump ? "dump" : "tar");
     }
   }
 
-  /** Whether a volume was wanted and could not be copied. */
-  boolean lacksVolumes() {
-    return volumes.stream().anyMatch(v -> !v.copied() && !v.problem().equals(Volume.LEFT_OUT));
+  /** Whether something that was wanted is missing or doubtful. */
+  @JsonIgnore
+  boolean isIncomplete() {
+    return !problems.isEmpty()
+        || volumes.stream()
+            .anyMatch(v -> !v.problem().isEmpty() && !v.problem().equals(Volume.LEFT_OUT));
+  }
+
+  /** The first words of a command's answer. */
+  String verdict(String ifComplete) {
+    return isIncomplete() ? "INCOMPLETE:" : ifComplete;
+  }
+
+  void requireComplete() {
+    if (isIncomplete()) {
+      throw new Failure("the backup is incomplete: all but what is named above can be restored");
+    }
   }
 
   String summary() {
@@ -55,9 +86,11 @@ record BackupManifest(
   }
 
   List<String> warnings() {
-    return volumes.stream()
-        .filter(volume -> !volume.problem().isEmpty())
-        .map(v -> "volume %s/%s %s".formatted(v.namespace(), v.claim(), v.problem()))
+    return Stream.concat(
+            problems.stream(),
+            volumes.stream()
+                .filter(volume -> !volume.problem().isEmpty())
+                .map(v -> "volume %s/%s %s".formatted(v.namespace(), v.claim(), v.problem())))
         .toList();
   }
 }

@@ -20,14 +20,24 @@ record BackupSchedule(KubernetesClient client, String namespace) {
   static final String NAME = "mandala-backup";
 
   Optional<CronJob> find() {
+    return find(Series.FULL);
+  }
+
+  Optional<CronJob> find(Series series) {
     return Optional.ofNullable(
-        client.batch().v1().cronjobs().inNamespace(namespace).withName(NAME).get());
+        client
+            .batch()
+            .v1()
+            .cronjobs()
+            .inNamespace(namespace)
+            .withName(series == Series.FULL ? NAME : NAME + "-ledger")
+            .get());
   }
 
   /** The CronJob owns the Job, so it records the success and deletes the Job in time. */
-  Job start() {
+  Job start(Series series) {
     var cronJob =
-        find()
+        find(series)
             .orElseThrow(
                 () ->
                     new Failure(

@@ -12,10 +12,8 @@ import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import network.mandala.cli.console.Failure;
 import network.mandala.registry.artifact.Folders;
 
@@ -83,27 +81,18 @@ final class BackupStore implements AutoCloseable {
     }
   }
 
-  /**
-   * Deletes old backups and returns their names. Those of other installations stay: a new, empty
-   * one must not displace what is to be restored into it.
-   *
-   * @param added counts as the newest, whatever the clock did
-   */
+  /** Deletes old backups and returns their names. */
   List<String> prune(String added, int keep) throws IOException {
-    var installation = added.substring(added.lastIndexOf('-'));
+
     List<String> expired;
     try (var folders = Files.list(root)) {
-      var others =
-          folders
-              .map(folder -> folder.getFileName().toString())
-              .filter(NAME.asMatchPredicate())
-              .filter(name -> name.endsWith(installation) && !name.equals(added))
-              .sorted(Comparator.reverseOrder());
       expired =
           Retention.expired(
-              Stream.concat(Stream.of(added), others)
-                  .map(name -> new Retention.Candidate(name, isWhole(name)))
-                  .toList(),
+              added,
+              folders
+                  .map(folder -> folder.getFileName().toString())
+                  .filter(NAME.asMatchPredicate()),
+              this::isWhole,
               keep);
     }
     for (var name : expired) {
@@ -120,7 +109,7 @@ final class BackupStore implements AutoCloseable {
 
   private boolean isWhole(String name) {
     try {
-      return !new BackupFolder(root.resolve(name)).readManifest().lacksVolumes();
+      return !new BackupFolder(root.resolve(name)).readManifest().isIncomplete();
     } catch (IOException | Failure _) {
       return false;
     }

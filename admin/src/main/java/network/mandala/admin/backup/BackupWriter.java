@@ -1,6 +1,7 @@
 package network.mandala.admin.backup;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -8,14 +9,20 @@ import java.util.ArrayList;
 import java.util.List;
 import network.mandala.admin.backup.BackupManifest.Volume;
 import network.mandala.cli.console.Console;
+import network.mandala.cli.console.Failure;
 import network.mandala.http.Json;
 import network.mandala.ledger.backup.JdbiBackup;
+import network.mandala.registry.RegistryFault;
+import network.mandala.registry.artifact.Folders;
+import network.mandala.registry.layout.ImageLayout;
 
 /** Copies a running installation into a folder. */
 record BackupWriter(Installation source, Scope scope, Console console) {
   enum Scope {
     ALL,
-    WITHOUT_VOLUMES
+    WITHOUT_VOLUMES,
+    /** With keys and resources. */
+    LEDGER
   }
 
   /** Resources come first, so that the ledger and the registry have all that they refer to. */
@@ -28,12 +35,10 @@ record BackupWriter(Installation source, Scope scope, Console console) {
     }
     saveSettings(folder);
     int ledgerSchema = source.hasLedger() ? saveLedger(folder) : 0;
-    console.progress("saving the registry");
-    int images =
-        source
-            .registry(console)
-            .save(folder.registry(), resources.projects(), resources.pinnedImages());
-    var volumes = saveVolumes(folder, resources.claims());
+    var problems = new ArrayList<String>();
+    int images = saveRegistry(folder, resources, problems);
+    var volumes =
+        scope == Scope.LEDGER ? List.<Volume>of() : saveVolumes(folder, resources.claims());
     var manifest =
         new BackupManifest(
             BackupManifest.FORMAT,
@@ -44,10 +49,29 @@ record BackupWriter(Installation source, Scope scope, Console console) {
             resources.counts(),
             images,
             volumes,
-            folder.checksums());
+            folder.checksums(),
+            problems);
     folder.complete(manifest);
     manifest.warnings().forEach(warning -> console.progress("Warning: " + warning));
     return manifest;
+  }
+
+  /** A registry that is down or too large must not cost the rest. */
+  private int saveRegistry(BackupFolder folder, ResourceExport resources, List<String> problems)
+      throws IOException {
+    if (scope != Scope.LEDGER) {
+      console.progress("saving the registry");
+      try {
+        return source
+            .registry()
+            .save(folder.registry(), resources.projects(), resources.pinnedImages(), problems);
+      } catch (IOException | UncheckedIOException | RegistryFault e) {
+        problems.add("the registry was not copied: " + Failure.words(e));
+        Folders.delete(folder.registry());
+      }
+    }
+    ImageLayout.create(folder.registry()).save();
+    return 0;
   }
 
   private void saveSettings(BackupFolder folder) throws IOException {

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import network.mandala.admin.backup.BackupWriter.Scope;
-import network.mandala.cli.console.Failure;
+import network.mandala.bucket.Bucket;
 import network.mandala.cli.console.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,6 +30,8 @@ final class CreateCommand implements Runnable {
       description = "Leave out the files on tenants' volumes. A restore then creates them empty.")
   private boolean withoutVolumes;
 
+  @Mixin private BucketOption bucket;
+
   @Override
   public void run() {
     installation.use("the backup in " + path + " is incomplete", this::create);
@@ -37,12 +39,19 @@ final class CreateCommand implements Runnable {
 
   private void create(Installation source) throws IOException, InterruptedException {
     var console = output.console();
+    var settings = bucket.settings();
+    var now = Instant.now();
     var manifest =
         new BackupWriter(source, withoutVolumes ? Scope.WITHOUT_VOLUMES : Scope.ALL, console)
-            .write(BackupFolder.create(path), Instant.now());
-    console.answer(() -> "saved " + manifest.summary(), manifest);
-    if (manifest.lacksVolumes()) {
-      throw new Failure("the backup can be restored, but lacks the volumes named above");
+            .write(BackupFolder.create(path), now);
+    if (settings.isPresent()) {
+      try (var opened = new Bucket(settings.get())) {
+        var name = BackupStore.name(now, source.uid());
+        console.progress("uploading " + name);
+        new BucketBackups(opened, Series.FULL).add(name, new BackupFolder(path));
+      }
     }
+    console.answer(() -> manifest.verdict("saved") + " " + manifest.summary(), manifest);
+    manifest.requireComplete();
   }
 }

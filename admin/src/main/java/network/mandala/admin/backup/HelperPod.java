@@ -3,6 +3,7 @@ package network.mandala.admin.backup;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -11,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import network.mandala.cli.console.Failure;
 import network.mandala.kubernetes.exec.ExecEvent;
 import network.mandala.kubernetes.exec.ExecSession;
@@ -37,7 +39,16 @@ record HelperPod(KubernetesClient client, Pod pod) implements AutoCloseable {
 
   private void awaitRunning() {
     try {
-      client.resource(pod).waitUntilReady(START_MINUTES, TimeUnit.MINUTES);
+      var seen =
+          client
+              .resource(pod)
+              .waitUntilCondition(
+                  now -> now != null && (Readiness.isPodReady(now) || isStranded(now)),
+                  START_MINUTES,
+                  TimeUnit.MINUTES);
+      if (isStranded(seen)) {
+        throw new Failure("the node with its volume is unreachable");
+      }
     } catch (KubernetesClientTimeoutException e) {
       throw new Failure(
           "pod %s did not start: see kubectl -n %s get events"
@@ -46,12 +57,32 @@ record HelperPod(KubernetesClient client, Pod pod) implements AutoCloseable {
     }
   }
 
+  private static boolean isStranded(Pod pod) {
+    return pod.getStatus().getConditions().stream()
+        .filter(condition -> "Unschedulable".equals(condition.getReason()))
+        .map(condition -> String.valueOf(condition.getMessage()))
+        .anyMatch(
+            why -> why.contains("node.kubernetes.io/unreachable") && why.contains("node affinity"));
+  }
+
+  /**
+   * Sends nothing: a write to a command that has ended resets the connection, and loses its output.
+   */
+  int run(String script, OutputStream out, int tolerated) throws IOException, InterruptedException {
+    return execute("exec </dev/null\n" + script, _ -> {}, out, tolerated);
+  }
+
+  /** For a script that reads its input to the end. */
+  void run(String script, InputStream in) throws IOException, InterruptedException {
+    execute(script, session -> feed(in, session), OutputStream.nullOutputStream(), 0);
+  }
+
   /** Returns the exit code, which is 0 or {@code tolerated}. Any other is a failure. */
-  int run(String script, InputStream in, OutputStream out, int tolerated)
+  private int execute(String script, Consumer<ExecSession> sender, OutputStream out, int tolerated)
       throws IOException, InterruptedException {
     try (var session =
         PodSession.start(client, new PodCommand(pod, List.of("sh", "-c", script), false))) {
-      var input = Thread.ofVirtual().start(() -> feed(in, session));
+      var input = Thread.ofVirtual().start(() -> sender.accept(session));
       try {
         var errors = new StringBuilder();
         while (true) {

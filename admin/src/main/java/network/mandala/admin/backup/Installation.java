@@ -10,7 +10,6 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
-import network.mandala.cli.console.Console;
 import network.mandala.cli.image.InstallationRegistry;
 import network.mandala.cli.ledger.LedgerAccess;
 import network.mandala.http.Json;
@@ -36,12 +35,21 @@ record Installation(
         ledgerRoute);
   }
 
+  String uid() {
+    return client.namespaces().withName(namespace).require().getMetadata().getUid();
+  }
+
+  /** The operator that imports dumps is also the first to have this setting. */
+  boolean importsDumps() {
+    return InstallationRegistry.operatorConfiguration(client, namespace).has("data");
+  }
+
   IdentityKeys keys() {
     return new IdentityKeys(client, namespace);
   }
 
-  RegistryBackup registry(Console console) {
-    return new RegistryBackup(client, namespace, registryHost, console);
+  RegistryBackup registry() {
+    return new RegistryBackup(client, namespace, registryHost);
   }
 
   /** The operator's image is the one that nodes can pull while the operator is stopped. */

@@ -1,7 +1,7 @@
 package network.mandala.admin.backup;
 
 import java.util.List;
-import network.mandala.admin.backup.StoredBackups.Entry;
+import network.mandala.admin.backup.BackupSource.Entry;
 import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.Table;
 import picocli.CommandLine.Command;
@@ -11,18 +11,16 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "list",
     aliases = "ls",
-    description = "Lists the scheduled backups in the cluster, oldest first.",
+    description = "Lists the scheduled backups in the cluster or a bucket, oldest first.",
     mixinStandardHelpOptions = true)
 final class ListCommand implements Runnable {
   @Mixin private OutputOption output;
-  @Mixin private InstallationOption installation;
-  @Mixin private ClaimOption claim;
+  @Mixin private SourceOptions source;
 
   @Override
   public void run() {
-    installation.use(
-        "the backups cannot be listed",
-        found -> claim.in(found).read(backups -> show(backups.list())));
+    source.read(
+        "the backups cannot be listed", stored -> show(stored.apply(source.series()).list()));
   }
 
   private void show(List<Entry> backups) {
@@ -39,7 +37,7 @@ final class ListCommand implements Runnable {
           backup.name(),
           Math.ceilDiv(backup.sizeBytes(), 1 << 20) + " MiB",
           Integer.toString(backup.warnings().size()),
-          backup.content());
+          backup.content().isEmpty() ? String.join("; ", backup.warnings()) : backup.content());
     }
     return table.toString();
   }

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import network.mandala.cli.console.Console;
 import network.mandala.cli.image.InstallationRegistry;
 import network.mandala.registry.Progress;
 import network.mandala.registry.Reference;
@@ -23,12 +22,13 @@ import network.mandala.registry.layout.ImagePush;
  * Copies the registry's content through its API, so its storage may be of any kind. A grant lasts
  * an hour, so each project gets its own.
  */
-record RegistryBackup(KubernetesClient client, String namespace, String host, Console console) {
+record RegistryBackup(KubernetesClient client, String namespace, String host) {
   /** The owner of the images that all projects may pull. */
   private static final String SHARED = "mandala";
 
   /** Returns the number of images. */
-  int save(Path folder, Set<String> projects, Collection<Reference> pinned) throws IOException {
+  int save(Path folder, Set<String> projects, Collection<Reference> pinned, List<String> problems)
+      throws IOException {
     var layout = ImageLayout.create(folder);
     var pinnedByOwner = byOwner(pinned);
     for (var owned : byOwner(repositories()).entrySet()) {
@@ -39,12 +39,12 @@ record RegistryBackup(KubernetesClient client, String namespace, String host, Co
       try (var registry = open(owner)) {
         for (var repository : owned.getValue()) {
           for (var tag : registry.tags(repository.repository())) {
-            pull(layout, registry, repository.with(tag));
+            pull(layout, registry, repository.with(tag), problems);
           }
         }
         // A release still names an image whose tag has moved on.
         for (var image : pinnedByOwner.getOrDefault(owner, List.of())) {
-          pull(layout, registry, image);
+          pull(layout, registry, image, problems);
         }
       }
     }
@@ -81,7 +81,8 @@ record RegistryBackup(KubernetesClient client, String namespace, String host, Co
     }
   }
 
-  private void pull(ImageLayout layout, RegistryClient registry, Reference image)
+  private static void pull(
+      ImageLayout layout, RegistryClient registry, Reference image, List<String> problems)
       throws IOException {
     try {
       layout.pull(registry, image);
@@ -91,7 +92,7 @@ record RegistryBackup(KubernetesClient client, String namespace, String host, Co
         case NOT_FOUND -> {}
         // What one tenant has pushed must not prevent a backup.
         case CORRUPT, TOO_LARGE ->
-            console.progress("Warning: left out: " + fault.getMessage().replaceAll("\\p{Cc}", " "));
+            problems.add("left out: " + fault.getMessage().replaceAll("\\p{Cc}", " "));
         case UNAVAILABLE, DENIED, UNEXPECTED -> throw fault;
       }
     }

@@ -16,7 +16,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import network.mandala.crds.project.Project;
 import network.mandala.http.Json;
 
 /**
@@ -46,10 +48,33 @@ final class ResourceImport {
 
   /** Returns a line for each object that this cluster rejects. */
   List<String> readFrom(InputStream in) throws IOException, InterruptedException {
+    return read(in, _ -> true);
+  }
+
+  /**
+   * Projects that are younger than the full backup come back empty, with their admins and balances.
+   */
+  List<String> readNewProjectsFrom(InputStream in) throws IOException, InterruptedException {
+    var existing =
+        client.resources(Project.class).list().getItems().stream()
+            .map(project -> project.getMetadata().getName())
+            .collect(Collectors.toSet());
+    return read(
+        in,
+        saved ->
+            ResourceKind.of(saved) == ResourceKind.PROJECT
+                && !existing.contains(saved.at("/metadata/name").asText()));
+  }
+
+  private List<String> read(InputStream in, Predicate<JsonNode> wanted)
+      throws IOException, InterruptedException {
     var rejected = new ArrayList<String>();
     try (var objects = Json.PLAIN.readerFor(JsonNode.class).<JsonNode>readValues(in)) {
       while (objects.hasNextValue()) {
         var saved = objects.nextValue();
+        if (!wanted.test(saved)) {
+          continue;
+        }
         if (!hasOwners(saved)) {
           rejected.add(
               describe(saved) + " was not restored, because its owner or namespace was not");

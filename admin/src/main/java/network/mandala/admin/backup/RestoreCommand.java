@@ -63,7 +63,7 @@ final class RestoreCommand implements Runnable {
               .formatted(manifest.summary(), target.client().getMasterUrl()));
       // Before the operator stops, because it issues the registry's tokens.
       console.progress("restoring the registry");
-      target.registry(console).restore(folder.registry());
+      target.registry().restore(folder.registry());
       // Again, since that may have taken hours.
       requireFit(target, folder, manifest);
       state.begin(manifest);
@@ -90,7 +90,13 @@ final class RestoreCommand implements Runnable {
 
   private static void requireFit(Installation target, BackupFolder folder, BackupManifest manifest)
       throws IOException {
-    var obstacles = new ArrayList<>(RestoreTarget.observe(target).obstacles(manifest));
+    var obstacles =
+        new ArrayList<>(RestoreTarget.observe(target).obstacles(folder.newest().readManifest()));
+    if (manifest.volumes().stream().anyMatch(BackupManifest.Volume::dump)
+        && !target.importsDumps()) {
+      obstacles.add(
+          "the backup has database dumps, which this installation's release cannot import: upgrade it");
+    }
     obstacles.addAll(target.keys().obstacles(keys(folder)));
     if (!obstacles.isEmpty()) {
       throw new Failure("nothing was restored: " + String.join("; ", obstacles));
@@ -102,13 +108,20 @@ final class RestoreCommand implements Runnable {
       Installation target, BackupFolder folder, BackupManifest manifest, Console console)
       throws IOException, InterruptedException {
     target.keys().write(keys(folder));
-    if (manifest.ledgerSchema() > 0) {
-      restoreLedger(target, folder, manifest.ledgerSchema(), console);
+    var newest = folder.newest().readManifest();
+    if (newest.ledgerSchema() > 0) {
+      console.progress("the ledger is as of " + newest.createdAt());
+      restoreLedger(target, folder.newest(), newest.ledgerSchema(), console);
     }
     console.progress("restoring resources");
     List<String> rejected;
     try (var in = folder.readCompressed(BackupFolder.RESOURCES)) {
       rejected = new ResourceImport(target.client()).readFrom(in);
+    }
+    if (!folder.newest().equals(folder)) {
+      try (var in = folder.newest().readCompressed(BackupFolder.RESOURCES)) {
+        rejected.addAll(new ResourceImport(target.client()).readNewProjectsFrom(in));
+      }
     }
     var copier = target.volumes(folder);
     for (var volume : manifest.volumes()) {
@@ -153,6 +166,7 @@ final class RestoreCommand implements Runnable {
   }
 
   private static Map<String, String> keys(BackupFolder folder) throws IOException {
-    return Json.PLAIN.readValue(folder.file(BackupFolder.KEYS).toFile(), new TypeReference<>() {});
+    return Json.PLAIN.readValue(
+        folder.newest().file(BackupFolder.KEYS).toFile(), new TypeReference<>() {});
   }
 }

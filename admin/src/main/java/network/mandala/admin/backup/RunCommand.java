@@ -5,6 +5,7 @@ import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.TimeoutOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** Runs the scheduled backup out of turn. */
 @Command(
@@ -16,6 +17,9 @@ final class RunCommand implements Runnable {
   @Mixin private InstallationOption installation;
   @Mixin private TimeoutOption timeout = new TimeoutOption("6h");
 
+  @Option(names = "--ledger", description = "Save only the ledger, keys and resources.")
+  private boolean ledger;
+
   @Override
   public void run() {
     installation.use("the backup did not start", this::runJob);
@@ -24,7 +28,7 @@ final class RunCommand implements Runnable {
   private void runJob(Installation source) {
     var console = output.console();
     var schedule = new BackupSchedule(source.client(), source.namespace());
-    var job = schedule.start();
+    var job = schedule.start(ledger ? Series.LEDGER : Series.FULL);
     var name = job.getMetadata().getName();
     console.progress("started: kubectl -n %s logs -f job/%s".formatted(source.namespace(), name));
     schedule.await(job, timeout.duration());

@@ -15,12 +15,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import network.mandala.admin.backup.BackupSource.Entry;
 import network.mandala.cli.console.Failure;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /** Reads a {@link BackupStore} from afar, through a shell in its folder. */
-record StoredBackups(Shell shell) {
-  static final String LATEST = "latest";
+record StoredBackups(Shell shell) implements BackupSource {
 
   private static final int BUFFER_BYTES = 64 << 10;
 
@@ -40,13 +40,8 @@ record StoredBackups(Shell shell) {
     void run(String script, OutputStream out) throws IOException, InterruptedException;
   }
 
-  /**
-   * @param warnings what it lacks, or why it cannot be restored
-   */
-  record Entry(String name, long sizeBytes, String content, List<String> warnings) {}
-
-  /** Oldest first. */
-  List<Entry> list() throws IOException, InterruptedException {
+  @Override
+  public List<Entry> list() throws IOException, InterruptedException {
     var out = new ByteArrayOutputStream();
     shell.run(LIST, out);
     return out.toString(StandardCharsets.UTF_8)
@@ -58,18 +53,9 @@ record StoredBackups(Shell shell) {
         .toList();
   }
 
-  /** The backup with this name, or {@link #LATEST}. */
-  Entry get(String wanted) throws IOException, InterruptedException {
-    return list().reversed().stream()
-        .filter(entry -> wanted.equals(LATEST) || wanted.equals(entry.name()))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new Failure("there is no backup %s: see 'mandala backup list'".formatted(wanted)));
-  }
-
-  /** Copies a backup and verifies the copy. */
-  BackupManifest fetch(Entry backup, BackupFolder folder) throws IOException, InterruptedException {
+  @Override
+  public BackupManifest fetch(Entry backup, BackupFolder folder)
+      throws IOException, InterruptedException {
     var pipe = Pipe.open();
     var packing =
         new FutureTask<Void>(

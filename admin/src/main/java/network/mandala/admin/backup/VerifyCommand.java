@@ -25,7 +25,8 @@ final class VerifyCommand implements Runnable {
       var manifest = new BackupFolder(path).verify();
       var console = output.console();
       manifest.warnings().forEach(warning -> console.progress("Warning: " + warning));
-      console.answer(() -> "intact: " + manifest.summary(), manifest);
+      console.answer(() -> manifest.verdict("intact:") + " " + manifest.summary(), manifest);
+      manifest.requireComplete();
     } catch (IOException e) {
       throw new Failure("the backup cannot be restored: " + Failure.words(e), e);
     }

@@ -1,22 +1,30 @@
 package network.mandala.admin.backup;
 
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.readiness.Readiness;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.function.LongFunction;
 import network.mandala.admin.backup.BackupManifest.Volume;
 import network.mandala.cli.console.Failure;
+import network.mandala.crds.agent.PodLabels;
+import network.mandala.kubernetes.FieldManager;
+import network.mandala.kubernetes.agent.AgentClaim;
 
 /**
- * Copies the files of tenants' volumes while their programs run. A copy during which no file
- * changed equals a snapshot, from which a database recovers as after a crash.
+ * Copies tenants' volumes while their programs run: running databases as dumps, all else as files.
+ * A copy during which no file changed equals a snapshot.
  *
  * @param image has a shell, GNU tar, find and gzip
  */
@@ -36,36 +44,142 @@ record VolumeBackup(KubernetesClient client, String image, BackupFolder folder) 
       """
           .formatted(VolumePod.MOUNT, CHANGED);
 
+  /** Prints who owns most files at the top. An image may name its user where the pod does not. */
+  private static final String OWNER =
+      "cd %s && find . -mindepth 1 -maxdepth 1 ! -name lost+found -printf '%%U\\n' | sort | uniq -c | sort -rn | head -1"
+          .formatted(VolumePod.MOUNT);
+
+  private static final Duration PAUSE = Duration.ofSeconds(3);
+
   private static final String UNPACK =
       "tar --extract --gzip --preserve-permissions --strip-components=1 --directory "
           + VolumePod.MOUNT;
 
   /** A volume that cannot be copied is reported, so that one tenant cannot prevent a backup. */
   Volume save(String namespace, String claim) throws IOException, InterruptedException {
-    var mounting = mountingPods(client, namespace, claim);
-    long user = user(namespace, claim, mounting);
-    var file = folder.file(new Volume(namespace, claim, user, true, "").path());
-    Files.createDirectories(file.getParent());
-    var node = nodeOf(mounting);
-    try (var pod =
-        start(VolumePod.desired(namespace, claim, image, user, node, VolumePod.Access.READ))) {
-      for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-        try (var out = Files.newOutputStream(file)) {
-          if (pod.run(PACK, InputStream.nullInputStream(), out, CHANGED) == 0) {
-            return new Volume(namespace, claim, user, true, "");
+    var files = new Volume(namespace, claim, DEFAULT_USER, true, "");
+    var dumped = new Volume(namespace, claim, DEFAULT_USER, true, "", true);
+    Files.createDirectories(folder.file(files.path()).getParent());
+    try {
+      var mounting = mountingPods(client, namespace, claim);
+      var node = nodeOf(mounting);
+      requireReady(node);
+      var database = mounting.stream().flatMap(pod -> DatabaseDump.of(pod).stream()).findFirst();
+      if (database.isEmpty()) {
+        return copyFiles(namespace, claim, node, "");
+      }
+      try {
+        dump(database.get(), dumped);
+        return dumped;
+      } catch (KubernetesClientException | Failure e) {
+        Files.deleteIfExists(folder.file(dumped.path()));
+        return copyFiles(namespace, claim, node, "; its dump failed: " + e.getMessage());
+      }
+    } catch (KubernetesClientException | Failure | IOException e) {
+      Files.deleteIfExists(folder.file(files.path()));
+      Files.deleteIfExists(folder.file(dumped.path()));
+      return new Volume(namespace, claim, DEFAULT_USER, false, "was not copied: " + e.getMessage());
+    }
+  }
+
+  /**
+   * A change of the schema breaks a dump, and a new pod may not be let through to the server yet.
+   */
+  private void dump(DatabaseDump database, Volume volume) throws IOException, InterruptedException {
+    try (var pod = start(database.pod(volume.namespace(), volume.claim()))) {
+      for (int attempt = 1; ; attempt++) {
+        try (var out = Files.newOutputStream(folder.file(volume.path()))) {
+          pod.run(database.script(), out, 0);
+          return;
+        } catch (Failure e) {
+          if (attempt == ATTEMPTS) {
+            throw e;
+          }
+          Thread.sleep(PAUSE);
+        }
+      }
+    }
+  }
+
+  private Volume copyFiles(String namespace, String claim, String node, String cause)
+      throws IOException, InterruptedException {
+    LongFunction<HelperPod> reader =
+        user ->
+            start(VolumePod.desired(namespace, claim, image, user, node, VolumePod.Access.READ));
+    try (var pod = reader.apply(DEFAULT_USER)) {
+      long owner = owner(pod);
+      if (owner != DEFAULT_USER) {
+        try (var own = reader.apply(owner)) {
+          return pack(own, new Volume(namespace, claim, owner, true, ""), cause);
+        } catch (KubernetesClientException e) {
+          // A restricted project admits no pod as root, but root's files may be readable.
+          if (owner != 0 || !String.valueOf(e.getMessage()).contains("PodSecurity")) {
+            throw e;
           }
         }
       }
-      return new Volume(
-          namespace,
-          claim,
-          user,
-          true,
-          "changed while it was copied, so its files may not fit together");
-    } catch (KubernetesClientException | Failure e) {
-      Files.deleteIfExists(file);
-      return new Volume(namespace, claim, user, false, "was not copied: " + e.getMessage());
+      return pack(pod, new Volume(namespace, claim, DEFAULT_USER, true, ""), cause);
     }
+  }
+
+  private Volume pack(HelperPod pod, Volume volume, String cause)
+      throws IOException, InterruptedException {
+    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+      try (var out = Files.newOutputStream(folder.file(volume.path()))) {
+        if (pod.run(PACK, out, CHANGED) == 0) {
+          return volume;
+        }
+      }
+    }
+    return new Volume(
+        volume.namespace(),
+        volume.claim(),
+        volume.user(),
+        true,
+        "changed while it was copied, so its files may not fit together" + cause);
+  }
+
+  private static long owner(HelperPod pod) throws IOException, InterruptedException {
+    var out = new ByteArrayOutputStream();
+    pod.run(OWNER, out, 0);
+    var owner = out.toString(StandardCharsets.UTF_8).strip().replaceFirst(".* ", "");
+    return owner.isEmpty() ? DEFAULT_USER : Long.parseLong(owner);
+  }
+
+  /** A pod on a dead node would be awaited for minutes. */
+  private void requireReady(String name) {
+    if (name != null
+        && Optional.ofNullable(client.nodes().withName(name).get())
+            .filter(Readiness::isNodeReady)
+            .isEmpty()) {
+      throw new Failure("its node " + name + " is not ready");
+    }
+  }
+
+  /** MongoDB's Jobs mount its data and its backups, so local volumes must be made on one node. */
+  private Pod withRelatedClaims(Pod pod, PersistentVolumeClaim claim) {
+    var labels = claim.getMetadata().getLabels();
+    if (!"mongo".equals(labels.get(PodLabels.DATABASE))) {
+      return pod;
+    }
+    var spec = pod.edit().editSpec();
+    var related =
+        client
+            .persistentVolumeClaims()
+            .inNamespace(claim.getMetadata().getNamespace())
+            .withLabels(
+                Map.of(PodLabels.DATABASE, "mongo", PodLabels.AGENT, labels.get(PodLabels.AGENT)))
+            .list()
+            .getItems();
+    for (var other : related) {
+      if (!other.getMetadata().getName().equals(claim.getMetadata().getName())) {
+        spec.addNewVolume()
+            .withName(other.getMetadata().getUid())
+            .withNewPersistentVolumeClaim(other.getMetadata().getName(), true)
+            .endVolume();
+      }
+    }
+    return spec.endSpec().build();
   }
 
   void restore(Volume volume) throws IOException, InterruptedException {
@@ -73,9 +187,15 @@ record VolumeBackup(KubernetesClient client, String image, BackupFolder folder) 
     var desired =
         VolumePod.desired(
             volume.namespace(), volume.claim(), image, volume.user(), null, VolumePod.Access.WRITE);
-    try (var pod = start(desired);
+    var claim =
+        client.persistentVolumeClaims().inNamespace(volume.namespace()).withName(volume.claim());
+    if (volume.dump()) {
+      FieldManager.CLI.merge(
+          claim, Map.of("metadata", Map.of("annotations", Map.of(AgentClaim.IMPORT, "true"))));
+    }
+    try (var pod = start(withRelatedClaims(desired, claim.require()));
         var in = Files.newInputStream(folder.file(volume.path()))) {
-      pod.run(UNPACK, in, OutputStream.nullOutputStream(), 0);
+      pod.run(volume.dump() ? DatabaseDump.PLACE : UNPACK, in);
     }
   }
 
@@ -93,15 +213,15 @@ record VolumeBackup(KubernetesClient client, String image, BackupFolder folder) 
   }
 
   /** Null if none has one. */
-  static String nodeOf(List<PodSpec> pods) {
+  static String nodeOf(List<Pod> pods) {
     return pods.stream()
-        .map(PodSpec::getNodeName)
+        .map(pod -> pod.getSpec().getNodeName())
         .filter(Objects::nonNull)
         .findFirst()
         .orElse(null);
   }
 
-  static List<PodSpec> mountingPods(KubernetesClient client, String namespace, String claim) {
+  static List<Pod> mountingPods(KubernetesClient client, String namespace, String claim) {
     return client
         .pods()
         .inNamespace(namespace)
@@ -109,25 +229,8 @@ record VolumeBackup(KubernetesClient client, String image, BackupFolder folder) 
         .list()
         .getItems()
         .stream()
-        .map(Pod::getSpec)
-        .filter(pod -> mounts(pod, claim))
+        .filter(pod -> mounts(pod.getSpec(), claim))
         .toList();
-  }
-
-  /** A sleeping or scheduled agent has no pod, but a template for one. */
-  private long user(String namespace, String claim, List<PodSpec> running) {
-    var deployments =
-        client.apps().deployments().inNamespace(namespace).list().getItems().stream()
-            .map(deployment -> deployment.getSpec().getTemplate().getSpec());
-    var schedules =
-        client.batch().v1().cronjobs().inNamespace(namespace).list().getItems().stream()
-            .map(cron -> cron.getSpec().getJobTemplate().getSpec().getTemplate().getSpec());
-    return Stream.concat(running.stream(), Stream.concat(deployments, schedules))
-        .filter(pod -> mounts(pod, claim) && pod.getSecurityContext() != null)
-        .map(pod -> pod.getSecurityContext().getRunAsUser())
-        .filter(user -> user != null && user != 0)
-        .findFirst()
-        .orElse(DEFAULT_USER);
   }
 
   private static boolean mounts(PodSpec pod, String claim) {

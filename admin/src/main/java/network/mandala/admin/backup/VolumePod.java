@@ -38,7 +38,7 @@ final class VolumePod {
         .withEnableServiceLinks(false)
         .withTerminationGracePeriodSeconds(0L)
         .withNewSecurityContext()
-        .withRunAsNonRoot(true)
+        .withRunAsNonRoot(user != 0)
         .withRunAsUser(user)
         .withRunAsGroup(user)
         .withFsGroup(access == Access.WRITE ? user : null)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,7 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import network.mandala.admin.backup.BackupManifest.Volume;
-import network.mandala.admin.backup.StoredBackups.Entry;
+import network.mandala.admin.backup.BackupSource.Entry;
+import network.mandala.cli.CommandRun;
 import network.mandala.cli.console.Failure;
 import network.mandala.registry.layout.ImageLayout;
 import org.junit.jupiter.api.AfterEach;
@@ -25,7 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 class BackupStoreTest {
   private static final Instant FIRST = Instant.parse("2026-03-01T03:00:00Z");
   private static final String UID = "0123abcd-0000";
-  private static final Volume COPIED = new Volume("n", "data", 1, true, "");
+  static final Volume CHANGED = new Volume("n", "data", 1, true, "changed while it was copied");
+  static final Volume COPIED = new Volume("n", "data", 1, true, "");
   private static final Volume FAILED = new Volume("n", "data", 1, false, "was not copied: quota");
   private static final Volume LEFT_OUT = new Volume("n", "data", 0, false, Volume.LEFT_OUT);
 
@@ -71,6 +74,32 @@ class BackupStoreTest {
   }
 
   @Test
+  void aDoubtfulCopyDisplacesNoGoodBackupAndFailsVerification() throws Exception {
+    for (int day = 1; day <= 5; day++) {
+      run(day, day <= 2 ? COPIED : CHANGED, 2);
+    }
+
+    assertThat(stored.list()).map(Entry::name).containsExactly(name(1), name(2), name(4), name(5));
+    assertThat(CommandRun.of("", "backup verify " + root.resolve(name(5))).failed())
+        .contains("is incomplete");
+  }
+
+  @Test
+  void aManifestOfFormatOneOpens() throws IOException {
+    var manifest =
+        new BackupFolder(root)
+            .parseManifest(
+                """
+ {"format": 1, "createdAt": "", "domain": "", "registryHost": "", "ledgerSchema": 22, "resources": {}, "images": 0, "checksums": {},
+  "volumes": [{"namespace": "n", "claim": "data", "user": 1, "copied": true, "problem": ""}]}
+ """
+                    .getBytes(StandardCharsets.UTF_8));
+
+    assertThat(manifest.volumes()).map(Volume::path).containsExactly("volumes/n/data.tar.gz");
+    assertThat(manifest.isIncomplete()).isFalse();
+  }
+
+  @Test
   void theNewBackupStaysWhenTheClockWentBack() throws Exception {
     run(9, COPIED, 1);
     run(1, COPIED, 1);
@@ -113,7 +142,7 @@ class BackupStoreTest {
 
     assertThat(ListCommand.table(stored.list()).lines().skip(1))
         .satisfiesExactly(
-            line -> assertThat(line).matches("20260302-030000-0123abcd +1 MiB +1 +-"),
+            line -> assertThat(line).matches("20260302-030000-0123abcd +1 MiB +1 .* is damaged.*"),
             line ->
                 assertThat(line).contains(name(2), "2 projects, 0 agents, 0 images, 0 volumes"));
   }
@@ -158,11 +187,11 @@ class BackupStoreTest {
     store.prune(name(day), keep);
   }
 
-  private static String name(int day) {
+  static String name(int day) {
     return BackupStore.name(FIRST.plus(Duration.ofDays(day)), UID);
   }
 
-  private static void write(BackupFolder folder, Volume volume) throws IOException {
+  static void write(BackupFolder folder, Volume volume) throws IOException {
     var largerThanAPipe = new byte[300_000];
     new Random().nextBytes(largerThanAPipe);
     Files.createDirectories(folder.file(volume.path()).getParent());
@@ -178,7 +207,8 @@ class BackupStoreTest {
             Map.of("Project", 2),
             0,
             List.of(volume),
-            folder.checksums()));
+            folder.checksums(),
+            null));
   }
 
   private void shell(String script, OutputStream out) throws IOException, InterruptedException {

@@ -27,7 +27,8 @@ class RestoreTest {
           Map.of(),
           0,
           List.of(),
-          Map.of());
+          Map.of(),
+          null);
 
   @ParameterizedTest
   @CsvSource({
@@ -50,7 +51,7 @@ class RestoreTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "{\"format\": 2, \"more\": 1} | use the release that wrote it",
+        "{\"format\": 3, \"more\": 1} | use the release that wrote it",
         "{} | backup.json is damaged",
         " | the backup did not finish"
       })

@@ -342,6 +342,38 @@ class ScheduledBackupIT {
   }
 
   @Test
+  @Order(Integer.MAX_VALUE - 1)
+  void aRegistryThatIsDownDoesNotCostTheLedger() throws Exception {
+    registry.close();
+
+    var job = CHART.runJob(volume, scratch);
+
+    assertThat(job.exitCode()).isEqualTo(3);
+    assertThat(job.output()).contains("INCOMPLETE", "the registry was not copied");
+    assertThat(onlyBackup().verify().ledgerSchema()).isPositive();
+  }
+
+  @Test
+  void settingsThatGiveHostingAwayStopAnUpgrade() {
+    Map.of(
+            "gateway.payment.required=true",
+            "gateway.payment.acceptUnverified",
+            "bridge.payments.test.arcUrl=https://arc.example.com",
+            "bridge.payments.testPayers")
+        .forEach(
+            (setting, remedy) ->
+                assertThatThrownBy(
+                        () ->
+                            CHART.helm(
+                                "upgrade",
+                                "mandala",
+                                "../charts/mandala",
+                                "--reuse-values",
+                                "--set=" + setting))
+                    .hasMessageContaining(remedy));
+  }
+
+  @Test
   @Order(Integer.MAX_VALUE)
   void theBackupsOutliveTheSchedule() throws Exception {
     CHART.helm(

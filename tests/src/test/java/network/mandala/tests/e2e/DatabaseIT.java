@@ -159,8 +159,9 @@ class DatabaseIT {
 
   @Test
   @Order(8)
-  void deletedItLeavesNoVolume() {
+  void deletedAndPurgedItLeavesNoVolume() {
     mandala("agent", "delete", "shop", "-p", PROJECT.name()).ok();
+    mandala("data", "purge", "shop", "-p", PROJECT.name(), "--yes").ok();
 
     TestCluster.await()
         .until(

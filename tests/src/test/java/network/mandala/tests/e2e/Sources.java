@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /** Folders of source for agents. */
 final class Sources {
@@ -18,6 +19,17 @@ final class Sources {
   /** A program that the tests bring along. */
   static Path test(String name) {
     return CommandLine.CHECKOUT.resolve("tests/src/test/resources/e2e").resolve(name);
+  }
+
+  /** The shop, with these members in its manifest. */
+  static Path shop(Path folder, String members) throws IOException {
+    for (var file : List.of("index.js", "package.json")) {
+      write(folder.resolve(file), Files.readString(test("shop").resolve(file)));
+    }
+    return write(
+        folder.resolve("agent-manifest.json"),
+        "{\"schema\": \"mandala-agent\", \"name\": \"shop\", %s}"
+            .formatted(members.replace('\'', '"')));
   }
 
   /**

@@ -1,0 +1,33 @@
+package network.mandala.admin.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import network.mandala.cli.ledger.LedgerAccess;
+
+/**
+ * One volume as {@code mandala backup} saves and restores it, without the rest of the installation.
+ */
+public final class SavedVolume {
+  private final VolumeBackup copier;
+  private final BackupManifest.Volume volume;
+
+  public SavedVolume(KubernetesClient client, String namespace, String claim, Path folder)
+      throws IOException, InterruptedException {
+    copier =
+        Installation.find(client, "mandala-system", LedgerAccess.Route.PORT_FORWARD)
+            .volumes(BackupFolder.create(folder));
+    volume = copier.save(namespace, claim);
+    assertThat(volume.problem()).isEmpty();
+  }
+
+  public boolean isDump() {
+    return volume.dump();
+  }
+
+  public void restore() throws IOException, InterruptedException {
+    copier.restore(volume);
+  }
+}

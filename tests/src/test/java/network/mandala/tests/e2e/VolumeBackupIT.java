@@ -1,0 +1,115 @@
+package network.mandala.tests.e2e;
+
+import static network.mandala.tests.e2e.CommandLine.mandala;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.client.readiness.Readiness;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import network.mandala.admin.backup.SavedVolume;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What an installation's backup takes from a running agent comes back. */
+class VolumeBackupIT {
+  @RegisterExtension static final TestProject PROJECT = new TestProject("dumps");
+  private static String url;
+  @TempDir private Path folder;
+
+  private record Backup(int rowsBefore, SavedVolume volume, int rowsAfter) {}
+
+  @BeforeAll
+  static void push(@TempDir Path source) throws IOException {
+    Sources.shop(
+        source,
+        "'agent': {'runAsUser': 1000}, 'storage': {'enabled': true, 'size': '1Gi'}, 'databases': {'mysql': true, 'mongo': true, 'redis': true}");
+    url = mandala("agent", "push", source.toString(), "-p", PROJECT.name()).ok();
+  }
+
+  @Test
+  void tenBackupsUnderWritesHaveEveryAcknowledgedRow() throws Exception {
+    Web.get(url + "orders/start");
+    TestCluster.await().until(() -> acknowledged() > 500);
+    var backups = new ArrayList<Backup>();
+    long began = System.nanoTime();
+    for (int i = 0; i < 10; i++) {
+      backups.add(new Backup(acknowledged(), save("shop-mysql"), acknowledged()));
+    }
+    System.out.printf(
+        "%d writes in %d ms%n",
+        acknowledged() - backups.getFirst().rowsBefore(), (System.nanoTime() - began) / 1_000_000);
+    Web.get(url + "orders/stop");
+
+    for (var backup : backups) {
+      restore("mysql", backup.volume());
+
+      var counts =
+          Web.awaitWords(url + "orders/stored/" + backup.rowsBefore(), " of ").split(" of ", 2);
+      assertThat(backup.rowsAfter()).isGreaterThan(backup.rowsBefore());
+      assertThat(Integer.parseInt(counts[0])).isEqualTo(backup.rowsBefore());
+      assertThat(Integer.parseInt(counts[1])).isLessThanOrEqualTo(backup.rowsAfter() + 1);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"mongo", "redis"})
+  void otherDatabasesComeBackFromTheirDumps(String engine) throws Exception {
+    Web.awaitWords(url + engine + "/write/saved", "saved");
+    var saved = save("shop-" + engine);
+    Web.awaitWords(url + engine + "/write/later", "later");
+
+    restore(engine, saved);
+
+    assertThat(Web.awaitWords(url + engine + "/read", "saved")).isEqualTo("saved");
+  }
+
+  @Test
+  void privateFilesComeBackWithTheirOwner() throws Exception {
+    Web.awaitWords(url + "note/write/saved", "saved");
+    var saved = save("shop-data");
+    Web.awaitWords(url + "note/write/later", "later");
+
+    saved.restore();
+
+    assertThat(Web.get(url + "note").body()).isEqualTo("saved");
+    assertThat(Web.get(url + "note/write/again").body()).isEqualTo("again");
+  }
+
+  private SavedVolume save(String claim) throws Exception {
+    return new SavedVolume(
+        TestCluster.client(), PROJECT.namespace(), claim, Files.createTempDirectory(folder, claim));
+  }
+
+  /** The import replaces all data files when the server starts. */
+  private static void restore(String engine, SavedVolume saved) throws Exception {
+    assertThat(saved.isDump()).isTrue();
+    saved.restore();
+    var pod =
+        TestCluster.client()
+            .pods()
+            .inNamespace(PROJECT.namespace())
+            .withName("shop-" + engine + "-0");
+    var old =
+        TestCluster.await()
+            .until(
+                pod::get, found -> found != null && !found.getSpec().getInitContainers().isEmpty());
+    pod.delete();
+    TestCluster.await()
+        .until(
+            pod::get,
+            found ->
+                found != null
+                    && !found.getMetadata().getUid().equals(old.getMetadata().getUid())
+                    && Readiness.isPodReady(found));
+  }
+
+  private static int acknowledged() {
+    return Integer.parseInt(Web.get(url + "orders/acknowledged").body());
+  }
+}
