@@ -63,6 +63,8 @@ final class StrictJson {
       return document;
     } catch (CharacterCodingException e) {
       problems.add("$", "is not UTF-8");
+    } catch (NumberFormatException e) {
+      problems.add("$", "has a number with too large an exponent");
     } catch (JsonProcessingException e) {
       var at = e.getLocation();
       problems.add(

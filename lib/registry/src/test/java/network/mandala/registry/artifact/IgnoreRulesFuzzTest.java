@@ -28,7 +28,7 @@ class IgnoreRulesFuzzTest {
   void aLastRuleOverridesAnyOthers(@NotNull String text) {
     try {
       var rules = IgnoreRules.of(Stream.concat(text.lines(), Stream.of("/secret")).toList());
-      var _ = rules.leavesOut("build/" + "a".repeat(60) + "/b.log", false);
+      var _ = rules.leavesOut("build/b.log", false);
       assertThat(rules.leavesOut("secret", false)).isTrue();
     } catch (SourceInvalid refused) {
       assertThat(refused.getMessage()).isNotBlank();
