@@ -1,7 +1,9 @@
 package network.mandala.registry.sbom;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -117,7 +119,7 @@ final class NodePackages {
     }
     try {
       return Json.PLAIN.readTree(Files.readAllBytes(file));
-    } catch (com.fasterxml.jackson.core.JsonProcessingException noJson) {
+    } catch (JsonProcessingException | CharConversionException noJson) {
       return MissingNode.getInstance();
     }
   }
