@@ -96,7 +96,7 @@ spec:
                 name=$(date -u +%Y%m%dT%H%M%SZ)
                 sync "$1" 2>/dev/null || sync
                 mv "$1" "$folder/$name"
-                copies | tail -n "+$((COPIES_KEPT + 1))" | while read -r old; do rm -f "$folder/$old"; done
+                copies | grep -vx "$name" | tail -n "+$COPIES_KEPT" | while read -r old; do rm -f "$folder/$old"; done
                 echo "made $name"
                 report "$name"
               }
@@ -276,7 +276,7 @@ spec:
             name=$(date -u +%Y%m%dT%H%M%SZ)
             sync "$1" 2>/dev/null || sync
             mv "$1" "$folder/$name"
-            copies | tail -n "+$((COPIES_KEPT + 1))" | while read -r old; do rm -f "$folder/$old"; done
+            copies | grep -vx "$name" | tail -n "+$COPIES_KEPT" | while read -r old; do rm -f "$folder/$old"; done
             echo "made $name"
             report "$name"
           }
@@ -452,7 +452,7 @@ spec:
             name=$(date -u +%Y%m%dT%H%M%SZ)
             sync "$1" 2>/dev/null || sync
             mv "$1" "$folder/$name"
-            copies | tail -n "+$((COPIES_KEPT + 1))" | while read -r old; do rm -f "$folder/$old"; done
+            copies | grep -vx "$name" | tail -n "+$COPIES_KEPT" | while read -r old; do rm -f "$folder/$old"; done
             echo "made $name"
             report "$name"
           }
