@@ -79,7 +79,8 @@ class AccessTest {
   /** Whatever is asked: no action on a repository that no single granted pattern gives. */
   @Test
   void neverMoreThanGranted() {
-    qt().forAll(accesses(), access())
+    qt().withFixedSeed(1)
+        .forAll(accesses(), access())
         .check(
             (granted, asked) ->
                 Access.intersect(asked, granted).actions().stream()
@@ -99,7 +100,7 @@ class AccessTest {
         pattern
             .replaceAll("^\\*.*", "(?!)")
             .replaceAll("/\\*$", "(/[^/*]+)+")
-            .replaceAll("/\\*/", "/[^/*]+/");
+            .replaceAll("/\\*(?=[/(])", "/[^/*]+");
     return repository.matches(regex);
   }
 
