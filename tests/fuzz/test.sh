@@ -15,6 +15,7 @@ SECONDS_EACH=${FUZZ_SECONDS:-10} LOGS=$CHECKOUT/target/test-logs/fuzz
 mkdir -p "$LOGS"
 
 java_targets() { # prints module, class and method
+  # shellcheck disable=SC2016 # an awk program
   git grep --untracked -l '@FuzzTest' -- '*.java' | xargs awk '
     /@FuzzTest/ { found = 1 }
     found && sub(/.*void /, "") { sub(/\(.*/, ""); split(FILENAME, path, "/src/test/java/|\\.java"); gsub("/", ".", path[2]); print path[1], path[2], $0; found = 0 }'
@@ -45,5 +46,5 @@ if targets=$(java_targets | grep -E -- "${1:-.}"); then
   while read -r module class method; do check "${class#network.mandala.} $method" fuzz_java "$module" "$class" "$method"; done <<<"$targets"
 fi
 while read -r name; do check "p2p $name" fuzz_go "$name"; done < <(grep -ohP '^func \KFuzz\w+' p2p/*_test.go | grep -E -- "${1:-.}")
-[ "$checks" -gt 0 ] || die "no fuzz target matches '$1'"
+[ "${checks:-0}" -gt 0 ] || die "no fuzz target matches '$1'"
 end_checks
