@@ -127,7 +127,8 @@ class SporesOnTheApiServerIT {
     assertThat(container.getCommand()).containsExactly("/app/billing", "-a", "$$(PORT)");
     assertThat(container.getEnv())
         .extracting(variable -> variable.getName() + "=" + variable.getValue())
-        .containsExactly("EMPTY=null", "GREETING=Hello", "PORT=8080");
+        .containsExactly(
+            "EMPTY=null", "GREETING=Hello", "PORT=8080", "NVIDIA_VISIBLE_DEVICES=void");
     assertThat(container.getResources().getLimits().get("memory")).hasToString("64Mi");
     assertThat(container.getSecurityContext().getReadOnlyRootFilesystem()).isTrue();
     assertNothingButTheStatusIsWrittenForAChangeThatChangesNoPod(digest);
