@@ -33,12 +33,14 @@ final class ResourceImport {
   private static final Duration TIMESTAMP_RESOLUTION = Duration.ofSeconds(1);
 
   private final KubernetesClient client;
+  private final Duration backupAge;
   private final Set<String> storageClasses;
   private final Map<String, String> newUids = new HashMap<>();
   private final Set<String> namespaces = new HashSet<>();
   private final Set<String> sporeNames = new HashSet<>();
 
-  ResourceImport(KubernetesClient client) {
+  ResourceImport(KubernetesClient client, Duration backupAge) {
+    this.backupAge = backupAge;
     this.client = client;
     storageClasses =
         client.storage().v1().storageClasses().list().getItems().stream()
@@ -109,7 +111,7 @@ final class ResourceImport {
       // It must stay younger than the Spore that owns the path.
       Thread.sleep(TIMESTAMP_RESOLUTION);
     }
-    var restored = RestoredObject.of(saved, newUids, storageClasses);
+    var restored = RestoredObject.of(saved, newUids, storageClasses, backupAge);
     var collection = kind.path(saved.at("/metadata/namespace").asText());
     var path =
         collection + "/" + URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");

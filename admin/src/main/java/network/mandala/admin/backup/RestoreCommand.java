@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -114,13 +115,14 @@ final class RestoreCommand implements Runnable {
       restoreLedger(target, folder.newest(), newest.ledgerSchema(), console);
     }
     console.progress("restoring resources");
+    var age = Duration.between(Instant.parse(manifest.createdAt()), Instant.now());
     List<String> rejected;
     try (var in = folder.readCompressed(BackupFolder.RESOURCES)) {
-      rejected = new ResourceImport(target.client()).readFrom(in);
+      rejected = new ResourceImport(target.client(), age).readFrom(in);
     }
     if (!folder.newest().equals(folder)) {
       try (var in = folder.newest().readCompressed(BackupFolder.RESOURCES)) {
-        rejected.addAll(new ResourceImport(target.client()).readNewProjectsFrom(in));
+        rejected.addAll(new ResourceImport(target.client(), age).readNewProjectsFrom(in));
       }
     }
     var copier = target.volumes(folder);

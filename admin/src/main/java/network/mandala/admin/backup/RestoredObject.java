@@ -4,11 +4,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.http.Json;
+import network.mandala.kubernetes.agent.AgentClaim;
 
 /**
  * A saved object as another cluster must get it, in three writes. Pure.
@@ -23,8 +28,10 @@ record RestoredObject(ObjectNode object, JsonNode status, JsonNode managedFields
   /**
    * @param newUids of the owners that are restored already, by their saved UIDs
    * @param storageClasses those of the new cluster; a claim for another gets the default class
+   * @param age of the backup; it does not count toward the time that removed volumes are kept
    */
-  static RestoredObject of(JsonNode saved, Map<String, String> newUids, Set<String> storageClasses)
+  static RestoredObject of(
+      JsonNode saved, Map<String, String> newUids, Set<String> storageClasses, Duration age)
       throws IOException {
     var text = Json.text(saved);
     // An owner's UID is also a key in managedFields.
@@ -42,6 +49,7 @@ record RestoredObject(ObjectNode object, JsonNode status, JsonNode managedFields
     object.remove("status");
     if (kind == ResourceKind.CLAIM) {
       unbind(object, storageClasses);
+      resumeRemoval(metadata, newUids, age);
     }
     if (kind == ResourceKind.AGENT
         && metadata.get("annotations") instanceof ObjectNode annotations
@@ -80,6 +88,21 @@ record RestoredObject(ObjectNode object, JsonNode status, JsonNode managedFields
       annotations
           .properties()
           .removeIf(a -> a.getKey().matches("(pv|volume|volume\\.beta)\\.kubernetes\\.io/.*"));
+    }
+  }
+
+  private static void resumeRemoval(
+      ObjectNode metadata, Map<String, String> newUids, Duration age) {
+    if (!(metadata.get("annotations") instanceof ObjectNode annotations)) {
+      return;
+    }
+    Optional.ofNullable(newUids.get(annotations.path(AgentClaim.RETURNS_TO).asText()))
+        .ifPresent(uid -> annotations.put(AgentClaim.RETURNS_TO, uid));
+    try {
+      var keptUntil = Instant.parse(annotations.path(AgentClaim.KEPT_UNTIL).asText());
+      annotations.put(AgentClaim.KEPT_UNTIL, keptUntil.plusSeconds(age.toSeconds()).toString());
+    } catch (DateTimeParseException _) {
+      // Without a valid date, it does not expire.
     }
   }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -109,8 +110,20 @@ class RestoreTest {
     assertThat(restored.status().isMissingNode()).isTrue();
   }
 
+  @Test
+  void aRemovedVolumeKeepsItsRemainingTimeAndItsAgent() throws IOException {
+    var restored =
+        restore(
+            "{kind: PersistentVolumeClaim, metadata: {annotations: {mandala.network/kept-until: '2026-01-01T00:00:00Z', mandala.network/returns-to: old-uid}}}");
+
+    assertThat(restored.object().at("/metadata/annotations"))
+        .extracting(JsonNode::asText)
+        .containsExactly("2026-01-31T00:00:00Z", "new-uid");
+  }
+
   private static RestoredObject restore(String saved) throws IOException {
-    return RestoredObject.of(yaml(saved), Map.of("old-uid", "new-uid"), Set.of("local-path"));
+    return RestoredObject.of(
+        yaml(saved), Map.of("old-uid", "new-uid"), Set.of("local-path"), Duration.ofDays(30));
   }
 
   private static JsonNode yaml(String text) throws IOException {

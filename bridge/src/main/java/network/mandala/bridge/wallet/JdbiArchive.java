@@ -114,7 +114,8 @@ record JdbiArchive(LedgerDatabase database) {
 
   /** False until all of its inputs are free outputs of the wallet. */
   boolean recover(SpendRow spend) {
-    var inputs = Transaction.parse(HexFormat.of().parseHex(spend.raw())).inputs();
+    var transaction = Transaction.parse(HexFormat.of().parseHex(spend.raw()));
+    var inputs = transaction.inputs();
     return database.inTransaction(
         tx -> {
           JdbiUtxos.lock(tx, network(spend.network()));
@@ -143,6 +144,9 @@ record JdbiArchive(LedgerDatabase database) {
                   .mapTo(Long.class)
                   .one();
           JdbiUtxos.spend(tx, utxos, id);
+          if (spend.purpose().equals("FUNDING")) {
+            JdbiFundings.recovered(tx, spend.network(), transaction.outputs().getFirst(), id);
+          }
           return true;
         });
   }

@@ -1,7 +1,10 @@
 package network.mandala.bridge.wallet;
 
 import java.security.SecureRandom;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -96,16 +99,7 @@ final class JdbiFundings {
     if (debit.isEmpty()) {
       throw new TooPoor();
     }
-    tx.createUpdate(
-            """
-            update bridge_funding
-            set state = 'PAYING', why = '', spend_id = :spend, debit_entry = :entry
-            where id = :id
-            """)
-        .bind("spend", spend)
-        .bind("entry", debit.get())
-        .bind("id", funding.id())
-        .execute();
+    markPaying(tx, funding, spend, debit.get());
     return Optional.of(JdbiSpends.get(tx, spend));
   }
 
@@ -235,13 +229,7 @@ final class JdbiFundings {
             where id = :id and state = 'WAITING' for update
             """)
         .bind("id", id)
-        .map(
-            (row, context) ->
-                new Funding(
-                    row.getLong("id"),
-                    row.getString("project_id"),
-                    PublicKey.parse(row.getString("public_key")),
-                    row.getLong("satoshis")))
+        .map((row, _) -> read(row))
         .findOne();
   }
 
@@ -249,5 +237,41 @@ final class JdbiFundings {
     var bytes = new byte[SALT];
     random.nextBytes(bytes);
     return Base64.getEncoder().encodeToString(bytes);
+  }
+
+  /** Assigns a spend from the archive to the funding that it paid, which is then not paid again. */
+  static void recovered(Handle tx, String network, TxOutput paid, long spend) {
+    tx
+        .createQuery(
+            "select * from bridge_funding where network = :network and state = 'WAITING' for update")
+        .bind("network", network)
+        .map((row, _) -> read(row))
+        .list()
+        .stream()
+        .filter(funding -> Arrays.equals(Destination.of(funding.key()).script(), paid.script()))
+        .findFirst()
+        .ifPresent(
+            funding -> markPaying(tx, funding, spend, debit(tx, funding, spend).orElse(null)));
+  }
+
+  private static void markPaying(Handle tx, Funding funding, long spend, Long debitEntry) {
+    tx.createUpdate(
+            """
+            update bridge_funding
+            set state = 'PAYING', why = '', spend_id = :spend, debit_entry = :entry
+            where id = :id
+            """)
+        .bind("spend", spend)
+        .bind("entry", debitEntry)
+        .bind("id", funding.id())
+        .execute();
+  }
+
+  private static Funding read(ResultSet row) throws SQLException {
+    return new Funding(
+        row.getLong("id"),
+        row.getString("project_id"),
+        PublicKey.parse(row.getString("public_key")),
+        row.getLong("satoshis"));
   }
 }

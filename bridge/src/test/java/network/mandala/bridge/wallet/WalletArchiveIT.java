@@ -70,7 +70,7 @@ class WalletArchiveIT {
   }
 
   @Test
-  void changeFromAfterTheBackupCanBeSpent() throws IOException {
+  void aFundingFromAfterTheBackupIsChargedOnceAndItsChangeCanBeSpent() throws IOException {
     var deposit = before.deposit(9000);
     lost.projects()
         .register(
@@ -89,12 +89,15 @@ class WalletArchiveIT {
     before.keeper().follow();
     var funding = before.spending(List.of(deposit)).getFirst();
     after.arc.says(funding.id(), "MINED");
+    new Fundings(restored.database(), 500)
+        .request("project", Network.MAIN, PlayWallet.PAYER.publicKey());
 
     recover(deposit);
     after.keeper().runOnce();
     after.keeper().follow();
 
     assertSwept(funding);
+    assertThat(restored.accounts().balance("project").value()).isEqualTo(8500);
     assertThat(after.spending(List.of(deposit))).allMatch(spend -> spend.id().equals(funding.id()));
   }
 

@@ -1,11 +1,13 @@
 package network.mandala.cli.data;
 
+import java.util.Objects;
 import java.util.Set;
 import network.mandala.cli.agent.AgentState;
 import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.TimeoutOption;
 import network.mandala.cli.project.ProjectOption;
+import network.mandala.kubernetes.agent.RemovedVolume;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -41,8 +43,17 @@ final class RestoreCommand implements Runnable {
       var names = ProjectData.names(restored);
       var state = new AgentState(at, project.name(), agent, console);
       if (!state.isWanted()) {
+        var deadline =
+            restored.stream()
+                .map(RemovedVolume::keptUntil)
+                .filter(Objects::nonNull)
+                .sorted()
+                .findFirst()
+                .map(time -> "; without an agent, the data is deleted at " + time)
+                .orElse("");
         console.answer(
-            () -> "agent %s gets %s when it is pushed or resumed".formatted(agent, names),
+            () ->
+                "agent %s gets %s when it is pushed or resumed%s".formatted(agent, names, deadline),
             restored);
         return;
       }

@@ -23,14 +23,20 @@ public record DatabaseCopies(Bucket bucket, String database, Path volume) {
     var suffix = "." + volumeId();
     var stored = new TreeSet<>(bucket.list(folder()).keySet());
     stored.removeIf(name -> !name.endsWith(suffix));
+    var uploaded = new TreeSet<String>();
     try (var files = Files.list(volume)) {
       for (var file : files.filter(path -> path.getFileName().toString().matches(TIME)).toList()) {
         var name = file.getFileName() + suffix;
         if (stored.add(name)) {
           bucket.put(folder() + "/" + name, out -> Files.copy(file, out));
           bucket.verify(folder() + "/" + name);
+          uploaded.add(name);
         }
       }
+    }
+    if (stored.size() > keep && !uploaded.contains(stored.last())) {
+      // An earlier run may have stored it and then failed to read it back.
+      bucket.verify(folder() + "/" + stored.last());
     }
     for (var old : stored.reversed().stream().skip(keep).toList()) {
       bucket.delete(folder() + "/" + old);

@@ -81,4 +81,21 @@ class BucketIT {
           .hasMessageContaining("[20260103T000000Z, 20260101T000000Z]");
     }
   }
+
+  @Test
+  void anUnreadableCopyDisplacesNoOlderOne(@TempDir Path volume) throws IOException {
+    try (var bucket = SeaweedFs.open(variables)) {
+      Files.writeString(volume.resolve("20260101T000000Z"), "rows");
+      var copies = new DatabaseCopies(bucket, "shop-mysql", volume);
+      copies.upload(1);
+      Files.writeString(volume.resolve("20260102T000000Z"), "rows");
+      variables.put("ENCRYPTION_KEY", "cd".repeat(32));
+      try (var other = SeaweedFs.open(variables)) {
+        new DatabaseCopies(other, "shop-mysql", volume).upload(2);
+      }
+
+      assertThatThrownBy(() -> copies.upload(1)).isInstanceOf(IOException.class);
+      assertThat(bucket.list("databases/shop-mysql")).hasSize(2);
+    }
+  }
 }

@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import network.mandala.crds.agent.Agent;
 import network.mandala.kubernetes.agent.AgentClaim;
 import network.mandala.operator.agent.observed.AgentClaims;
-import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.reconcile.Platform;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,17 +68,7 @@ record ClaimSweep(Platform platform, AgentEventSources sources, ClaimWriter writ
         .flatMap(
             agent ->
                 new AgentClaims(
-                        agent.getMetadata().getUid(),
-                        platform
-                            .client()
-                            .persistentVolumeClaims()
-                            .inNamespace(namespace)
-                            .withLabel(Labels.AGENT, claim.agent())
-                            .list()
-                            .getItems()
-                            .stream()
-                            .map(AgentClaim::new)
-                            .toList())
+                        agent.getMetadata().getUid(), AgentClaim.load(platform.client(), namespace))
                     .find(claim.baseName()))
         .filter(chosen -> chosen.name().equals(claim.name()))
         .isPresent();

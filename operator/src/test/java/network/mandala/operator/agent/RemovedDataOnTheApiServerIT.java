@@ -324,4 +324,38 @@ class RemovedDataOnTheApiServerIT {
   private static AgentWriter writer() {
     return new AgentWriter(API.client(), FieldManager.CLI, tenant.namespace());
   }
+
+  @Test
+  void repeatingARestoreDoesNotReachForAnOlderRemoval() {
+    removeVolume("twice");
+    FieldManager.CLI.merge(
+        claim("twice-data"),
+        Map.of(
+            "metadata",
+            Map.of(
+                "annotations",
+                Map.of(
+                    AgentClaim.REMOVED_AT,
+                    "2020-01-01T00:00:00Z",
+                    AgentClaim.RETURNS_TO,
+                    "nobody"))));
+    run("twice", STORED);
+    run("twice", PLAIN);
+    until("twice", () -> assertThat(removed("twice")).hasSize(2));
+    data.restore("twice", Set.of());
+    until("twice", () -> assertThat(removed("twice")).containsExactly("twice-data"));
+
+    assertThatThrownBy(() -> data.restore("twice", Set.of()))
+        .hasMessageContaining("restored already");
+  }
+
+  @Test
+  void aPurgeWithoutNamesSparesWhatWaitsToBeRestored() {
+    removeVolume("waits");
+    tenant.apply("waits", PLAIN.replace("{source", "{suspend: true, source"));
+    data.restore("waits", Set.of());
+
+    assertThatThrownBy(() -> data.purge("waits", Set.of()))
+        .hasMessageContaining("waits to be restored");
+  }
 }

@@ -28,6 +28,9 @@ public record AgentClaim(PersistentVolumeClaim claim) {
   /** The restored claim that took its place. */
   public static final String REPLACED_BY = "mandala.network/replaced-by";
 
+  /** The time of the removal that its last restore has undone. */
+  public static final String RESTORED_FROM = "mandala.network/restored-from";
+
   /** Its part of the Agent's spec, as JSON. */
   public static final String DEFINITION = "mandala.network/definition";
 
@@ -52,7 +55,7 @@ public record AgentClaim(PersistentVolumeClaim claim) {
   /** Begins the part of an Agent's Ready message that is about its volumes. */
   public static final String NOTE = " Note: ";
 
-  static List<AgentClaim> load(KubernetesClient client, String namespace) {
+  public static List<AgentClaim> load(KubernetesClient client, String namespace) {
     return client
         .persistentVolumeClaims()
         .inNamespace(namespace)
@@ -104,6 +107,10 @@ public record AgentClaim(PersistentVolumeClaim claim) {
 
   public Instant removedAt() {
     return time(REMOVED_AT).orElse(Instant.EPOCH);
+  }
+
+  Optional<Instant> restoredFrom() {
+    return time(RESTORED_FROM);
   }
 
   public Optional<Instant> keptUntil() {

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -35,7 +36,7 @@ public record RemovedData(KubernetesClient client, FieldManager manager, String 
    */
   public List<RemovedVolume> restore(String agent, Set<String> names) {
     var found = get(agent, names);
-    var chosen = names.isEmpty() ? lastRemoval(found) : found;
+    var chosen = names.isEmpty() ? lastRemoval(found, lastUndoneRemoval(agent)) : found;
     if (chosen.isEmpty()) {
       throw new DataConflict(
           "the data of agent %s is restored already; to undo that, name volumes from 'mandala data list'"
@@ -52,20 +53,41 @@ public record RemovedData(KubernetesClient client, FieldManager manager, String 
   /**
    * Deletes volumes for good.
    *
-   * @param names empty for all of the agent's removed ones
+   * @param names empty for all of the agent's removed ones but those that wait to be restored
    */
   public List<RemovedVolume> purge(String agent, Set<String> names) {
-    return request(get(agent, names), AgentClaim.PURGE);
+    var chosen =
+        get(agent, names).stream()
+            .filter(claim -> !names.isEmpty() || !claim.isRequested(AgentClaim.RESTORE))
+            .toList();
+    if (chosen.isEmpty()) {
+      throw new DataConflict(
+          "the removed data of agent %s waits to be restored; to delete it anyway, name volumes from 'mandala data list'"
+              .formatted(agent));
+    }
+    return request(chosen, AgentClaim.PURGE);
   }
 
-  /** Empty if the last removal was caused by a restore, so that repeating one does not undo it. */
-  private static List<AgentClaim> lastRemoval(List<AgentClaim> newestFirst) {
+  /**
+   * Empty if a restore has caused or undone the last removal, so that repeating one does not undo
+   * it.
+   */
+  private static List<AgentClaim> lastRemoval(List<AgentClaim> newestFirst, Instant undone) {
     var since = newestFirst.getFirst().removedAt().minus(ONE_REMOVAL);
     var places = new HashSet<String>();
     return newestFirst.stream()
         .filter(claim -> claim.removedAt().isAfter(since) && places.add(claim.baseName()))
         .filter(claim -> claim.annotation(AgentClaim.REPLACED_BY).isEmpty())
+        .filter(claim -> !claim.removedAt().isBefore(undone))
         .toList();
+  }
+
+  private Instant lastUndoneRemoval(String agent) {
+    return AgentClaim.load(client, namespace).stream()
+        .filter(claim -> claim.agent().equals(agent))
+        .flatMap(claim -> claim.restoredFrom().stream())
+        .max(Comparator.naturalOrder())
+        .orElse(Instant.EPOCH);
   }
 
   private void declare(AgentClaim claim) {

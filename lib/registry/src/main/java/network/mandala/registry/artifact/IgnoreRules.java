@@ -61,7 +61,12 @@ final class IgnoreRules {
     BUILT_IN.forEach(rules::add);
     Path own = folder.resolve(FILE);
     if (Files.isRegularFile(own)) {
-      new String(Files.readAllBytes(own), StandardCharsets.UTF_8).lines().forEach(rules::add);
+      var bytes = Files.readAllBytes(own);
+      boolean isUtf16 = bytes.length > 0 && (bytes[0] & 0xfe) == 0xfe;
+      new String(bytes, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
+          .replace("\ufeff", "")
+          .lines()
+          .forEach(rules::add);
     }
     return rules;
   }

@@ -3,10 +3,16 @@ package network.mandala.registry.artifact;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class IgnoreRulesTest {
   @ParameterizedTest(name = "{0} and {1}: {2}")
@@ -63,5 +69,14 @@ class IgnoreRulesTest {
     assertThatThrownBy(() -> IgnoreRules.of(List.of("[z-a]")))
         .isInstanceOf(SourceInvalid.class)
         .hasMessageContaining("The line \"[z-a]\" of .mandalaignore is not a valid pattern");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void aByteOrderMarkDoesNotHideTheFirstRule(Charset charset, @TempDir Path folder)
+      throws IOException {
+    Files.writeString(folder.resolve(".mandalaignore"), "\ufeffprivate.txt\r\n", charset);
+
+    assertThat(IgnoreRules.of(folder).leavesOut("private.txt", false)).isTrue();
   }
 }
