@@ -26,6 +26,9 @@
     <module>lib/inference</module>
     <module>lib/scheduler</module>
     <module>lib/ledger</module>
+    <module>lib/tenant-api</module>
+    <module>lib/tenant-service</module>
+    <module>lib/tenant-client</module>
     <module>lib/p2p</module>
     <module>lib/network</module>
     <module>builder</module>
@@ -76,6 +79,8 @@
     <greenmail.version>2.1.8</greenmail.version>
     <helidon.version>4.5.0</helidon.version>
     <httpclient5.version>5.5.1</httpclient5.version>
+    <jsonschema-generator.version>4.38.0</jsonschema-generator.version>
+    <mcp.version>2.0.1</mcp.version>
     <jackson.version>2.22.4</jackson.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jdbi.version>3.55.0</jdbi.version>
@@ -173,6 +178,21 @@
         <artifactId>mandala-fuzz</artifactId>
         <version>${project.version}</version>
         <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>network.mandala</groupId>
+        <artifactId>mandala-tenant-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.mandala</groupId>
+        <artifactId>mandala-tenant-service</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.mandala</groupId>
+        <artifactId>mandala-tenant-client</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>network.mandala</groupId>

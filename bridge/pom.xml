@@ -110,6 +110,10 @@
       <groupId>network.mandala</groupId>
       <artifactId>mandala-bucket</artifactId>
     </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-tenant-service</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

@@ -112,6 +112,11 @@
       <groupId>network.mandala</groupId>
       <artifactId>mandala-fuzz</artifactId>
     </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-tenant-service</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <profiles>

@@ -49,7 +49,7 @@ groups:
   - name: data
     about: Removed data, and backups of databases under writes
     minutes: 9
-    sources: [admin, lib/kubernetes, operator]
+    sources: [admin, lib/kubernetes, lib/tenant-service, operator]
     classes: ["tests.e2e.{RemovedData,VolumeBackup}IT"]
     cluster: installed
     images: ["node:22-build", "mongo:8", "redis:8"]
@@ -61,6 +61,22 @@ groups:
     classes: ["tests.e2e.{Bridge,BridgeOperations,CarsCli,RemoteCli,Exec,Charges,Money,AgentModels,Infer,Jobs,Programs,OpenNetwork}IT"]
     cluster: installed
     images: ["node:22-build", "nginx:1", "mongo:8", "redis:8"]
+
+  - name: contract
+    about: Every tenant operation with a key and with the role; tokens and MCP
+    minutes: 7
+    sources: [lib/tenant-api, lib/tenant-service, lib/tenant-client, bridge, cli, charts]
+    classes: ["tests.e2e.{TenantContract,TokenJourney}IT"]
+    cluster: installed
+    images: ["redis:8"]
+
+  - name: day-two
+    about: Logs, one-off pods, copies, dumps and tunnels, with a key and with the role
+    minutes: 10
+    sources: [lib/tenant-service, lib/kubernetes, cli, operator]
+    classes: ["tests.e2e.{DayTwo,DatabaseDumps}IT"]
+    cluster: installed
+    images: ["node:22-build", "mongo:8", "redis:8"]
 
   - name: disruption
     about: Killed processes, and rollouts under load

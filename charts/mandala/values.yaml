@@ -508,6 +508,8 @@ billing:
     kubelet: job="kubelet"
     # For the operator. Empty: by pod name.
     operator: ""
+    # The ingress controller's request counter, for `mandala agent metrics`; NAMESPACE and AGENT are replaced. Empty: Traefik's in kube-system.
+    requests: ""
     # Selects one cAdvisor series per pod.
     pods: container="",image="",pod!=""
   # Billing period, aligned to the Unix epoch. Change it rarely.
@@ -853,6 +855,12 @@ funding:
 data:
   # How long removed volumes, databases and their backups can be restored.
   keepRemoved: 7d
+
+logs:
+  # How long tenants can read the logs of agents' ended containers.
+  keep: 7d
+  # Their compressed size, in one ConfigMap of each project: at most 900. 0 keeps none.
+  kibibytesPerProject: 512
 
 backup:
   # Cron expression, such as "0 3 * * *". Empty: no scheduled backups.

@@ -31,7 +31,7 @@ spec:
   strategy: {type: Recreate}
   selector: {matchLabels: {app: traefik}}
   template:
-    metadata: {labels: {app: traefik}}
+    metadata: {labels: {app: traefik}, annotations: {prometheus.io/scrape: "true", prometheus.io/port: "9111"}}
     spec:
       serviceAccountName: traefik
       priorityClassName: system-cluster-critical
@@ -54,6 +54,10 @@ spec:
         #server - --providers.kubernetesIngress.ingressEndpoint.ip=@ADDRESS@
         - --providers.kubernetesGateway=true
         - --providers.kubernetesGateway.statusAddress.ip=127.0.0.1
+        - --entryPoints.metrics.address=0.0.0.0:9111 # requests, for "mandala agent metrics"
+        - --metrics.prometheus.entryPoint=metrics
+        - --metrics.prometheus.addEntryPointsLabels=false
+        - --metrics.prometheus.buckets=1
         - --ping=true
         - --global.checkNewVersion=false
         - --global.sendAnonymousUsage=false

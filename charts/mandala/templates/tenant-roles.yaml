@@ -55,8 +55,8 @@ metadata:
   labels: {{- include "mandala.labels" . | nindent 4 }}
 rules:
   {{- include "mandala.tenantView" . | nindent 0 }}
-# The custom resources, and what an Agent's envFrom names. Secrets can be written, not read, except the project's credential for pushing
-# sources. No pods, deployments or policies: a tenant's pods are made by the operator alone.
+# The custom resources, and what an Agent's envFrom names. A patch returns the Secret, and an Agent can mount it, so this role can read
+# every Secret of its namespace whose name it knows. No pods, deployments or policies: the operator alone makes those.
   - apiGroups: [mandala.network]
     resources: [agents, spores, runners, inferencejobs]
     verbs: [create, update, patch, delete]
@@ -68,7 +68,7 @@ rules:
     verbs: [create, update, patch, delete]
   - apiGroups: [""]
     resources: [secrets]
-    resourceNames: [mandala-registry-push]
+    resourceNames: [mandala-registry-push, mandala-registry-pull]
     verbs: [get]
   - apiGroups: [""]
     resources: [configmaps]
@@ -120,5 +120,5 @@ spec:
   paramRef:
     # In the namespace of the request.
     selector:
-      matchExpressions: [{key: mandala.network/component, operator: NotIn, values: [agent]}]
+      matchExpressions: [{key: mandala.network/component, operator: NotIn, values: [agent, one-off]}]
     parameterNotFoundAction: Allow

@@ -40,8 +40,11 @@ rules:
   - apiGroups: [mandala.network]
     resources: [agents]
     verbs: [get, list, watch, create, patch, delete]
+  - apiGroups: [mandala.network]
+    resources: [spores, runners, inferencejobs]
+    verbs: [get, list, create, patch, delete]
   - apiGroups: [""]
-    resources: [pods]
+    resources: [pods, events]
     verbs: [get, list]
   - apiGroups: [""]
     resources: [pods/log]
@@ -54,7 +57,7 @@ rules:
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
     verbs: [get, list, patch]
-  # The log of an agent's last build, <agent>-build-log.
+  # Archived logs, measurements, and the sign-ins of tenants with a kubeconfig.
   - apiGroups: [""]
     resources: [configmaps]
     verbs: [get]

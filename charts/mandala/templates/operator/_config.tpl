@@ -135,6 +135,12 @@ activator:
 bridge:
   enabled: {{ include "mandala.bridge.enabled" . | default "false" }}
   namespace: {{ .Release.Namespace }}
+  {{- if include "mandala.bridge.enabled" . }}
+  url: {{ include "mandala.bridge.url" . | quote }}
+  {{- end }}
+logs:
+  keep: {{ (.Values.logs).keep | default "7d" | quote }}
+  kibibytesPerProject: {{ dig "kibibytesPerProject" 512 (.Values.logs | default dict) | int }}
 market:
   projects: {{ include "mandala.market.projects" . }}
   namespace: {{ .Release.Namespace }}
@@ -172,6 +178,9 @@ prometheus:
   timeout: {{ .Values.billing.prometheus.timeout | quote }}
   interval: {{ .Values.spores.measureInterval | quote }}
   cadvisor: {{ .Values.billing.prometheus.cadvisor | quote }}
+  {{- with .Values.billing.prometheus.requests }}
+  requests: {{ . | quote }}
+  {{- end }}
   edge: {{ printf "namespace=\"%s\",pod=~\"mandala-activator-.*\"" .Release.Namespace | quote }}
 {{- end }}
 reconcile:

@@ -82,6 +82,8 @@ spec:
               value: "hello"
             - name: "MANDALA_PROJECT"
               value: "demo"
+            - name: "TZ"
+              value: "Europe/Lisbon"
             envFrom:
             - secretRef:
                 name: "hello-env-e19d72f7"

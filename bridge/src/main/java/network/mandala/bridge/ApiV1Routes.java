@@ -8,7 +8,6 @@ import network.mandala.bridge.domain.DomainEndpoints;
 import network.mandala.bridge.info.InfoEndpoints;
 import network.mandala.bridge.log.LogEndpoints;
 import network.mandala.bridge.payment.PaymentEndpoints;
-import network.mandala.bridge.pods.AgentRestart;
 import network.mandala.bridge.pods.PodEndpoints;
 import network.mandala.bridge.pods.ResourceLogs;
 import network.mandala.bridge.project.AdminEndpoints;
@@ -47,8 +46,8 @@ final class ApiV1Routes {
             services.clock);
     var admins = new AdminEndpoints(store, services.users);
     var logs = new LogEndpoints(services.logs, services.deploymentStore::has);
-    var restart = new AgentRestart(client, store, services.clock);
-    var pods = new PodEndpoints(client, new ResourceLogs(client), restart, services.logs);
+
+    var pods = new PodEndpoints(client, new ResourceLogs(client), services.tenants, services.logs);
     var billing = new BillingEndpoints(new BillingStats(services.ledger));
     var removal = new RemovalEndpoints(services.removal);
     var domains = new DomainEndpoints(services.claims);

@@ -1,8 +1,6 @@
 package network.mandala.bridge;
 
-import network.mandala.bridge.deploy.AgentReleases;
 import network.mandala.bridge.environment.AgentSecrets;
-import network.mandala.bridge.pods.AgentRestart;
 import network.mandala.bridge.pods.ResourceLogs;
 import network.mandala.bridge.route.Routes;
 import network.mandala.bridge.v2.AdminResource;
@@ -13,11 +11,16 @@ import network.mandala.bridge.v2.DeploymentResource;
 import network.mandala.bridge.v2.DomainResource;
 import network.mandala.bridge.v2.ExecResource;
 import network.mandala.bridge.v2.LogResource;
+import network.mandala.bridge.v2.OperationResource;
 import network.mandala.bridge.v2.Problem;
 import network.mandala.bridge.v2.ProjectResource;
 import network.mandala.bridge.v2.RemovedDataResource;
 import network.mandala.bridge.v2.RootResource;
+import network.mandala.bridge.v2.TransferResource;
 import network.mandala.bridge.v2.V2Access;
+import network.mandala.tenant.api.Catalog;
+import network.mandala.tenant.api.Effect;
+import network.mandala.tenant.api.request.TenantRole;
 
 /** The routes of /v2. A test checks that openapi.json lists the same ones. */
 final class ApiV2Routes {
@@ -45,59 +48,78 @@ final class ApiV2Routes {
     var projects =
         new ProjectResource(store, services.creation, services.removal, services.users, tokens);
     var admins = new AdminResource(store);
-    var restart = new AgentRestart(client, store, clock);
-    var agents =
-        new AgentResource(
-            store, restart, new AgentReleases(client), new AgentSecrets(client), tokens);
+    var tenants = services.tenants;
+    var agents = new AgentResource(store, tenants, new AgentSecrets(client), tokens);
     var exec =
-        new ExecResource(store, client, services.commands, services.replicas, tokens, maxBodyBytes);
+        new ExecResource(
+            store, tenants, services.commands, services.replicas, tokens, maxBodyBytes);
     var deployments =
         new DeploymentResource(
             services.deployments, services.deploymentStore, store, tokens, clock);
     var events =
         new DeploymentEvents(services.deploymentStore, store, services.logs, tokens, clock);
-    var removed = new RemovedDataResource(client);
+    var removed = new RemovedDataResource(tenants);
     var logs = new LogResource(new ResourceLogs(client));
     var domains = new DomainResource(services.claims);
     var billing = new BillingResource(services.ledger, tokens);
 
+    var transfers = new TransferResource(tenants, store, services.uploads, tokens, clock);
+    for (var endpoint : Catalog.endpoints()) {
+      routes.signed(
+          "POST",
+          endpoint.path(":id"),
+          access.like(endpoint.name(), new OperationResource(tenants, endpoint)));
+      if (endpoint.operation().effect() == Effect.READS) {
+        routes.reading(endpoint.path(":id"));
+      }
+    }
     return routes
         .form(API + "/", Problem::form)
+        .tokens(API + "/", services.tokenVerifier::verify)
+        .signed(
+            "POST", PROJECT + "/uploads", access.like("artifact.register", transfers::createUpload))
+        .open("POST", API + "/uploads/:ticket", transfers::upload)
+        .signed(
+            "POST", PROJECT + "/downloads", access.like("job.output", transfers::createDownload))
+        .open("GET", API + "/downloads/:ticket", transfers::download)
         .open("GET", API + "/openapi.json", RootResource::document)
         .open("GET", API + "/problems/:type", RootResource::problem)
         .signed("PUT", API + "/registration", root::register)
         .signed("POST", PROJECTS, projects::create)
         .signed("GET", PROJECTS, projects::list)
-        .signed("GET", PROJECT, access.reader(projects::get))
-        .signed("DELETE", PROJECT, access.owner(projects::delete))
-        .signed("GET", PROJECT + "/admins", access.reader(admins::list))
-        .signed("PUT", ADMIN, access.admin(admins::put))
-        .signed("DELETE", ADMIN, access.admin(admins::delete))
-        .signed("GET", AGENTS, access.reader(agents::list))
-        .signed("GET", AGENT, access.reader(agents::get))
-        .signed("POST", AGENT + "/restart", access.admin(agents::restart))
-        .signed("POST", AGENT + "/rollback", access.admin(agents::rollback))
-        .signed("POST", AGENT + "/secrets", access.admin(agents::keepSecrets))
-        .signed("GET", AGENT + "/build-log", access.reader(agents::buildLog))
-        .signed("POST", AGENT + "/exec", access.admin(exec::start))
-        .signed("POST", COMMAND + "/input", access.admin(exec::input))
+        .signed("GET", PROJECT, access.like("project.get", projects::get))
+        .signed("DELETE", PROJECT, access.from(TenantRole.OWNER, projects::delete))
+        .signed("GET", PROJECT + "/admins", access.like("member.list", admins::list))
+        .signed("PUT", ADMIN, access.like("member.put", admins::put))
+        .signed("DELETE", ADMIN, access.like("member.remove", admins::delete))
+        .signed("GET", AGENTS, access.like("agent.list", agents::list))
+        .signed("GET", AGENT, access.like("agent.get", agents::get))
+        .signed("POST", AGENT + "/restart", access.like("agent.restart", agents::restart))
+        .signed("POST", AGENT + "/rollback", access.like("agent.rollback", agents::rollback))
+        .signed("POST", AGENT + "/secrets", access.like("variable.set", agents::keepSecrets))
+        .signed("GET", AGENT + "/build-log", access.like("log.build", agents::buildLog))
+        .signed("POST", AGENT + "/exec", access.like("one-off.hold", exec::start))
+        .signed("POST", COMMAND + "/input", access.like("one-off.hold", exec::input))
         .open("POST", COMMAND + "/passed-input", exec::passedInput)
         .open("GET", COMMAND + "/events", exec::events)
         // Starting a command is audited; its input is not.
         .reading(COMMAND + "/input")
-        .signed("DELETE", AGENT, access.admin(agents::delete))
-        .signed("GET", REMOVED, access.reader(removed::list))
-        .signed("POST", REMOVED + "/restore", access.admin(removed::restore))
-        .signed("POST", REMOVED + "/purge", access.admin(removed::purge))
-        .signed("POST", DEPLOYMENTS, access.admin(deployments::create))
-        .signed("GET", DEPLOYMENTS, access.reader(deployments::list))
-        .signed("GET", DEPLOYMENT, access.reader(deployments::get))
+        .signed("DELETE", AGENT, access.like("agent.delete", agents::delete))
+        .signed("GET", REMOVED, access.like("data.list", removed::list))
+        .signed("POST", REMOVED + "/restore", access.like("data.restore", removed::restore))
+        .signed("POST", REMOVED + "/purge", access.like("data.purge", removed::purge))
+        .signed(
+            "POST",
+            DEPLOYMENTS,
+            access.like("push.apply", V2Access.createdHere(deployments::create)))
+        .signed("GET", DEPLOYMENTS, access.like("agent.list", deployments::list))
+        .signed("GET", DEPLOYMENT, access.like("agent.get", deployments::get))
         .open("GET", DEPLOYMENT + "/events", events::stream)
-        .signed("GET", PROJECT + "/logs", access.reader(logs::get))
-        .signed("GET", PROJECT + "/domains", access.reader(domains::list))
-        .signed("PUT", DOMAIN, access.admin(domains::put))
-        .signed("DELETE", DOMAIN, access.admin(domains::delete))
-        .signed("GET", PROJECT + "/balance", access.reader(billing::balance))
-        .signed("GET", PROJECT + "/billing", access.reader(billing::entries));
+        .signed("GET", PROJECT + "/logs", access.like("log.read", logs::get))
+        .signed("GET", PROJECT + "/domains", access.like("domain.list", domains::list))
+        .signed("PUT", DOMAIN, access.like("domain.add", V2Access.createdHere(domains::put)))
+        .signed("DELETE", DOMAIN, access.like("domain.remove", domains::delete))
+        .signed("GET", PROJECT + "/balance", access.like("billing.balance", billing::balance))
+        .signed("GET", PROJECT + "/billing", access.like("billing.entries", billing::entries));
   }
 }

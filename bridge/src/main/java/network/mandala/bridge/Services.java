@@ -7,6 +7,7 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import network.mandala.bridge.audit.AuditLog;
 import network.mandala.bridge.config.BridgeConfig;
 import network.mandala.bridge.config.BridgeSecrets;
@@ -32,6 +33,10 @@ import network.mandala.bridge.project.ProjectStore;
 import network.mandala.bridge.project.UnfundedProjectQuota;
 import network.mandala.bridge.session.SignedTokens;
 import network.mandala.bridge.settings.ProjectFunding;
+import network.mandala.bridge.tenant.ApiV1State;
+import network.mandala.bridge.tenant.BridgeInstallation;
+import network.mandala.bridge.tenant.Tenants;
+import network.mandala.bridge.tenant.TokenVerifier;
 import network.mandala.bridge.upload.ProjectRegistry;
 import network.mandala.bridge.upload.UploadAuthorizer;
 import network.mandala.bridge.upload.Uploads;
@@ -41,10 +46,13 @@ import network.mandala.bridge.user.Users;
 import network.mandala.bridge.wallet.Fundings;
 import network.mandala.domain.NameServers;
 import network.mandala.domain.ProofSearch;
-import network.mandala.kubernetes.exec.PodSession;
+import network.mandala.kubernetes.FieldManager;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.change.JdbiChanges;
 import network.mandala.ledger.database.LedgerDatabase;
+import network.mandala.tenant.service.JdbiTokens;
+import network.mandala.tenant.service.TenantService;
+import network.mandala.tenant.service.exec.PodSession;
 
 /** The stores and operations that both API versions and the background tasks share. */
 final class Services implements AutoCloseable {
@@ -73,6 +81,8 @@ final class Services implements AutoCloseable {
   final DeploymentApplier applier;
   final Uploads uploads;
   final Commands commands;
+  final Tenants tenants;
+  final TokenVerifier tokenVerifier;
   final ReplicaForwarder replicas;
 
   /** Returns when the project cache has synced. */
@@ -116,6 +126,23 @@ final class Services implements AutoCloseable {
 
     commands = new Commands(config.exec(), command -> PodSession.start(client, command), logs);
     replicas = new ReplicaForwarder(tokens, clock, config.http().port());
+    var receiptKeys =
+        Stream.concat(Stream.of(secrets.node()), secrets.history().stream())
+            .map(key -> key.publicKey().hex())
+            .distinct()
+            .toList();
+    tenants =
+        (actor, project) -> {
+          var older =
+              new ApiV1State(project, actor, environments, deployments, claims, agentDomains);
+          return new TenantService(
+              client,
+              FieldManager.BRIDGE,
+              actor,
+              new BridgeInstallation(ledger, receiptKeys, project, older, clock),
+              clock);
+        };
+    tokenVerifier = new TokenVerifier(projects, new JdbiTokens(database, clock), client, clock);
     removal = new ProjectRemoval(client, projects, rowsOfProjects(), REMOVAL_WAIT);
   }
 

@@ -44,14 +44,22 @@ class ApiPageTest {
 
     """
                 .formatted(document.at("/info/description").textValue()));
+    var catalog =
+        new StringBuilder(
+            "\n## Operations\n\n`POST /v2/projects/{id}/operations/NAME` takes a JSON object of the members, and answers 200 with `{\"result\": …}`. Lists come whole. `?` marks optional members.\n\n| Name | Members | Least role | What it does |\n|---|---|---|---|\n");
     var described = new HashSet<JsonNode>();
     for (var path : document.get("paths").properties()) {
       for (var operation : path.getValue().properties()) {
+        if (operation.getValue().has("x-role")) {
+          catalog.append(row(operation.getValue()));
+          continue;
+        }
         page.append(
             "- `%s %s`".formatted(operation.getKey().toUpperCase(Locale.ROOT), path.getKey()));
         operation(page, operation.getValue(), described);
       }
     }
+    page.append(catalog);
     page.append(
         "\n## Objects\n\nMembers are strings unless noted; `?` marks optional ones. Each `…Page` has `items` and `nextCursor`.\n\n");
     for (var schema : document.at("/components/schemas").properties()) {
@@ -131,5 +139,26 @@ class ApiPageTest {
   private static String name(JsonNode reference) {
     var text = reference.textValue();
     return text.substring(text.lastIndexOf('/') + 1);
+  }
+
+  private static String row(JsonNode operation) {
+    var request = operation.at("/requestBody/content/application~1json/schema");
+    var members =
+        request
+            .get("properties")
+            .propertyStream()
+            .map(
+                member ->
+                    "`"
+                        + member.getKey()
+                        + (request.path("required").toString().contains('"' + member.getKey() + '"')
+                            ? "`"
+                            : "`?"));
+    return "| `%s` | %s | %s | %s |\n"
+        .formatted(
+            operation.get("operationId").asText(),
+            String.join(", ", members.toList()),
+            operation.get("x-role").asText(),
+            operation.get("summary").asText());
   }
 }

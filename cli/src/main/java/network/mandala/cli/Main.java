@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import network.mandala.cli.agent.AgentCommand;
 import network.mandala.cli.connection.DefaultProject;
+import network.mandala.cli.connection.FolderLinks;
 import network.mandala.cli.connection.WhoamiCommand;
 import network.mandala.cli.console.DurationConverter;
 import network.mandala.cli.console.FailureReport;
@@ -24,16 +25,19 @@ import network.mandala.cli.infer.ReceiptCommand;
 import network.mandala.cli.job.JobCommand;
 import network.mandala.cli.key.KeyCommand;
 import network.mandala.cli.ledger.LedgerCommand;
+import network.mandala.cli.mcp.McpCommand;
 import network.mandala.cli.model.ModelCommand;
 import network.mandala.cli.network.OfferCommand;
 import network.mandala.cli.network.PayerKeyCommand;
 import network.mandala.cli.project.ProjectCommand;
 import network.mandala.cli.provider.ProvidersCommand;
 import network.mandala.cli.quote.QuoteCommand;
+import network.mandala.cli.remote.ConfigFolder;
 import network.mandala.cli.remote.LoginCommand;
 import network.mandala.cli.remote.LogoutCommand;
 import network.mandala.cli.runner.RunnerCommand;
 import network.mandala.cli.spore.SporeCommand;
+import network.mandala.cli.token.TokenCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -59,6 +63,8 @@ public final class Main {
           JobCommand.class,
           KeyCommand.class,
           KeysCommand.class,
+          TokenCommand.class,
+          McpCommand.class,
           InferCommand.class,
           ReceiptCommand.class,
           DatabaseCommand.class,
@@ -113,7 +119,8 @@ public final class Main {
     // After the commands: they take what is set here too.
     return line.registerConverter(Duration.class, new DurationConverter())
         .setCaseInsensitiveEnumValuesAllowed(true)
-        .setDefaultValueProvider(new DefaultProject(System.getenv()))
+        .setDefaultValueProvider(
+            new DefaultProject(System.getenv(), new FolderLinks(ConfigFolder.ofThisPerson())))
         .setParameterExceptionHandler(new UsageErrorReport())
         .setExecutionExceptionHandler(new FailureReport());
   }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import network.mandala.cli.ledger.LedgerAccess;
+import network.mandala.cli.connection.LedgerAccess;
 import network.mandala.runtime.config.KeyHistory;
 
 /**

@@ -10,8 +10,8 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
+import network.mandala.cli.connection.LedgerAccess;
 import network.mandala.cli.image.InstallationRegistry;
-import network.mandala.cli.ledger.LedgerAccess;
 import network.mandala.http.Json;
 
 /** The installation that is backed up, or restored into. */

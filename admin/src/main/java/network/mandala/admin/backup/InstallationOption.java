@@ -3,10 +3,10 @@ package network.mandala.admin.backup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import network.mandala.cli.connection.KubeconfigOption;
+import network.mandala.cli.connection.LedgerAccess.Route;
+import network.mandala.cli.connection.LedgerFailure;
 import network.mandala.cli.connection.NamespaceOption;
 import network.mandala.cli.console.Failure;
-import network.mandala.cli.ledger.LedgerAccess.Route;
-import network.mandala.cli.ledger.LedgerFailure;
 import network.mandala.registry.RegistryFault;
 import picocli.CommandLine.Mixin;
 

@@ -12,19 +12,18 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import network.mandala.cli.agent.AgentPush;
+import network.mandala.cli.connection.LedgerAccess;
+import network.mandala.cli.connection.LedgerFailure;
+import network.mandala.cli.connection.Target;
 import network.mandala.cli.console.Console;
 import network.mandala.cli.console.Failure;
 import network.mandala.cli.follow.Polling;
 import network.mandala.cli.follow.Progress;
-import network.mandala.cli.ledger.EntryView;
-import network.mandala.cli.ledger.LedgerAccess;
-import network.mandala.cli.ledger.LedgerFailure;
 import network.mandala.cli.model.HubModel;
 import network.mandala.cli.model.Models;
 import network.mandala.cli.process.Checkout;
-import network.mandala.cli.project.Projects;
-import network.mandala.cli.runner.RequestedRunner;
-import network.mandala.cli.runner.Runners;
+import network.mandala.cli.project.ProjectWaiter;
+import network.mandala.cli.runner.RunnerWaiter;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.runner.Runner;
@@ -32,6 +31,8 @@ import network.mandala.http.HttpClients;
 import network.mandala.ledger.journal.EntryQuery;
 import network.mandala.model.ModelFile;
 import network.mandala.p2p.PlainText;
+import network.mandala.tenant.api.request.RequestedRunner;
+import network.mandala.tenant.service.LedgerViews;
 
 /** The steps of {@code mandala demo}. A second run reuses the model and the agent. */
 record ChatDemo(Checkout checkout, KubernetesClient client, Console console, InstantSource clock) {
@@ -42,12 +43,14 @@ record ChatDemo(Checkout checkout, KubernetesClient client, Console console, Ins
 
   /** Serves the model, pushes the agent, and returns its URL. */
   String start(HubModel model) {
-    var projects = new Projects(client, console);
+    var projects = new ProjectWaiter(new Target.Cluster(client), console);
     for (var name : List.of(Demo.PROJECT, Demo.MODELS)) {
       var existing = client.resources(Project.class).withName(name).get();
-      projects.awaitReady(existing == null ? projects.apply(name, Map.of()) : existing, TIMEOUT);
+      projects.awaitReady(
+          existing == null ? projects.target().api().createProject(name, Map.of()) : existing,
+          TIMEOUT);
     }
-    var runners = new Runners(client, console);
+    var runners = new Target.Cluster(client).project(Demo.MODELS).runners();
     // A runner's model cannot change, so each model has its own.
     var name = "chat-%08x".formatted(model.toString().hashCode());
     var runner =
@@ -59,11 +62,11 @@ record ChatDemo(Checkout checkout, KubernetesClient client, Console console, Ins
     if (runner == null) {
       var requested = download(model, name);
       new BackgroundInstall(checkout).awaitModels(console);
-      runner = runners.apply(Demo.MODELS, name, requested);
+      runner = runners.apply(name, requested);
     }
     console.progress("pushing examples/assistant while the model starts");
     var url =
-        new AgentPush(client, console)
+        new AgentPush(new Target.Cluster(client), console)
             .runWithModel(
                 Demo.PROJECT,
                 AGENT,
@@ -71,13 +74,13 @@ record ChatDemo(Checkout checkout, KubernetesClient client, Console console, Ins
                 model.toString(),
                 DAILY_BUDGET_SATOSHIS,
                 TIMEOUT);
-    runners.awaitReady(runner, TIMEOUT);
+    new RunnerWaiter(runners, console).awaitReady(runner, TIMEOUT);
     return url;
   }
 
   private RequestedRunner download(HubModel model, String name) {
     try {
-      var pushed = new Models(client, console).push(model, Demo.MODELS, name);
+      var pushed = new Models(new Target.Cluster(client), console).push(model, Demo.MODELS, name);
       long memoryMiB = (((ModelFile) pushed.model()).sizeBytes() >> 20) + 1024;
       return new RequestedRunner(
           pushed.backend(),
@@ -148,7 +151,7 @@ record ChatDemo(Checkout checkout, KubernetesClient client, Console console, Ins
               () ->
                   DemoBill.of(
                       access.ledger().journal().entries(project, query).stream()
-                          .map(EntryView::of)
+                          .map(LedgerViews::entry)
                           .toList(),
                       asked),
               bill ->

@@ -4,26 +4,26 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.util.Map;
 import network.mandala.admin.preflight.ChartValues;
 import network.mandala.cli.agent.AgentPush;
+import network.mandala.cli.connection.LedgerAccess;
+import network.mandala.cli.connection.LedgerFailure;
+import network.mandala.cli.connection.Target;
 import network.mandala.cli.console.Console;
 import network.mandala.cli.console.Failure;
 import network.mandala.cli.follow.Progress;
 import network.mandala.cli.follow.ResourceWaiter;
-import network.mandala.cli.ledger.LedgerAccess;
-import network.mandala.cli.ledger.LedgerFailure;
 import network.mandala.cli.model.Models;
 import network.mandala.cli.process.Checkout;
-import network.mandala.cli.project.Projects;
-import network.mandala.cli.runner.RequestedRunner;
-import network.mandala.cli.runner.Runners;
+import network.mandala.cli.project.ProjectWaiter;
+import network.mandala.cli.runner.RunnerWaiter;
 import network.mandala.cluster.Cluster;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.runner.Backend;
 import network.mandala.crds.runner.Runner;
 import network.mandala.ledger.money.Satoshis;
 import network.mandala.model.BigramModel;
+import network.mandala.tenant.api.request.RequestedRunner;
 
 /**
  * The first agent, {@code examples/hello-node} as {@code hello} in the project {@code demo}; and
@@ -98,17 +98,17 @@ final class Demo {
   }
 
   private void createProject(KubernetesClient client) {
-    var projects = new Projects(client, console);
+    var projects = new ProjectWaiter(new Target.Cluster(client), console);
     console.progress("creating the project " + PROJECT);
-    projects.awaitReady(projects.apply(PROJECT, Map.of()), PROJECT_TIMEOUT);
+    projects.create(PROJECT, PROJECT_TIMEOUT);
   }
 
   private String pushAgent(KubernetesClient client) {
     console.progress("running examples/hello-node as its agent " + AGENT);
     var url =
-        new AgentPush(client, console)
+        new AgentPush(new Target.Cluster(client), console)
             .run(PROJECT, AGENT, checkout.root().resolve("examples/hello-node"), AGENT_TIMEOUT);
-    tellBalance(new Projects(client, console).get(PROJECT));
+    tellBalance(new Target.Cluster(client).project(PROJECT).projects().get());
     return url;
   }
 
@@ -118,18 +118,19 @@ final class Demo {
     if (values.at("network.enabled").asBoolean(false)
         && !name.isEmpty()
         && client.resources(Project.class).withName(name).get() == null) {
-      var projects = new Projects(client, console);
+      var projects = new ProjectWaiter(new Target.Cluster(client), console);
       console.progress("creating the project " + name);
-      projects.awaitReady(projects.apply(name, Map.of()), PROJECT_TIMEOUT);
+      projects.create(name, PROJECT_TIMEOUT);
     }
   }
 
   /** Serves the first model. */
   void serveModel(Cluster cluster) {
     try (var client = Installation.client(cluster)) {
-      var projects = new Projects(client, console);
-      projects.awaitReady(projects.apply(MODELS, Map.of()), PROJECT_TIMEOUT);
-      new Runners(client, console).awaitReady(serve(client), RUNNER_TIMEOUT);
+      var projects = new ProjectWaiter(new Target.Cluster(client), console);
+      projects.create(MODELS, PROJECT_TIMEOUT);
+      new RunnerWaiter(new Target.Cluster(client).project(MODELS).runners(), console)
+          .awaitReady(serve(client), RUNNER_TIMEOUT);
     }
   }
 
@@ -140,7 +141,7 @@ final class Demo {
       var file = Files.createTempFile("mandala-tiny-", ".gguf");
       try {
         BigramModel.write(file);
-        var pushed = new Models(client, console).push(file, MODELS, MODEL);
+        var pushed = new Models(new Target.Cluster(client), console).push(file, MODELS, MODEL);
         var requested =
             new RequestedRunner(
                 Backend.LLAMA_CPP,
@@ -155,7 +156,7 @@ final class Demo {
                 pushed.jobType(),
                 null,
                 null);
-        return new Runners(client, console).apply(MODELS, MODEL, requested);
+        return new Target.Cluster(client).project(MODELS).runners().apply(MODEL, requested);
       } finally {
         Files.delete(file);
       }

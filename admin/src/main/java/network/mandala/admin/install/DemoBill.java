@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.mandala.cli.console.Table;
-import network.mandala.cli.ledger.EntryView;
+import network.mandala.tenant.api.view.EntryView;
 
 /** What the demo's project paid since a question, and the ledger's entries for it, oldest first. */
 record DemoBill(long tokensSatoshis, long hostingSatoshis, List<EntryView> entries) {

@@ -1,8 +1,8 @@
 package network.mandala.admin.rotation;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import network.mandala.cli.connection.LedgerAccess;
 import network.mandala.cli.console.Failure;
-import network.mandala.cli.ledger.LedgerAccess;
 import network.mandala.ledger.database.JdbiLogin;
 
 /** Gives the ledger's MySQL the password that its Secret has. */

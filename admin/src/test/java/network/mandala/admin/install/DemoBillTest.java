@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.List;
-import network.mandala.cli.ledger.EntryView;
+import network.mandala.tenant.api.view.EntryView;
 import org.junit.jupiter.api.Test;
 
 class DemoBillTest {

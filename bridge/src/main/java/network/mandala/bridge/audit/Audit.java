@@ -1,7 +1,6 @@
 package network.mandala.bridge.audit;
 
 import java.util.function.Supplier;
-import network.mandala.identity.PublicKey;
 import network.mandala.runtime.http.Reply;
 
 /** Records each change before it runs. */
@@ -19,5 +18,5 @@ public interface Audit {
    *     done then
    */
   Reply recorded(
-      PublicKey identity, String action, String project, String address, Supplier<Reply> work);
+      String identity, String action, String project, String address, Supplier<Reply> work);
 }

@@ -2,7 +2,6 @@ package network.mandala.bridge.audit;
 
 import java.time.Clock;
 import java.util.function.Supplier;
-import network.mandala.identity.PublicKey;
 import network.mandala.ledger.change.Changes;
 import network.mandala.ledger.database.LedgerUnavailable;
 import network.mandala.runtime.http.JsonBody;
@@ -29,8 +28,8 @@ public final class AuditLog implements Audit {
 
   @Override
   public Reply recorded(
-      PublicKey identity, String action, String project, String address, Supplier<Reply> work) {
-    long change = changes.begun(clock.instant(), identity.hex(), action, project, address);
+      String identity, String action, String project, String address, Supplier<Reply> work) {
+    long change = changes.begun(clock.instant(), identity, action, project, address);
     Reply reply;
     try {
       reply = work.get();

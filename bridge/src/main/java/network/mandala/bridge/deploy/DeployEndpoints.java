@@ -14,7 +14,7 @@ public final class DeployEndpoints {
   }
 
   public Reply open(Call call, Project project) {
-    var opened = deployments.open(project, call.identity());
+    var opened = deployments.open(project, call.actor());
     return Reply.ok(
         Json.object()
             .put("url", opened.url())

@@ -20,9 +20,10 @@ import network.mandala.identity.PublicKey;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.kubernetes.OptimisticUpdate;
 import network.mandala.kubernetes.admission.Rejection;
-import network.mandala.kubernetes.agent.AgentWriter;
-import network.mandala.kubernetes.agent.DataGuard;
 import network.mandala.runtime.http.Refusal;
+import network.mandala.tenant.service.data.AgentWriter;
+import network.mandala.tenant.service.data.DataGuard;
+import network.mandala.tenant.service.push.ManagedFields;
 
 /** Writes the Agents of deployments: their specs, and which variables they are given. */
 public final class DeployedAgents {
@@ -48,12 +49,17 @@ public final class DeployedAgents {
     var given = environments.forPods(project);
     var requested = deployment.requested();
     var writer = new AgentWriter(client, FieldManager.BRIDGE, ProjectNamespace.of(project));
+    var before = agent(project, requested.agent()).get();
+    var spec = spec(requested, given);
+    var variables = ManagedFields.of(before).byHand().environment();
+    if (!variables.isEmpty()) {
+      // An upload cannot name the variables that newer clients have set.
+      spec.put("env", variables);
+    }
     try {
       var _ =
           writer.push(
-              requested.agent(),
-              spec(requested, given),
-              generation -> annotations(deployment, generation));
+              requested.agent(), before, spec, generation -> annotations(deployment, generation));
     } catch (KubernetesClientException e) {
       if (Rejection.messageOf(e).isEmpty()) {
         throw e;
@@ -62,7 +68,8 @@ public final class DeployedAgents {
       var _ =
           writer.push(
               requested.agent(),
-              spec(requested, given),
+              before,
+              spec,
               generation -> warnOnly(annotations(deployment, generation)));
     }
     return environments.forPods(project).equals(given);
@@ -101,7 +108,7 @@ public final class DeployedAgents {
         source(deployment.requested()));
   }
 
-  private static String source(RequestedAgent requested) {
+  static String source(RequestedAgent requested) {
     return requested.spec().get("source") instanceof Map<?, ?> source
         ? String.valueOf(source.values().iterator().next())
         : "";

@@ -7,10 +7,10 @@ import java.util.function.Consumer;
 import network.mandala.bridge.project.ProjectStore;
 import network.mandala.crds.project.Project;
 import network.mandala.kubernetes.admission.Rejection;
-import network.mandala.kubernetes.agent.DataConflict;
-import network.mandala.kubernetes.agent.DataGuard;
 import network.mandala.ledger.database.LedgerUnavailable;
 import network.mandala.runtime.http.Refusal;
+import network.mandala.tenant.api.error.TenantError;
+import network.mandala.tenant.service.data.DataGuard;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,7 +57,7 @@ public final class DeploymentApplier {
       Project project, RequestedAgent requested, DataGuard.Intent intent) {
     try {
       return agents.dataGuard(project).admit(requested.agent(), requested.spec(), intent);
-    } catch (DataConflict e) {
+    } catch (TenantError e) {
       throw Refusal.of(409, e.getMessage());
     } catch (KubernetesClientException e) {
       if (intent == DataGuard.Intent.UNSTATED) {

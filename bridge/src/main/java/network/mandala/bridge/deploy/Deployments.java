@@ -5,11 +5,14 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import network.mandala.bridge.log.JdbiProjectLogs;
+import network.mandala.crds.agent.Agent;
+import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.project.Project;
 import network.mandala.identity.HexId;
-import network.mandala.identity.PublicKey;
 
 /** Opens deployments and lists them. */
 public final class Deployments {
@@ -46,27 +49,27 @@ public final class Deployments {
    */
   public record Opened(ReleaseRequest deployment, String url) {}
 
-  public Opened open(Project project, PublicKey caller) {
+  public Opened open(Project project, String caller) {
 
     return open(project, caller, HexId.random(random));
   }
 
   /** Idempotent: the same key gives the same deployment. */
-  public Opened openOnce(Project project, PublicKey caller, String key) {
-    var id = HexId.derive("mandala deployment", project.getMetadata().getName(), caller.hex(), key);
+  public Opened openOnce(Project project, String caller, String key) {
+    var id = HexId.derive("mandala deployment", project.getMetadata().getName(), caller, key);
     return store
         .find(id)
         .map(found -> new Opened(found, addresses.of(id)))
         .orElseGet(() -> open(project, caller, id));
   }
 
-  private Opened open(Project project, PublicKey caller, String id) {
+  private Opened open(Project project, String caller, String id) {
     var now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
     var deployment =
         new ReleaseRequest(
             id,
             project.getMetadata().getName(),
-            caller.hex(),
+            caller,
             now,
             now.plus(life),
             DeploymentState.OPEN,
@@ -79,5 +82,29 @@ public final class Deployments {
   /** Newest first. */
   public List<ReleaseRequest> list(Project project) {
     return store.of(project.getMetadata().getName());
+  }
+
+  /**
+   * Records a push that {@code write} applies, so that it supersedes earlier uploads and older
+   * clients see it.
+   */
+  public Agent record(
+      String project,
+      String caller,
+      RequestedAgent requested,
+      Function<Map<String, String>, Agent> write) {
+    var id = HexId.random(random);
+    var agent =
+        write.apply(
+            Map.of(
+                AgentAnnotations.DEPLOYMENT,
+                id,
+                AgentAnnotations.DEPLOYMENT_SOURCE,
+                DeployedAgents.source(requested)));
+    var now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+    store.add(
+        new ReleaseRequest(id, project, caller, now, now.plus(life), DeploymentState.OPEN, null));
+    store.accept(id, requested, DeploymentState.APPLIED);
+    return agent;
   }
 }

@@ -74,12 +74,16 @@ public final class JdbiDeployments {
    * @return false if it is too late or not the first
    */
   public boolean accept(String id, RequestedAgent requested) {
+    return accept(id, requested, DeploymentState.ACCEPTED);
+  }
+
+  boolean accept(String id, RequestedAgent requested, DeploymentState state) {
     return database.inTransaction(
         tx ->
             tx.createUpdate(
                         """
                         update bridge_deployment
-                        set state = 'ACCEPTED', accepted_at = utc_timestamp(6), agent = :agent,
+                        set state = :state, accepted_at = utc_timestamp(6), agent = :agent,
                           content = :content, spec = :spec
                         where id = :id and state = 'OPEN' and expires_at > :now
                         """)
@@ -87,6 +91,7 @@ public final class JdbiDeployments {
                     .bind("agent", requested.agent())
                     .bind("content", requested.content())
                     .bind("spec", requested.json())
+                    .bind("state", state.name())
                     .bind("now", time(clock.instant()))
                     .execute()
                 == 1);

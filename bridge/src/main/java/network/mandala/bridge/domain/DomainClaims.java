@@ -7,6 +7,7 @@ import network.mandala.crds.project.Project;
 import network.mandala.domain.DomainProof;
 import network.mandala.domain.HostName;
 import network.mandala.domain.ProofSearch;
+import network.mandala.runtime.http.Refusal;
 
 /** Grants verified domains to projects and releases them. The operator verifies them again. */
 public final class DomainClaims {
@@ -110,5 +111,27 @@ public final class DomainClaims {
   /** Most recently verified first. */
   public List<ProjectDomain> of(Project project) {
     return domains.allOf(project.getMetadata().getName());
+  }
+
+  /** Claims a domain, and returns its host name or refuses. */
+  public String require(Project project, String name, DomainTarget target) {
+    return switch (claim(project, name, target)) {
+      case Claim.Granted granted -> granted.host();
+      case Claim.NoHost none -> throw Refusal.of(400, "The path must end with a host name");
+      case Claim.Reserved node ->
+          throw Refusal.of(
+              409,
+              "It is under the provider's own domain, where host names are assigned "
+                  + "automatically");
+      case Claim.Unproved unproved -> throw Refusal.of(409, unproved.instructions());
+      case Claim.Unanswered unanswered -> throw Refusal.of(503, unanswered.instructions());
+      case Claim.OfAnother other ->
+          throw Refusal.of(
+              409,
+              "Another project has verified this domain: remove that project's TXT record "
+                  + "first");
+      case Claim.TooMany many ->
+          throw Refusal.of(409, "The project has reached its limit of domains: remove one");
+    };
   }
 }

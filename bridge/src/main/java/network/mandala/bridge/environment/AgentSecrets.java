@@ -8,9 +8,9 @@ import network.mandala.bridge.project.ProjectNamespace;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.reference.SecretKey;
 import network.mandala.kubernetes.FieldManager;
-import network.mandala.kubernetes.agent.AgentWriter;
 import network.mandala.manifest.SecretVariable;
 import network.mandala.runtime.http.Refusal;
+import network.mandala.tenant.service.data.AgentWriter;
 
 /**
  * Variables of single agents, each in an immutable Secret. The bridge makes them and cannot read

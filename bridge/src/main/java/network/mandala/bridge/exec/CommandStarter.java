@@ -1,7 +1,7 @@
 package network.mandala.bridge.exec;
 
-import network.mandala.kubernetes.exec.ExecSession;
-import network.mandala.kubernetes.exec.PodCommand;
+import network.mandala.tenant.api.exec.ExecSession;
+import network.mandala.tenant.service.exec.PodCommand;
 
 /** Starts commands in pods. */
 @FunctionalInterface

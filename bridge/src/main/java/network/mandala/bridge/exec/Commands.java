@@ -4,9 +4,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import network.mandala.bridge.log.JdbiProjectLogs;
-import network.mandala.kubernetes.exec.ExecSession;
-import network.mandala.kubernetes.exec.PodCommand;
+import network.mandala.identity.HexId;
 import network.mandala.ledger.database.LedgerUnavailable;
+import network.mandala.tenant.api.exec.ExecSession;
+import network.mandala.tenant.service.exec.PodCommand;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,9 +42,8 @@ public final class Commands implements AutoCloseable {
     }
     ExecSession session;
     try {
-      logs.add(
-          owner.project(),
-          Optional.empty(),
+      record(
+          owner,
           "%s runs %s in agent %s (pod %s)"
               .formatted(
                   owner.identity(),
@@ -106,7 +106,7 @@ public final class Commands implements AutoCloseable {
                 end.exitCode(),
                 end.why().isEmpty() ? "" : ": " + end.why());
     try {
-      logs.add(owner.project(), Optional.empty(), line);
+      record(owner, line);
     } catch (LedgerUnavailable e) {
       log.warn("Cannot log the end of a command in project {}", owner.project(), e);
     }
@@ -117,5 +117,12 @@ public final class Commands implements AutoCloseable {
     running.values().parallelStream()
         .forEach(
             entry -> entry.command().stop("the bridge is shutting down; run the command again"));
+  }
+
+  /** A project that the provider has named has only the audit log. */
+  private void record(ExecOwner owner, String line) {
+    if (HexId.isValid(owner.project())) {
+      logs.add(owner.project(), Optional.empty(), line);
+    }
   }
 }

@@ -1,7 +1,7 @@
 package network.mandala.bridge.exec;
 
 import java.util.Optional;
-import network.mandala.kubernetes.exec.TerminalSize;
+import network.mandala.tenant.api.exec.TerminalSize;
 
 /**
  * Input for a running command.

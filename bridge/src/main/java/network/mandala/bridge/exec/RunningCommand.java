@@ -8,8 +8,8 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import network.mandala.kubernetes.exec.ExecEvent;
-import network.mandala.kubernetes.exec.ExecSession;
+import network.mandala.tenant.api.exec.ExecEvent;
+import network.mandala.tenant.api.exec.ExecSession;
 
 /**
  * A running command, read by one thread. It stops when the reader leaves, on timeout, or at the

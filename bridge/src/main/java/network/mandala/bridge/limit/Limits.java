@@ -47,6 +47,11 @@ public final class Limits {
     refuse(handshakes.take(Network.of(address)), "this address");
   }
 
+  /** The tokens of a project share the limit of one identity. */
+  public void token(String project) {
+    refuse(identities.take(project), "this project's tokens");
+  }
+
   private static void refuse(OptionalLong seconds, String whose) {
     if (seconds.isPresent()) {
       throw new Refusal(

@@ -11,10 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import network.mandala.bridge.log.JdbiProjectLogs;
 import network.mandala.bridge.route.Call;
+import network.mandala.bridge.tenant.Tenants;
 import network.mandala.crds.project.Project;
 import network.mandala.http.Json;
 import network.mandala.runtime.http.Refusal;
 import network.mandala.runtime.http.Reply;
+import network.mandala.tenant.api.Agents;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,17 +26,14 @@ public final class PodEndpoints {
 
   private final TenantPods pods;
   private final ResourceLogs resourceLogs;
-  private final AgentRestart restart;
+  private final Tenants tenants;
   private final JdbiProjectLogs logs;
 
   public PodEndpoints(
-      KubernetesClient client,
-      ResourceLogs resourceLogs,
-      AgentRestart restart,
-      JdbiProjectLogs logs) {
+      KubernetesClient client, ResourceLogs resourceLogs, Tenants tenants, JdbiProjectLogs logs) {
     this.pods = new TenantPods(client);
     this.resourceLogs = resourceLogs;
-    this.restart = restart;
+    this.tenants = tenants;
     this.logs = logs;
   }
 
@@ -66,7 +65,7 @@ public final class PodEndpoints {
 
   public Reply restart(Call call, Project project) {
     try {
-      if (restart.restart(project).isEmpty()) {
+      if (restartAll(tenants.of(call, project).agents()).isEmpty()) {
         throw new Refusal(
             Reply.json(
                 409,
@@ -127,5 +126,16 @@ public final class PodEndpoints {
   private static Refusal failed(String error, RuntimeException e) {
     log.warn("{}", error, e);
     return Refusal.of(500, error);
+  }
+
+  /** Returns the names of those that are not suspended. */
+  private static List<String> restartAll(Agents agents) {
+    var names =
+        agents.list().stream()
+            .filter(agent -> !agent.getSpec().suspend())
+            .map(agent -> agent.getMetadata().getName())
+            .toList();
+    names.forEach(agents::restart);
+    return names;
   }
 }

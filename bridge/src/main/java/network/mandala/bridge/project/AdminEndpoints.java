@@ -9,6 +9,7 @@ import network.mandala.identity.InvalidKey;
 import network.mandala.identity.PublicKey;
 import network.mandala.runtime.http.Refusal;
 import network.mandala.runtime.http.Reply;
+import network.mandala.tenant.service.AdminChange;
 
 /** The member routes of /api/v1. */
 public final class AdminEndpoints {

@@ -57,9 +57,11 @@ public final class ProjectStore implements AutoCloseable {
    * @param id 32 lowercase hexadecimal digits
    */
   public Optional<Project> find(String id) {
-    if (!HexId.isValid(id)) {
-      return Optional.empty();
-    }
+    return HexId.isValid(id) ? findNamed(id) : Optional.empty();
+  }
+
+  /** Also finds the projects that the provider has named, which only tokens reach. */
+  public Optional<Project> findNamed(String id) {
     var known = projects.getStore().getByKey(id);
     return known != null
         ? Optional.of(known)

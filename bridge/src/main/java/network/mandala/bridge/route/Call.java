@@ -3,6 +3,7 @@ package network.mandala.bridge.route;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 import network.mandala.identity.PublicKey;
+import network.mandala.runtime.http.Refusal;
 
 /**
  * An authenticated request.
@@ -11,6 +12,7 @@ import network.mandala.identity.PublicKey;
  * @param search with its question mark, percent-encoded; empty if there is none
  * @param headers by lowercase name
  * @param body an empty object if there was none
+ * @param token null if the request is signed
  */
 public record Call(
     PublicKey identity,
@@ -18,7 +20,21 @@ public record Call(
     String search,
     Map<String, String> headers,
     ObjectNode body,
-    String remoteAddress) {
+    String remoteAddress,
+    TokenCaller token) {
+  /** The key that signed it. Refuses a request that has a token instead. */
+  @Override
+  public PublicKey identity() {
+    if (identity == null) {
+      throw Refusal.of(403, "A token cannot do this: use the key of an owner or admin");
+    }
+    return identity;
+  }
+
+  /** Who is named in logs: the key in hexadecimal, or the token's ID. */
+  public String actor() {
+    return token == null ? identity.hex() : token.actor();
+  }
 
   /** A variable that the path of the route has. */
   public String variable(String name) {

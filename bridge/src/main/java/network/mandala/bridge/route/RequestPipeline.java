@@ -15,12 +15,14 @@ import network.mandala.bridge.auth.Handshake;
 import network.mandala.bridge.limit.Limits;
 import network.mandala.bridge.metric.BridgeMetrics;
 import network.mandala.bridge.metric.RejectionReason;
+import network.mandala.identity.PublicKey;
 import network.mandala.kubernetes.admission.Rejection;
 import network.mandala.ledger.database.LedgerUnavailable;
 import network.mandala.runtime.http.IncomingRequest;
 import network.mandala.runtime.http.JsonBody;
 import network.mandala.runtime.http.Refusal;
 import network.mandala.runtime.http.Reply;
+import network.mandala.tenant.api.error.TenantError;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,12 +76,23 @@ public final class RequestPipeline implements Function<IncomingRequest, Reply> {
     if (open.isPresent()) {
       return form.apply(catchingErrors(() -> answerUnsigned(open.get(), request)));
     }
+    var token = routes.tokenOf(request);
+    if (token.isPresent()) {
+      return form.apply(catchingErrors(() -> answerToken(token.get(), request)));
+    }
     try {
       return answer(auth.identify(request), request, form);
     } catch (Refusal unauthenticated) {
       metrics.refused(RejectionReason.NOT_SIGNED);
       return form.apply(unauthenticated.reply());
     }
+  }
+
+  private Reply answerToken(Supplier<TokenCaller> verify, IncomingRequest request) {
+    limited(() -> limits.call(request.remoteAddress()));
+    var token = verify.get();
+    limited(() -> limits.token(token.project()));
+    return route(null, token, request, request.body().bytes(mostBytes));
   }
 
   private Reply answerUnsigned(Routes.Found<OpenHandler> found, IncomingRequest request) {
@@ -122,10 +135,11 @@ public final class RequestPipeline implements Function<IncomingRequest, Reply> {
       metrics.refused(RejectionReason.LEDGER);
       return auth.sign(caller, form.apply(unavailable(e)));
     }
-    return auth.sign(caller, form.apply(catchingErrors(() -> route(caller, request, body))));
+    return auth.sign(
+        caller, form.apply(catchingErrors(() -> route(caller.identity(), null, request, body))));
   }
 
-  private Reply route(Caller caller, IncomingRequest request, byte[] body) {
+  private Reply route(PublicKey key, TokenCaller token, IncomingRequest request, byte[] body) {
     Routes.Found<Handler> found;
     try {
       found = routes.getSigned(request.method(), request.path());
@@ -133,28 +147,30 @@ public final class RequestPipeline implements Function<IncomingRequest, Reply> {
       metrics.refused(RejectionReason.NO_ROUTE);
       return noRoute.reply();
     }
-    if (!routes.changes(request.method(), found.path())) {
-      return counted(found.path(), () -> handled(found, caller, request, body));
-    }
-    return audit.recorded(
-        caller.identity(),
-        request.method() + " " + found.path(),
-        found.variables().get("id"),
-        request.remoteAddress(),
-        () -> counted(found.path(), () -> handled(found, caller, request, body)));
-  }
-
-  private Reply handled(
-      Routes.Found<Handler> found, Caller caller, IncomingRequest request, byte[] body) {
-    var call =
-        new Call(
-            caller.identity(),
-            found.variables(),
-            request.search(),
-            request.headers(),
-            json(request, body),
-            request.remoteAddress());
-    return found.handler().answer(call);
+    Supplier<Reply> work =
+        () ->
+            counted(
+                found.path(),
+                () ->
+                    found
+                        .handler()
+                        .answer(
+                            new Call(
+                                key,
+                                found.variables(),
+                                request.search(),
+                                request.headers(),
+                                json(request, body),
+                                request.remoteAddress(),
+                                token)));
+    return routes.changes(request.method(), found.path())
+        ? audit.recorded(
+            token == null ? key.hex() : token.actor(),
+            request.method() + " " + found.path(),
+            found.variables().get("id"),
+            request.remoteAddress(),
+            work)
+        : work.get();
   }
 
   private void limited(Runnable limit) {
@@ -193,6 +209,8 @@ public final class RequestPipeline implements Function<IncomingRequest, Reply> {
       return work.get();
     } catch (Refusal refusal) {
       return refusal.reply();
+    } catch (TenantError e) {
+      return Reply.error(e.code().status(), e.getMessage());
     } catch (LedgerUnavailable e) {
       return unavailable(e);
     } catch (KubernetesClientException e) {

@@ -8,18 +8,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import network.mandala.runtime.http.IncomingRequest;
 import network.mandala.runtime.http.Refusal;
 import network.mandala.runtime.http.Reply;
 
 /** Matches requests to handlers. Built once, then read-only. */
 public final class Routes {
+  private static final String BEARER = "Bearer ";
+
   private final List<Entry<Handler>> signed = new ArrayList<>();
   private final List<Entry<OpenHandler>> open = new ArrayList<>();
 
   private final Map<String, UnaryOperator<Reply>> forms = new HashMap<>();
   private final Set<String> reading = new HashSet<>();
+
+  private Function<IncomingRequest, Optional<Supplier<TokenCaller>>> tokens = _ -> Optional.empty();
 
   private record Entry<H>(String method, PathTemplate path, H handler) {}
 
@@ -37,6 +44,28 @@ public final class Routes {
   public Routes signed(String method, String path, Handler handler) {
     signed.add(new Entry<>(method, PathTemplate.of(path), handler));
     return this;
+  }
+
+  /**
+   * Lets a bearer token stand for the signature below a path. {@code verify} refuses a wrong one.
+   */
+  public Routes tokens(String prefix, Function<String, TokenCaller> verify) {
+    tokens =
+        request ->
+            request
+                .header("authorization")
+                .filter(header -> header.regionMatches(true, 0, BEARER, 0, BEARER.length()))
+                .filter(
+                    _ ->
+                        request.path().startsWith(prefix)
+                            && request.header("x-bsv-auth-request-id").isEmpty())
+                .map(header -> () -> verify.apply(header.substring(BEARER.length())));
+    return this;
+  }
+
+  /** The check of a request's token; empty if it has none that counts. */
+  Optional<Supplier<TokenCaller>> tokenOf(IncomingRequest request) {
+    return tokens.apply(request);
   }
 
   /** Adds a public route. */

@@ -59,7 +59,7 @@ final class ArtifactReader {
     return Artifact.of(service);
   }
 
-  private Inventory inspect(Path archive) {
+  Inventory inspect(Path archive) {
     try (var in = Files.newInputStream(archive)) {
       return SourceArchive.inspect(in, limits, READ, MAX_MANIFEST_BYTES);
     } catch (SourceRefused refused) {

@@ -8,10 +8,9 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 import network.mandala.bridge.audit.Audit;
 import network.mandala.http.Json;
-import network.mandala.identity.PublicKey;
-import network.mandala.kubernetes.agent.DataGuard;
 import network.mandala.runtime.http.IncomingRequest;
 import network.mandala.runtime.http.Reply;
+import network.mandala.tenant.service.data.DataGuard;
 
 /** The upload route. Uploads are audited under the deployment's creator. */
 public final class UploadEndpoints {
@@ -32,7 +31,7 @@ public final class UploadEndpoints {
     var length = length(request);
     var admitted = uploads.admit(variables.get("deploymentId"), variables.get("signature"), length);
     return audit.recorded(
-        PublicKey.parse(admitted.deployment().creator()),
+        admitted.deployment().creator(),
         ACTION,
         admitted.deployment().project(),
         request.remoteAddress(),

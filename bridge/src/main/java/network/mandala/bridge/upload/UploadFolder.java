@@ -128,6 +128,10 @@ final class UploadFolder {
     out.write(chunk, 0, length);
   }
 
+  long mostBytes() {
+    return mostBytes;
+  }
+
   static Refusal tooLarge(long mostBytes) {
     return closing(413, "The upload is larger than " + mostBytes + " bytes");
   }

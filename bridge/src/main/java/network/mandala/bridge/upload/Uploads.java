@@ -1,13 +1,18 @@
 package network.mandala.bridge.upload;
 
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import network.mandala.bridge.deploy.DeploymentApplier;
 import network.mandala.bridge.deploy.ExpectedHosts;
 import network.mandala.bridge.deploy.JdbiDeployments;
@@ -19,9 +24,10 @@ import network.mandala.bridge.project.CustomHosts;
 import network.mandala.bridge.project.ProjectStore;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.project.Project;
-import network.mandala.kubernetes.agent.DataGuard;
 import network.mandala.runtime.http.Refusal;
 import network.mandala.runtime.http.Reply;
+import network.mandala.tenant.api.request.Blob;
+import network.mandala.tenant.service.data.DataGuard;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -93,11 +99,7 @@ public final class Uploads {
       DataGuard.Intent data,
       InputStream body,
       OptionalLong length) {
-    if (!permits.tryAcquire()) {
-      throw new Refusal(
-          Reply.error(503, "Too many uploads are in progress; try again")
-              .with("retry-after", "10"));
-    }
+    acquire();
     try (var file = folder.receive(body, length)) {
       return accept(admitted, file, serviceName, data);
     } catch (Refusal refusal) {
@@ -179,5 +181,47 @@ public final class Uploads {
 
   private void publish(ReleaseRequest deployment, String message) {
     logs.add(deployment.project(), Optional.of(deployment.id()), message);
+  }
+
+  /** Refuses a blob before it is sent. A model may be as large as the project's storage quota. */
+  public void requireSize(Project project, Blob blob) {
+    long mostBytes =
+        blob.kind() == Blob.Kind.MODEL
+            ? Quantity.parse(project.getSpec().quota().storage()).getNumericalAmount().longValue()
+            : folder.mostBytes();
+    if (blob.sizeBytes() > mostBytes) {
+      throw Refusal.of(
+          413,
+          "The upload has %d bytes, and this provider takes at most %d"
+              .formatted(blob.sizeBytes(), mostBytes));
+    }
+  }
+
+  /** Passes a blob on. A source is checked against the limits first; others are not held here. */
+  public void pass(Blob blob, InputStream body, Consumer<Supplier<InputStream>> store) {
+    acquire();
+    try {
+      if (blob.kind() != Blob.Kind.SOURCE) {
+        store.accept(() -> body);
+        return;
+      }
+      try (var file = folder.receive(body, OptionalLong.of(blob.sizeBytes()));
+          var content = Files.newInputStream(file.path())) {
+        reader.inspect(file.path());
+        store.accept(() -> content);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } finally {
+      permits.release();
+    }
+  }
+
+  private void acquire() {
+    if (!permits.tryAcquire()) {
+      throw new Refusal(
+          Reply.error(503, "Too many uploads are in progress; try again")
+              .with("retry-after", "10"));
+    }
   }
 }

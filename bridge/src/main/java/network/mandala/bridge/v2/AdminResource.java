@@ -1,7 +1,6 @@
 package network.mandala.bridge.v2;
 
 import java.util.Map;
-import network.mandala.bridge.project.AdminChange;
 import network.mandala.bridge.project.ProjectStore;
 import network.mandala.bridge.route.Call;
 import network.mandala.crds.project.Admin;
@@ -10,6 +9,7 @@ import network.mandala.crds.project.Role;
 import network.mandala.identity.InvalidKey;
 import network.mandala.identity.PublicKey;
 import network.mandala.runtime.http.Reply;
+import network.mandala.tenant.service.AdminChange;
 
 /** The members of a project and their roles. */
 public final class AdminResource {

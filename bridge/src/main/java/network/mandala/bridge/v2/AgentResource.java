@@ -4,19 +4,18 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import network.mandala.bridge.deploy.AgentReleases;
 import network.mandala.bridge.environment.AgentSecrets;
-import network.mandala.bridge.pods.AgentRestart;
 import network.mandala.bridge.project.ProjectStore;
 import network.mandala.bridge.route.Call;
 import network.mandala.bridge.session.SignedTokens;
+import network.mandala.bridge.tenant.Tenants;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.Release;
 import network.mandala.crds.format.Formats;
 import network.mandala.crds.project.Project;
-import network.mandala.kubernetes.agent.DataConflict;
 import network.mandala.manifest.SecretVariable;
 import network.mandala.runtime.http.Reply;
+import network.mandala.tenant.api.error.TenantError;
 
 /** The agents of a project. */
 public final class AgentResource {
@@ -29,20 +28,14 @@ public final class AgentResource {
   private static final int MAX_NAME = 40;
   private static final int MAX_SECRETS = 200;
 
-  private final AgentRestart restart;
-  private final AgentReleases releases;
+  private final Tenants tenants;
   private final AgentSecrets secrets;
   private final SignedTokens signedTokens;
 
   public AgentResource(
-      ProjectStore projects,
-      AgentRestart restart,
-      AgentReleases releases,
-      AgentSecrets secrets,
-      SignedTokens signedTokens) {
+      ProjectStore projects, Tenants tenants, AgentSecrets secrets, SignedTokens signedTokens) {
     this.projects = projects;
-    this.restart = restart;
-    this.releases = releases;
+    this.tenants = tenants;
     this.secrets = secrets;
     this.signedTokens = signedTokens;
   }
@@ -73,7 +66,7 @@ public final class AgentResource {
     if (agent.getSpec().suspend()) {
       throw Problem.of(ProblemType.CONFLICT, "The agent is suspended and has no pods");
     }
-    restart.restart(agent);
+    tenants.of(call, project).agents().restart(name(agent));
     return Reply.json(202, Map.of("restarted", name(agent)));
   }
 
@@ -84,16 +77,10 @@ public final class AgentResource {
     var release = in.text("release", MAX_RELEASE).orElse("");
     in.failIfAnythingIsWrong();
     var agent = agent(call, project);
-    if (release.equals(NEWEST)) {
-      releases.unpin(agent);
-    } else {
+    if (!release.equals(NEWEST)) {
       requireKnown(agent, release);
-      try {
-        releases.pin(agent, release);
-      } catch (DataConflict e) {
-        throw Problem.of(ProblemType.CONFLICT, e.getMessage());
-      }
     }
+    tenants.of(call, project).agents().rollback(name(agent), release);
     return Reply.json(202, Map.of("agent", name(agent), "release", release));
   }
 
@@ -148,15 +135,14 @@ public final class AgentResource {
     return variables;
   }
 
-  /** Of the last build that ended. */
+  /** Of the running build, or else the last one. */
   public Reply buildLog(Call call, Project project) {
     new Parameters(call.search()).failIfAnythingIsWrong();
     var agent = agent(call, project);
     return Reply.ok(
         Map.of(
             "text",
-            releases
-                .buildLog(agent)
+            TenantError.ifFound(() -> tenants.of(call, project).logs().build(name(agent)))
                 .orElseThrow(
                     () ->
                         Problem.of(
@@ -169,7 +155,7 @@ public final class AgentResource {
   /** Starts deleting the agent and its data. */
   public Reply delete(Call call, Project project) {
     var agent = agent(call, project);
-    releases.delete(agent);
+    tenants.of(call, project).agents().delete(name(agent));
     return Reply.json(202, Map.of("removed", name(agent)));
   }
 

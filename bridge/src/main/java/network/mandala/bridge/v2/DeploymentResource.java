@@ -61,8 +61,8 @@ public final class DeploymentResource {
     new Fields(call.body()).failIfAnythingIsWrong();
     var opened =
         IdempotencyKey.of(call)
-            .map(key -> deployments.openOnce(project, call.identity(), key))
-            .orElseGet(() -> deployments.open(project, call.identity()));
+            .map(key -> deployments.openOnce(project, call.actor(), key))
+            .orElseGet(() -> deployments.open(project, call.actor()));
     var deployment = opened.deployment();
     return Reply.json(201, view(deployment, project, opened.url()))
         .with(

@@ -3,7 +3,6 @@ package network.mandala.bridge.v2;
 import java.util.Locale;
 import java.util.Map;
 import network.mandala.bridge.domain.DomainClaims;
-import network.mandala.bridge.domain.DomainClaims.Claim;
 import network.mandala.bridge.domain.ProjectDomain;
 import network.mandala.bridge.route.Call;
 import network.mandala.crds.agent.DomainTarget;
@@ -37,28 +36,8 @@ public final class DomainResource {
     var fields = new Fields(call.body());
     var target = fields.choice("leadsTo", TARGETS).orElse(DomainTarget.AGENT);
     fields.failIfAnythingIsWrong();
-    return switch (claims.claim(project, call.variable("host"), target)) {
-      case Claim.Granted granted -> Reply.ok(View.of(new ProjectDomain(granted.host(), target)));
-      case Claim.NoHost none ->
-          throw Problem.of(ProblemType.INVALID_REQUEST, "The path must end with a host name");
-      case Claim.Reserved node ->
-          throw Problem.of(
-              ProblemType.CONFLICT,
-              "It is under the provider's own domain, where host names are assigned "
-                  + "automatically");
-      case Claim.Unproved unproved ->
-          throw Problem.of(ProblemType.CONFLICT, unproved.instructions());
-      case Claim.Unanswered unanswered ->
-          throw Problem.of(ProblemType.UNAVAILABLE, unanswered.instructions());
-      case Claim.OfAnother other ->
-          throw Problem.of(
-              ProblemType.CONFLICT,
-              "Another project has verified this domain: remove that project's TXT record "
-                  + "first");
-      case Claim.TooMany many ->
-          throw Problem.of(
-              ProblemType.CONFLICT, "The project has reached its limit of domains: remove one");
-    };
+    return Reply.ok(
+        View.of(new ProjectDomain(claims.require(project, call.variable("host"), target), target)));
   }
 
   public Reply delete(Call call, Project project) {

@@ -6,7 +6,7 @@ import java.util.Map;
 import network.mandala.bridge.exec.RunningCommand;
 import network.mandala.http.Json;
 import network.mandala.http.sse.SseWriter;
-import network.mandala.kubernetes.exec.ExecEvent;
+import network.mandala.tenant.api.exec.ExecEvent;
 
 /** Writes what a command says as server-sent events. */
 record ExecEvents(SseWriter out) implements RunningCommand.Listener {

@@ -6,7 +6,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import network.mandala.bridge.exec.ExecInput;
-import network.mandala.kubernetes.exec.TerminalSize;
+import network.mandala.tenant.api.exec.TerminalSize;
 
 /** Parses the bodies of exec requests. */
 final class ExecFields {

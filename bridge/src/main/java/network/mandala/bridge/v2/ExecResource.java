@@ -1,7 +1,5 @@
 package network.mandala.bridge.v2;
 
-import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.security.SecureRandom;
@@ -16,22 +14,20 @@ import network.mandala.bridge.exec.RunningCommand;
 import network.mandala.bridge.project.ProjectStore;
 import network.mandala.bridge.route.Call;
 import network.mandala.bridge.session.SignedTokens;
-import network.mandala.crds.agent.Agent;
+import network.mandala.bridge.tenant.Tenants;
 import network.mandala.crds.project.Project;
 import network.mandala.http.Json;
 import network.mandala.http.sse.SseWriter;
-import network.mandala.kubernetes.exec.AgentPods;
-import network.mandala.kubernetes.exec.ExecPod;
-import network.mandala.kubernetes.exec.PodCommand;
 import network.mandala.runtime.http.IncomingRequest;
 import network.mandala.runtime.http.JsonBody;
 import network.mandala.runtime.http.Refusal;
 import network.mandala.runtime.http.Reply;
+import network.mandala.tenant.service.exec.PodCommand;
 
 /** Runs commands in the pods of agents. */
 public final class ExecResource {
   private final ProjectStore projects;
-  private final KubernetesClient client;
+  private final Tenants tenants;
   private final Commands commands;
   private final ReplicaForwarder replicas;
   private final SignedTokens signedTokens;
@@ -43,13 +39,13 @@ public final class ExecResource {
    */
   public ExecResource(
       ProjectStore projects,
-      KubernetesClient client,
+      Tenants tenants,
       Commands commands,
       ReplicaForwarder replicas,
       SignedTokens signedTokens,
       int mostBytes) {
     this.projects = projects;
-    this.client = client;
+    this.tenants = tenants;
     this.commands = commands;
     this.replicas = replicas;
     this.signedTokens = signedTokens;
@@ -60,10 +56,15 @@ public final class ExecResource {
   public Reply start(Call call, Project project) {
     var wanted = ExecFields.wanted(call.body());
     var agent = NamedAgent.get(projects, call, project);
-    var pod = pod(agent, wanted.pod());
+    var pod =
+        tenants
+            .service(call.actor(), project)
+            .findPod(
+                project.getMetadata().getName(),
+                agent.getMetadata().getName(),
+                wanted.pod().orElse(null));
     var owner =
-        new ExecOwner(
-            project.getMetadata().getName(), agent.getMetadata().getName(), call.identity().hex());
+        new ExecOwner(project.getMetadata().getName(), agent.getMetadata().getName(), call.actor());
     var id = CommandId.make(signedTokens, random, replicas.own(), owner);
     var command = new PodCommand(pod, wanted.words(), wanted.input().terminal().isPresent());
     if (!started(id, owner, command, wanted.input())) {
@@ -89,25 +90,12 @@ public final class ExecResource {
     }
   }
 
-  private Pod pod(Agent agent, Optional<String> name) {
-    return switch (AgentPods.find(client, agent, name)) {
-      case ExecPod.Found found -> found.pod();
-      case ExecPod.Asleep asleep ->
-          throw Problem.of(
-              ProblemType.CONFLICT,
-              ("The agent is scaled to zero. Wake it with a request to %s, then run the "
-                      + "command")
-                  .formatted(asleep.url()));
-      case ExecPod.None none -> throw Problem.of(ProblemType.CONFLICT, none.why());
-    };
-  }
-
   /** Gives one more input, or another size of its terminal. */
   public Reply input(Call call, Project project) {
     var input = ExecFields.input(call.body());
     var id =
         id(call.variables())
-            .filter(known -> known.identity().equals(call.identity().hex()))
+            .filter(known -> known.identity().equals(call.actor()))
             .orElseThrow(ExecResource::gone);
     return id.replica().equals(replicas.own())
         ? given(id, input)

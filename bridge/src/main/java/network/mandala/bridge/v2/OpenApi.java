@@ -1,11 +1,20 @@
 package network.mandala.bridge.v2;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Locale;
+import network.mandala.http.Json;
+import network.mandala.tenant.api.Catalog;
+import network.mandala.tenant.api.Endpoint;
+import network.mandala.tenant.api.Schemas;
 
-/** The document that describes {@code /v2}; tests hold it and the routes together. */
+/**
+ * The document that describes {@code /v2}: openapi.json, and the catalog's operations. Tests hold
+ * it and the routes together.
+ */
 final class OpenApi {
-  private static final byte[] DOCUMENT = read();
+  private static final byte[] DOCUMENT = build();
 
   private OpenApi() {}
 
@@ -13,11 +22,56 @@ final class OpenApi {
     return DOCUMENT.clone();
   }
 
-  private static byte[] read() {
+  private static byte[] build() {
     try (var in = OpenApi.class.getResourceAsStream("openapi.json")) {
-      return in.readAllBytes();
+      var document = Json.PLAIN.readTree(in);
+      var schemas = new Schemas();
+      Catalog.endpoints()
+          .forEach(
+              endpoint ->
+                  document
+                      .withObjectProperty("paths")
+                      .putObject(endpoint.path("{id}"))
+                      .set("post", operation(endpoint, schemas)));
+      document
+          .withObject("/components/schemas/NewUpload/properties")
+          .set("blob", schemas.request(Catalog.get("artifact.register")).at("/properties/blob"));
+      return Json.bytes(document);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private static ObjectNode operation(Endpoint endpoint, Schemas schemas) {
+    var operation =
+        Json.object()
+            .put("operationId", endpoint.name())
+            .put("summary", endpoint.operation().summary())
+            .put("x-role", endpoint.operation().role().toString())
+            .put("x-effect", endpoint.operation().effect().name().toLowerCase(Locale.ROOT));
+    operation.putArray("tags").add(endpoint.method().getDeclaringClass().getSimpleName());
+    operation
+        .putArray("parameters")
+        .addObject()
+        .put("name", "id")
+        .put("in", "path")
+        .put("required", true)
+        .putObject("schema")
+        .put("type", "string");
+    operation
+        .withObject("/requestBody/content/application~1json")
+        .set("schema", schemas.request(endpoint));
+    var responses = operation.putObject("responses");
+    responses
+        .putObject("200")
+        .put("description", "The result.")
+        .withObject("/content/application~1json")
+        .set("schema", schemas.result(endpoint));
+    responses
+        .putObject("default")
+        .put("description", "It was refused, or failed.")
+        .withObject("/content/application~1problem+json/schema")
+        .put("$ref", "#/components/schemas/Problem");
+    return operation;
   }
 }

@@ -58,18 +58,20 @@ public final class ProjectResource {
           "This Idempotency-Key already created project %s with different parameters"
               .formatted(project.getMetadata().getName()));
     }
-    return Reply.json(201, ProjectView.of(project, call.identity()))
+    return Reply.json(201, ProjectView.of(project, call))
         .with("location", "/v2/projects/" + project.getMetadata().getName());
   }
 
   /** Those in which the caller has a role, the oldest first. */
   public Reply list(Call call) {
     var in = new Parameters(call.search());
-    var wanted = Page.Wanted.read(in, signedTokens, "projects " + call.identity().hex());
+    var wanted = Page.Wanted.read(in, signedTokens, "projects " + call.actor());
     in.failIfAnythingIsWrong();
     var after = wanted.after().map(Place::parse).orElse(Place.FIRST);
     var found =
-        projects.of(call.identity()).stream()
+        (call.token() == null
+                ? projects.of(call.identity()).stream()
+                : projects.findNamed(call.token().project()).stream())
             .filter(project -> Place.of(project).compareTo(after) > 0)
             .limit(wanted.limit() + 1L)
             .toList();
@@ -77,18 +79,18 @@ public final class ProjectResource {
         wanted.of(
             found,
             project -> Place.of(project).toString(),
-            project -> ProjectView.of(project, call.identity())));
+            project -> ProjectView.of(project, call)));
   }
 
   public Reply get(Call call, Project project) {
     new Parameters(call.search()).failIfAnythingIsWrong();
-    return Reply.ok(ProjectView.of(project, call.identity()));
+    return Reply.ok(ProjectView.of(project, call));
   }
 
   /** Starts the deletion; the project stays visible until it is complete. */
   public Reply delete(Call call, Project project) {
     removal.begin(project);
-    return Reply.json(202, ProjectView.deleting(project, call.identity()));
+    return Reply.json(202, ProjectView.deleting(project, call));
   }
 
   /** Where a project is in the list. */

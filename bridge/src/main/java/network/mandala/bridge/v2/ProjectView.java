@@ -2,14 +2,13 @@ package network.mandala.bridge.v2;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Optional;
+import network.mandala.bridge.route.Call;
 import network.mandala.crds.condition.StatusConditions;
-import network.mandala.crds.project.Admin;
 import network.mandala.crds.project.Balance;
 import network.mandala.crds.project.Network;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectStatus;
-import network.mandala.crds.project.Role;
-import network.mandala.identity.PublicKey;
+import network.mandala.tenant.api.request.TenantRole;
 
 /**
  * A project, as it is shown.
@@ -23,7 +22,7 @@ record ProjectView(
     String id,
     String name,
     Network network,
-    Role role,
+    TenantRole role,
     State state,
     String message,
     int agents,
@@ -36,7 +35,7 @@ record ProjectView(
     DELETING
   }
 
-  static ProjectView of(Project project, PublicKey caller) {
+  static ProjectView of(Project project, Call caller) {
     var status = Optional.ofNullable(project.getStatus()).orElseGet(ProjectStatus::empty);
     var ready = StatusConditions.find(status.conditions(), "Ready");
     var name = project.getSpec().displayName();
@@ -44,7 +43,7 @@ record ProjectView(
         project.getMetadata().getName(),
         name == null ? project.getMetadata().getName() : name,
         project.getSpec().network(),
-        role(project, caller),
+        V2Access.roleOf(caller, project).orElse(null),
         project.getMetadata().getDeletionTimestamp() != null
             ? State.DELETING
             : ready.filter(c -> c.getStatus().equals("True")).isPresent()
@@ -57,7 +56,7 @@ record ProjectView(
   }
 
   /** A project whose deletion was just requested. */
-  static ProjectView deleting(Project project, PublicKey caller) {
+  static ProjectView deleting(Project project, Call caller) {
     var before = of(project, caller);
     return new ProjectView(
         before.id,
@@ -69,13 +68,5 @@ record ProjectView(
         before.agents,
         before.balance,
         before.createdAt);
-  }
-
-  private static Role role(Project project, PublicKey caller) {
-    return project.getSpec().admins().stream()
-        .filter(admin -> admin.identityKey().equals(caller.hex()))
-        .map(Admin::role)
-        .findFirst()
-        .orElse(null);
   }
 }

@@ -1,20 +1,16 @@
 package network.mandala.bridge.v2;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
-import network.mandala.bridge.project.ProjectNamespace;
 import network.mandala.bridge.route.Call;
+import network.mandala.bridge.tenant.Tenants;
 import network.mandala.crds.project.Project;
-import network.mandala.kubernetes.FieldManager;
-import network.mandala.kubernetes.agent.DataConflict;
-import network.mandala.kubernetes.agent.RemovedData;
-import network.mandala.kubernetes.agent.RemovedVolume;
 import network.mandala.runtime.http.Reply;
+import network.mandala.tenant.api.view.RemovedVolume;
 
 /** The removed volumes of a project's agents. */
 public final class RemovedDataResource {
@@ -23,23 +19,23 @@ public final class RemovedDataResource {
   /** The number of claims that a project may have. */
   private static final int MAX_VOLUMES = 100;
 
-  private final KubernetesClient client;
+  private final Tenants tenants;
 
-  public RemovedDataResource(KubernetesClient client) {
-    this.client = client;
+  public RemovedDataResource(Tenants tenants) {
+    this.tenants = tenants;
   }
 
   public Reply list(Call call, Project project) {
     new Parameters(call.search()).failIfAnythingIsWrong();
-    return Reply.ok(Map.of("items", data(project).list()));
+    return Reply.ok(Map.of("items", tenants.of(call, project).volumes().list()));
   }
 
   public Reply restore(Call call, Project project) {
-    return request(call, data(project)::restore);
+    return request(call, tenants.of(call, project).volumes()::restore);
   }
 
   public Reply purge(Call call, Project project) {
-    return request(call, data(project)::purge);
+    return request(call, tenants.of(call, project).volumes()::purge);
   }
 
   private static Reply request(
@@ -56,19 +52,12 @@ public final class RemovedDataResource {
       in.wrong("volumes", "must be an array of at most " + MAX_VOLUMES + " names");
     }
     in.failIfAnythingIsWrong();
-    try {
-      return Reply.json(
-          202,
-          Map.of(
-              "items",
-              operation.apply(
-                  agent, volumes.valueStream().map(JsonNode::asText).collect(Collectors.toSet()))));
-    } catch (DataConflict e) {
-      throw Problem.of(ProblemType.CONFLICT, e.getMessage());
-    }
-  }
 
-  private RemovedData data(Project project) {
-    return new RemovedData(client, FieldManager.BRIDGE, ProjectNamespace.of(project));
+    return Reply.json(
+        202,
+        Map.of(
+            "items",
+            operation.apply(
+                agent, volumes.valueStream().map(JsonNode::asText).collect(Collectors.toSet()))));
   }
 }

@@ -1,56 +1,79 @@
 package network.mandala.bridge.v2;
 
-import network.mandala.bridge.project.ProjectAccess;
+import java.util.Comparator;
+import java.util.Optional;
 import network.mandala.bridge.project.ProjectHandler;
 import network.mandala.bridge.project.ProjectStore;
+import network.mandala.bridge.route.Call;
 import network.mandala.bridge.route.Handler;
-import network.mandala.crds.project.Role;
+import network.mandala.bridge.route.TokenCaller;
+import network.mandala.crds.project.Project;
+import network.mandala.identity.HexId;
+import network.mandala.tenant.api.Catalog;
+import network.mandala.tenant.api.request.TenantRole;
 
 /** Who may do what in a project. Nobody has to register: a role is enough. */
-public final class V2Access {
-  private final ProjectStore projects;
-
-  public V2Access(ProjectStore projects) {
-    this.projects = projects;
+public record V2Access(ProjectStore projects) {
+  /** With the role that the catalog asks for an operation. */
+  public Handler like(String operation, ProjectHandler handler) {
+    return from(Catalog.get(operation).operation().role(), handler);
   }
 
-  /** For owners, admins and viewers. */
-  public Handler reader(ProjectHandler handler) {
-    return guarded(Role.VIEWER, handler);
-  }
-
-  /** For owners and admins. */
-  public Handler admin(ProjectHandler handler) {
-    return guarded(Role.ADMIN, handler);
-  }
-
-  /** For owners. */
-  public Handler owner(ProjectHandler handler) {
-    return guarded(Role.OWNER, handler);
-  }
-
-  private Handler guarded(Role least, ProjectHandler handler) {
+  public Handler from(TenantRole least, ProjectHandler handler) {
     return call -> {
       var id = call.variable("id");
+      var token = call.token();
+      if (token != null && !token.project().equals(id)) {
+        throw Problem.of(
+            ProblemType.FORBIDDEN, "The token is for project " + token.project() + " only");
+      }
       var project =
-          projects
-              .find(id)
+          (token == null ? projects.find(id) : projects.findNamed(id))
               .orElseThrow(
                   () ->
                       Problem.of(
                           ProblemType.NOT_FOUND, "There is no project " + Fields.shortened(id)));
-      if (!ProjectAccess.may(project, call.identity(), least)) {
+      if (roleOf(call, project).filter(role -> role.includes(least)).isEmpty()) {
         throw Problem.of(
             ProblemType.FORBIDDEN,
-            "The key %s is not %s of project %s: an owner or admin can add it"
-                .formatted(
-                    call.identity().hex(), least == Role.OWNER ? "an owner" : words(least), id));
+            token == null
+                ? "The key %s is not %s of project %s: an owner or admin can add it"
+                    .formatted(call.actor(), words(least), id)
+                : "This needs the role %s, and the token has %s: use a key or token with that role"
+                    .formatted(least, token.role()));
       }
       return handler.answer(call, project);
     };
   }
 
-  private static String words(Role least) {
-    return least == Role.ADMIN ? "an owner or admin" : "an owner, admin or viewer";
+  /** For routes whose state exists only for projects that were created here. */
+  public static ProjectHandler createdHere(ProjectHandler handler) {
+    return (call, project) -> {
+      if (!HexId.isValid(project.getMetadata().getName())) {
+        throw Problem.of(
+            ProblemType.CONFLICT,
+            "The provider created this project: use the routes below /operations");
+      }
+      return handler.answer(call, project);
+    };
+  }
+
+  static Optional<TenantRole> roleOf(Call call, Project project) {
+    return Optional.ofNullable(call.token())
+        .map(TokenCaller::role)
+        .or(
+            () ->
+                project.getSpec().admins().stream()
+                    .filter(member -> member.identityKey().equals(call.actor()))
+                    .map(member -> TenantRole.valueOf(member.role().name()))
+                    .max(Comparator.naturalOrder()));
+  }
+
+  private static String words(TenantRole least) {
+    return switch (least) {
+      case OWNER -> "an owner";
+      case ADMIN, DEPLOYER -> "an owner or admin";
+      case VIEWER -> "an owner, admin or viewer";
+    };
   }
 }

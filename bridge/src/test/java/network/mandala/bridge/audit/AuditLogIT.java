@@ -41,7 +41,11 @@ class AuditLogIT {
   @Test
   void saysWhoAskedForWhatFromWhereAndHowItEnded() {
     audit.recorded(
-        WHO, "POST /x/:id/addAdmin", "p1", "192.0.2.1", () -> Reply.error(403, "User not admin"));
+        WHO.hex(),
+        "POST /x/:id/addAdmin",
+        "p1",
+        "192.0.2.1",
+        () -> Reply.error(403, "User not admin"));
 
     assertThat(changes.find(new ChangeQuery("p1", WHO.hex(), 10)))
         .singleElement()
@@ -60,7 +64,7 @@ class AuditLogIT {
   @Test
   void namesTheProjectThatWasMade() {
     audit.recorded(
-        WHO, "POST /create", null, "192.0.2.1", () -> Reply.ok(Map.of("projectId", "p9")));
+        WHO.hex(), "POST /create", null, "192.0.2.1", () -> Reply.ok(Map.of("projectId", "p9")));
 
     assertThat(changes.find(new ChangeQuery("p9", null, 10))).hasSize(1);
   }
@@ -71,7 +75,7 @@ class AuditLogIT {
     assertThatThrownBy(
             () ->
                 audit.recorded(
-                    WHO,
+                    WHO.hex(),
                     "POST /x",
                     "p1",
                     "192.0.2.1",
@@ -96,7 +100,7 @@ class AuditLogIT {
             () ->
                 new AuditLog(unreachable, Clock.systemUTC())
                     .recorded(
-                        WHO,
+                        WHO.hex(),
                         "POST /x",
                         null,
                         "192.0.2.1",
@@ -110,7 +114,7 @@ class AuditLogIT {
 
   @Test
   void forgetsWhatIsOlder() {
-    audit.recorded(WHO, "POST /x", "p1", "192.0.2.1", () -> Reply.ok(Map.of()));
+    audit.recorded(WHO.hex(), "POST /x", "p1", "192.0.2.1", () -> Reply.ok(Map.of()));
 
     changes.forgetAll(NOW);
     assertThat(changes.find(new ChangeQuery(null, null, 10))).hasSize(1);

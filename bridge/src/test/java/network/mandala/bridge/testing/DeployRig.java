@@ -197,7 +197,7 @@ public final class DeployRig implements AutoCloseable {
   }
 
   public Deployments.Opened open(Project project) {
-    return deployments.open(project, OWNER);
+    return deployments.open(project, OWNER.hex());
   }
 
   public HttpResponse<String> upload(String path, byte[] body, String... headers) {

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -14,6 +16,7 @@ public final class SwallowingRegistry implements AutoCloseable {
   private static final int NO_BODY = -1;
 
   private final HttpServer server;
+  private final Set<String> blobs = ConcurrentHashMap.newKeySet();
   private final AtomicLong bytes = new AtomicLong();
 
   private SwallowingRegistry(HttpServer server) {
@@ -48,8 +51,15 @@ public final class SwallowingRegistry implements AutoCloseable {
           exchange.getResponseHeaders().add("Location", path + "1");
           exchange.sendResponseHeaders(202, NO_BODY);
         }
-        case "PUT" -> exchange.sendResponseHeaders(201, NO_BODY);
-        default -> exchange.sendResponseHeaders(path.equals("/v2/") ? 200 : 404, NO_BODY);
+        case "PUT" -> {
+          blobs.add(
+              path.replaceFirst("uploads/.*", "")
+                  + String.valueOf(exchange.getRequestURI().getQuery()).replace("digest=", ""));
+          exchange.sendResponseHeaders(201, NO_BODY);
+        }
+        default ->
+            exchange.sendResponseHeaders(
+                path.equals("/v2/") || blobs.contains(path) ? 200 : 404, NO_BODY);
       }
     }
   }

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import network.mandala.kubernetes.exec.TerminalSize;
 import network.mandala.runtime.http.JsonBody;
 import network.mandala.runtime.http.Refusal;
+import network.mandala.tenant.api.exec.TerminalSize;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,16 +1,21 @@
 package network.mandala.cli.agent;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import network.mandala.cli.follow.Progress;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentCondition;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.condition.StatusConditions;
+import network.mandala.http.Json;
 import network.mandala.kubernetes.agent.AgentClaim;
+import network.mandala.tenant.api.view.AgentChange;
 
 /** Reads from an Agent's status how far a push has come. Pure. */
 final class AgentProgress {
@@ -24,8 +29,33 @@ final class AgentProgress {
     return of(agent, generation, Set.of());
   }
 
+  /** Arrives only if what was asked for is in effect, and no later change has replaced it. */
+  static Progress of(Agent agent, AgentChange change) {
+    var written = change.agent();
+    if (agent == null
+        || agent.isMarkedForDeletion()
+        || !agent.getMetadata().getUid().equals(written.getMetadata().getUid())) {
+      return of(null, 0);
+    }
+    if (!agent.getMetadata().getGeneration().equals(written.getMetadata().getGeneration())) {
+      JsonNode asked = Json.PLAIN.valueToTree(written.getSpec());
+      JsonNode now = Json.PLAIN.valueToTree(agent.getSpec());
+      var replaced =
+          change.fields().stream()
+              .filter(field -> !asked.at(field).equals(now.at(field)))
+              .findFirst();
+      if (replaced.isPresent()) {
+        return new Progress.Stuck(
+            "a later change replaced this one (spec%s): see 'mandala agent releases'"
+                .formatted(replaced.get().replace('/', '.')));
+      }
+    }
+    return ofChange(
+        agent, written.getMetadata().getGeneration(), change.fields().contains("/release"));
+  }
+
   /** After a change of settings, which may stop the agent and does not depend on its domains. */
-  static Progress ofChange(Agent agent, long generation) {
+  private static Progress ofChange(Agent agent, long generation, boolean needsRelease) {
     if (agent == null || !isObserved(agent, generation)) {
       return of(agent, generation);
     }
@@ -34,11 +64,12 @@ final class AgentProgress {
     if (agent.getSpec().suspend() || Objects.equals(fixed, 0)) {
       return pods == 0 ? new Progress.Arrived() : new Progress.Underway("stopping the pods");
     }
-    var progress =
-        of(
-            agent,
-            generation,
-            Set.of(AgentCondition.DOMAINS_VERIFIED.word(), AgentCondition.CERTIFIED.word()));
+    // Restarting or scaling what serves does not depend on a later build that failed.
+    var ignored =
+        Stream.of(AgentCondition.DOMAINS_VERIFIED, AgentCondition.CERTIFIED, AgentCondition.BUILT)
+            .filter(type -> type != AgentCondition.BUILT || !needsRelease)
+            .map(AgentCondition::word);
+    var progress = of(agent, generation, ignored.collect(Collectors.toSet()));
     boolean scaling =
         fixed != null
             && agent.getSpec().schedule() == null

@@ -15,18 +15,16 @@ public record AgentState(Target target, String project, String name, Console con
 
   /** Whether it exists and is not suspended. */
   public boolean isWanted() {
-    return AgentBackend.at(target, console).list(project).stream()
+    return target.project(project).agents().list().stream()
         .anyMatch(
             agent -> agent.getMetadata().getName().equals(name) && !agent.getSpec().suspend());
   }
 
   /** Waits until its current pods answer. */
   public void awaitRollout(Duration timeout) {
-    var backend = AgentBackend.at(target, console);
-    var agent =
-        new Polling(console)
-            .follow(() -> backend.get(project, name), AgentState::progress, timeout);
-    new UrlProbe(console).probe(agent.getStatus(), () -> backend.get(project, name));
+    var agents = target.project(project).agents();
+    var agent = new Polling(console).follow(() -> agents.get(name), AgentState::progress, timeout);
+    new UrlProbe(console).probe(agent.getStatus(), () -> agents.get(name));
   }
 
   private static Progress progress(Agent agent) {

@@ -6,6 +6,8 @@ import network.mandala.cli.console.Table;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.condition.StatusConditions;
+import network.mandala.crds.project.Namespaces;
+import network.mandala.tenant.api.view.PodView;
 
 /** Agents as text for a person. */
 final class AgentText {
@@ -19,7 +21,7 @@ final class AgentText {
     for (Agent agent : agents) {
       var status = agent.getStatus();
       table.row(
-          Agents.project(agent),
+          project(agent),
           agent.getMetadata().getName(),
           status != null && StatusConditions.isTrue(status.conditions(), "Ready") ? "yes" : "no",
           status == null ? null : pods(status),
@@ -96,5 +98,26 @@ final class AgentText {
 
   private static String firstLine(Condition condition) {
     return StatusConditions.describe(condition).lines().findFirst().orElse("");
+  }
+
+  static String project(Agent agent) {
+    return agent.getMetadata().getNamespace().replaceFirst("^" + Namespaces.PREFIX, "");
+  }
+
+  /** A table after two line breaks; empty without pods. */
+  static String pods(List<PodView> pods) {
+    var table = new Table("POD", "PART", "READY", "RESTARTS", "LAST EXIT");
+    for (var pod : pods) {
+      var exit = pod.lastExit();
+      table.row(
+          pod.name(),
+          pod.component(),
+          pod.ready() ? "yes" : "no",
+          String.valueOf(pod.restarts()),
+          exit == null
+              ? null
+              : "code %d (%s) at %s".formatted(exit.code(), exit.reason(), exit.at()));
+    }
+    return pods.isEmpty() ? "" : "\n\n" + table;
   }
 }

@@ -1,5 +1,6 @@
 package network.mandala.cli.agent;
 
+import java.util.Map;
 import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.OutputOption;
 import picocli.CommandLine.Command;
@@ -19,7 +20,8 @@ final class BuildLogCommand implements Runnable {
   public void run() {
     var console = output.console();
     try (var at = place.open()) {
-      AgentBackend.at(at, console).buildLog(reference.project(), reference.name());
+      var log = at.project(reference.project()).logs().build(reference.name());
+      console.answer(log::stripTrailing, Map.of("log", log));
     }
   }
 }

@@ -5,6 +5,9 @@ import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.ConfirmOption;
 import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.TimeoutOption;
+import network.mandala.cli.follow.Polling;
+import network.mandala.cli.follow.Progress;
+import network.mandala.tenant.api.error.TenantError;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -30,8 +33,15 @@ final class DeleteCommand implements Runnable {
           "Delete agent %s of project %s at %s with its data?"
               .formatted(reference.name(), reference.project(), at.url()));
       console.progress("deleting agent " + reference.name() + " of project " + reference.project());
-      AgentBackend.at(at, console)
-          .delete(reference.project(), reference.name(), timeout.duration());
+      var agents = at.project(reference.project()).agents();
+      agents.delete(reference.name());
+      new Polling(console)
+          .follow(
+              () ->
+                  TenantError.ifFound(() -> agents.get(reference.name())).isEmpty()
+                      && agents.pods(reference.name()).isEmpty(),
+              gone -> gone ? new Progress.Arrived() : new Progress.Underway("it is being deleted"),
+              timeout.duration());
       console.progress(
           "volumes and databases, if it had any, are kept for a while: see 'mandala data list'");
       console.answer(

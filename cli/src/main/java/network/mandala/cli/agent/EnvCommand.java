@@ -1,6 +1,5 @@
 package network.mandala.cli.agent;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -10,6 +9,7 @@ import java.util.regex.Pattern;
 import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.Table;
+import network.mandala.tenant.api.view.Variable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -28,9 +28,6 @@ final class EnvCommand {
 
   @Spec private CommandSpec command;
 
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  private record Variable(String name, boolean secret, String value) {}
-
   @Command(
       name = "list",
       aliases = "ls",
@@ -42,19 +39,11 @@ final class EnvCommand {
       @Mixin AgentReference reference,
       @Option(names = "--show-values", description = "Show values too, except those of secrets.")
           boolean showValues) {
-    try (var client =
-        target.openCluster(
-            "the bridge cannot list variables: see the names of secrets with 'mandala agent status', or use a kubeconfig")) {
-      var spec = new Agents(client).get(reference.project(), reference.name()).getSpec();
-      var variables = new TreeMap<String, Variable>();
-      spec.env()
-          .forEach(
-              (name, value) ->
-                  variables.put(name, new Variable(name, false, showValues ? value : null)));
-      spec.secretEnv()
-          .keySet()
-          .forEach(name -> variables.put(name, new Variable(name, true, null)));
-      output.console().answer(() -> table(variables.values()), variables.values());
+    try (var at = target.open()) {
+      var operations = at.project(reference.project()).variables();
+      var variables =
+          showValues ? operations.values(reference.name()) : operations.list(reference.name());
+      output.console().answer(() -> table(variables), variables);
     }
   }
 
@@ -84,11 +73,7 @@ final class EnvCommand {
     if (change.agent().contains("=") || (variables.isEmpty() && secrets.isEmpty())) {
       throw usage("set", "Name the agent, then KEY=VALUE or --secret NAME");
     }
-    change.run(
-        (client, agent, console) ->
-            new AgentVariables(client, agent, console).set(variables, secrets),
-        "updated",
-        "the bridge cannot set variables without a push: use 'mandala agent push' with --env or --secret, or a kubeconfig");
+    change.run((project, agent) -> project.variables().set(agent, variables, secrets), "updated");
   }
 
   @Command(
@@ -103,13 +88,10 @@ final class EnvCommand {
               paramLabel = "KEY",
               description = "Names of variables or secrets.")
           Set<String> names) {
-    if (!names.stream().allMatch(NAME.asMatchPredicate())) {
+    if (!names.stream().allMatch(name -> name.matches("[A-Za-z_][\\w-]*"))) {
       throw usage("unset", "Give only names, which have letters, digits and _");
     }
-    change.run(
-        (client, agent, console) -> new AgentVariables(client, agent, console).unset(names),
-        "updated",
-        "the bridge cannot remove variables without a push: use 'mandala agent push' with --unset, or a kubeconfig");
+    change.run((project, agent) -> project.variables().unset(agent, names), "updated");
   }
 
   private ParameterException usage(String subcommand, String message) {

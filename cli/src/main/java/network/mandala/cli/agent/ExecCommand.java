@@ -2,10 +2,10 @@ package network.mandala.cli.agent;
 
 import java.util.List;
 import java.util.concurrent.Callable;
-import network.mandala.cli.agent.AgentBackend.ExecRequest;
 import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.TimeoutOption;
+import network.mandala.cli.exec.PodShell;
 import network.mandala.cli.exec.StreamCopier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,11 +47,12 @@ final class ExecCommand implements Callable<Integer> {
   public Integer call() {
     var console = output.console();
     try (var at = place.open()) {
-      return AgentBackend.at(at, console)
-          .exec(
-              reference.project(),
-              reference.name(),
-              new ExecRequest(pod, command, tty || StreamCopier.hasTerminal(), timeout.duration()));
+      var project = at.project(reference.project());
+      if (pod == null) {
+        new AgentWaiter(project, console).wake(reference.name(), timeout.duration());
+      }
+      return new PodShell(project, reference.name(), pod)
+          .run(command, tty || StreamCopier.hasTerminal(), console);
     }
   }
 }

@@ -1,8 +1,11 @@
 package network.mandala.cli.agent;
 
+import network.mandala.cli.connection.Target;
 import network.mandala.cli.console.Console;
 import network.mandala.cli.console.Failure;
 import network.mandala.crds.agent.Agent;
+import network.mandala.tenant.api.error.TenantError;
+import network.mandala.tenant.api.request.ProgramChoice;
 import picocli.CommandLine.Option;
 
 /** Options for an image that is run in place of a folder. */
@@ -39,7 +42,7 @@ final class ImageOptions {
    * @param name null: that of the image
    */
   PushSource source(
-      AgentBackend backend, String project, String name, ProgramChoice program, Console console) {
+      Target at, String project, String name, ProgramChoice program, Console console) {
     if (!program.equals(
         new ProgramChoice(null, null, null, null, null, program.command(), program.ports()))) {
       throw new Failure("--image is not built: leave out --runtime, --entry, --build and the like");
@@ -47,14 +50,12 @@ final class ImageOptions {
     var named = new NamedImage(image, volume);
     var agent = name == null ? named.agentName() : name;
     var before =
-        backend.list(project).stream()
-            .filter(one -> one.getMetadata().getName().equals(agent))
-            .findFirst()
+        TenantError.ifFound(() -> at.project(project).agents().get(agent))
             .map(Agent::getSpec)
             .orElse(null);
 
     console.progress("reading the image " + image);
-    var settings = named.load(backend, project);
+    var settings = named.load(at, project);
     console.progress(
         "it names user %d, ports %s and volumes %s"
             .formatted(settings.user(), settings.ports(), settings.volumes()));

@@ -3,6 +3,7 @@ package network.mandala.cli.agent;
 import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.ListOption;
 import network.mandala.cli.console.Table;
+import network.mandala.crds.agent.Agent;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,9 +26,9 @@ final class ListCommand implements Runnable {
 
   @Override
   public void run() {
-    var console = output.console();
+
     try (var at = place.open()) {
-      var agents = AgentBackend.at(at, console).list(project);
+      var agents = at.list(project, Agent.class, one -> one.agents().list());
       output.answer(
           agents,
           AgentText::table,

@@ -6,6 +6,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import network.mandala.cli.connection.Target;
 import network.mandala.cli.console.Console;
 import network.mandala.cli.console.Failure;
 import network.mandala.cluster.Cluster;
@@ -21,14 +22,13 @@ record LocalImages(Cluster cluster) {
   /** The checkout that this command line was started from. */
   private static final String HOME = "mandala.home";
 
-  /** Empty if the client talks to another cluster. */
-  static Optional<LocalImages> find(KubernetesClient client) {
-    return find().filter(local -> local.isReachedBy(client));
-  }
-
-  /** For a bridge's URL. Only the local cluster answers at this machine itself. */
-  static Optional<LocalImages> find(String bridge) {
-    return "localhost".equals(URI.create(bridge).getHost()) ? find() : Optional.empty();
+  /** Empty for another cluster. Only the local one has its bridge at this machine itself. */
+  static Optional<LocalImages> find(Target target) {
+    return switch (target) {
+      case Target.Cluster cluster -> find().filter(local -> local.isReachedBy(cluster.client()));
+      case Target.Remote remote ->
+          "localhost".equals(URI.create(remote.url()).getHost()) ? find() : Optional.empty();
+    };
   }
 
   private static Optional<LocalImages> find() {

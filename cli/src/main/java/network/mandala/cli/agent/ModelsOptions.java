@@ -2,6 +2,7 @@ package network.mandala.cli.agent;
 
 import network.mandala.cli.console.Failure;
 import network.mandala.cli.ledger.SatoshisConverter;
+import network.mandala.tenant.api.request.ModelsChoice;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 

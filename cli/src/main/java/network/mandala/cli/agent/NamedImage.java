@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import network.mandala.cli.connection.Target;
 import network.mandala.cli.console.Failure;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.agent.Storage;
@@ -16,6 +17,9 @@ import network.mandala.registry.RegistryClient;
 import network.mandala.registry.RegistryFault;
 import network.mandala.registry.Transport;
 import network.mandala.registry.image.ImageSettings;
+import network.mandala.tenant.api.request.ModelsChoice;
+import network.mandala.tenant.api.request.ProgramChoice;
+import network.mandala.tenant.api.request.RunChoice;
 
 /**
  * An image that is run as its makers have published it.
@@ -46,11 +50,10 @@ record NamedImage(String name, String volume) {
   }
 
   /** The project's credential goes to its own registry alone. */
-  ImageSettings load(AgentBackend backend, String project) {
+  ImageSettings load(Target at, String project) {
     var image = reference();
     var access =
-        backend
-            .registry(project)
+        at.imageAccess(project)
             .filter(own -> own.host().equals(image.host()))
             .orElseGet(() -> new PushAccess(image.host(), Transport.TLS, Credentials.ANONYMOUS));
     try (var registry =

@@ -32,9 +32,7 @@ final class OpenCommand implements Runnable {
     try (var at = target.open()) {
       var url =
           Optional.ofNullable(
-                  AgentBackend.at(at, console)
-                      .get(reference.project(), reference.name())
-                      .getStatus())
+                  at.project(reference.project()).agents().get(reference.name()).getStatus())
               .map(status -> status.frontendUrl() == null ? status.url() : status.frontendUrl())
               .filter(WEB_URL.asMatchPredicate())
               .orElseThrow(

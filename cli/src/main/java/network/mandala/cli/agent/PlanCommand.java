@@ -2,6 +2,7 @@ package network.mandala.cli.agent;
 
 import java.nio.file.Path;
 import network.mandala.cli.console.OutputOption;
+import network.mandala.tenant.api.request.ProgramChoice;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;

@@ -2,10 +2,10 @@ package network.mandala.cli.agent;
 
 import java.time.Duration;
 import java.util.Map;
+import network.mandala.cli.connection.Target;
 import network.mandala.cli.console.Console;
 import network.mandala.cli.console.Failure;
-import network.mandala.cli.project.RemoteProjects;
-import network.mandala.cli.remote.BridgeClient;
+import network.mandala.cli.project.ProjectWaiter;
 import network.mandala.identity.HexId;
 
 /** The project that a push needs at a provider where a person may be new. */
@@ -13,18 +13,19 @@ final class ProviderProject {
   private ProviderProject() {}
 
   /** Finds or creates it, and fails with how to top up if it has no funds. */
-  static void prepare(BridgeClient bridge, String name, Duration timeout, Console console) {
-    var projects = new RemoteProjects(bridge, console);
-    var project = HexId.isValid(name) ? projects.get(name) : projects.apply(name, Map.of());
-    var id = projects.awaitReady(project, timeout).getMetadata().getName();
-    long balanceSatoshis =
-        bridge.get(BridgeClient.path("projects", id, "balance")).path("satoshis").asLong();
+  static void prepare(Target at, String name, Duration timeout, Console console) {
+    var project =
+        HexId.isValid(name)
+            ? at.project(name).projects().get()
+            : at.api().createProject(name, Map.of());
+    var id = new ProjectWaiter(at, console).awaitReady(project, timeout).getMetadata().getName();
+    long balanceSatoshis = at.project(id).billing().balance().balanceSatoshis();
     if (balanceSatoshis < 1) {
       throw new Failure(
           ("project %s has %d satoshis there. Top it up with a BSV wallet that holds your key"
                   + " (POST %s/api/v1/project/%s/pay, as 'cars project topup' does), or ask the"
                   + " provider to run 'mandala ledger credit %s AMOUNT'. Then push again")
-              .formatted(name, balanceSatoshis, bridge.url(), id, id));
+              .formatted(name, balanceSatoshis, at.url(), id, id));
     }
     console.progress("project %s (%s) has %d satoshis".formatted(name, id, balanceSatoshis));
   }

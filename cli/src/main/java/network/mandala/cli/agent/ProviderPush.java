@@ -15,6 +15,7 @@ import network.mandala.cli.remote.KnownProviders;
 import network.mandala.cli.remote.ProviderLogin;
 import network.mandala.crds.agent.Agent;
 import network.mandala.p2p.PlainText;
+import network.mandala.tenant.api.error.TenantError;
 
 /** Pushes to providers of the network, one after the other. A failure at one stops no other. */
 final class ProviderPush {
@@ -54,7 +55,11 @@ final class ProviderPush {
         outcomes.add(new Outcome(provider, pushTo(provider, project, push, labeled), null));
       } catch (RuntimeException e) {
         // Also what a stranger's bridge causes with an answer of the wrong form.
-        var why = PlainText.lines(e instanceof Failure ? e.getMessage() : "unexpected " + e);
+        var why =
+            PlainText.lines(
+                e instanceof Failure || e instanceof TenantError
+                    ? e.getMessage()
+                    : "unexpected " + e);
         if (!provider.equals(providers.getLast())) {
           labeled.progress("failed; going on with the next provider");
         }
@@ -79,7 +84,7 @@ final class ProviderPush {
                 offering.bridgeUrl(),
                 offering.bridgeIdentityKey(),
                 labeled))) {
-      ProviderProject.prepare(at.bridge(), project, timeout, labeled);
+      ProviderProject.prepare(at, project, timeout, labeled);
       return push.apply(at, labeled);
     }
   }

@@ -3,12 +3,14 @@ package network.mandala.cli.agent;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.cli.connection.DefaultProject;
+import network.mandala.cli.connection.FolderLinks;
 import network.mandala.cli.connection.Target;
 import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.Console;
@@ -16,8 +18,8 @@ import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.TimeoutOption;
 import network.mandala.cli.network.NetworkOption;
 import network.mandala.crds.agent.Agent;
-import network.mandala.kubernetes.agent.DataGuard;
 import network.mandala.manifest.Manifest;
+import network.mandala.tenant.api.request.PushFlags;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -45,13 +47,17 @@ final class PushCommand implements Runnable {
   @Spec private CommandSpec command;
   @Mixin private SecretOptions secrets;
 
-  @Parameters(paramLabel = "DIR", arity = "0..1", description = "The folder with the source.")
+  @Parameters(
+      paramLabel = "DIR",
+      arity = "0..1",
+      description = "The folder with the source (default: this one, if it was pushed before).")
   private Path folder;
 
   @Option(
       names = {"-p", "--project"},
       paramLabel = "PROJECT",
-      description = "Target project (default: the manifest's, else $MANDALA_PROJECT).")
+      description =
+          "Target project (default: the manifest's, else $MANDALA_PROJECT, else that of the folder's last push).")
   private String project;
 
   @Option(
@@ -99,6 +105,7 @@ final class PushCommand implements Runnable {
   @Override
   public void run() {
     var console = output.console();
+    recallFolder();
     if (image.isGiven() == (folder != null)) {
       throw new ParameterException(
           command.commandLine(), "Name either a folder (DIR) or an --image");
@@ -110,10 +117,7 @@ final class PushCommand implements Runnable {
     if (folder == null) {
       var flags = flags();
       var chosen = ImageOptions.requireProject(project(null));
-      deploy(
-          chosen,
-          (at, progress) -> pushImage(AgentBackend.at(at, progress), chosen, flags, progress),
-          console);
+      deploy(chosen, (at, progress) -> pushImage(at, chosen, flags, progress), console);
       return;
     }
     var given =
@@ -123,9 +127,44 @@ final class PushCommand implements Runnable {
       var request = request(source.folder(), flags(), console);
       deploy(
           request.plan().project(),
-          (at, progress) -> AgentBackend.at(at, progress).push(request),
+          (at, progress) -> new AgentPush(at, progress).push(request, () -> remember(request)),
           console);
     }
+  }
+
+  /** Only where nothing else names a project, so that a script means the same on every machine. */
+  private void recallFolder() {
+    var defaults = DefaultProject.of(command);
+    var given = Objects.requireNonNullElse(folder, Path.of("."));
+    var link = defaults.links().filter(_ -> !image.isGiven()).flatMap(links -> links.find(given));
+    if (link.isEmpty()) {
+      return;
+    }
+    boolean isNamed =
+        project != null
+            || defaults.ofEnvironment().isPresent()
+            || SourceFolder.of(given)
+                .manifest()
+                .filter(manifest -> !PushPlan.projects(manifest).isEmpty())
+                .isPresent();
+    if (!isNamed) {
+      project = link.get().project();
+    }
+    if (name == null && (!isNamed || folder == null)) {
+      name = link.get().agent();
+    }
+    folder = given;
+  }
+
+  private void remember(PushRequest request) {
+    var agent =
+        request.manifest() == null || request.manifest().services().size() == 1
+            ? request.plan().agents().getFirst().name()
+            : null;
+    DefaultProject.of(command)
+        .links()
+        .ifPresent(
+            links -> links.remember(folder, new FolderLinks.Link(request.plan().project(), agent)));
   }
 
   private PushRequest request(SourceFolder source, PushFlags flags, Console console) {
@@ -135,23 +174,13 @@ final class PushCommand implements Runnable {
           "its type is %s: it gets a volume and, without --no-models, the installation's models"
               .formatted(manifest.services().getFirst().fields().get("type")));
     }
-    var named = manifest == null && name == null ? AgentName.ofFolder(folder).orElse(null) : name;
-    var plan = PushPlan.of(manifest, project(manifest), named, flags);
-    SecretWarning.warning(flags.environment()).ifPresent(console::progress);
-    plan.notes().forEach(note -> console.progress(Manifest.FILE + ": " + note));
-    return new PushRequest(
-        source,
-        manifest,
-        plan,
-        flags,
-        wait ? timeout.duration() : null,
-        deleteData ? DataGuard.Intent.DELETE : DataGuard.Intent.KEEP);
+    return PushRequest.of(
+        source, project(manifest), name, flags, wait ? timeout.duration() : null, deleteData);
   }
 
-  private List<Agent> pushImage(
-      AgentBackend backend, String chosen, PushFlags flags, Console console) {
-    try (var source = image.source(backend, chosen, name, flags.program(), console)) {
-      return backend.push(request(source.folder(), flags, console));
+  private List<Agent> pushImage(Target at, String chosen, PushFlags flags, Console console) {
+    try (var source = image.source(at, chosen, name, flags.program(), console)) {
+      return new AgentPush(at, console).push(request(source.folder(), flags, console), () -> {});
     }
   }
 
@@ -180,7 +209,7 @@ final class PushCommand implements Runnable {
   /** A project that the manifest names takes precedence over the default. */
   private String project(Manifest manifest) {
     boolean named = project != null || (manifest != null && !PushPlan.projects(manifest).isEmpty());
-    return named ? project : DefaultProject.find(command).orElse(null);
+    return named ? project : DefaultProject.of(command).ofEnvironment().orElse(null);
   }
 
   private PushFlags flags() {
@@ -203,7 +232,7 @@ final class PushCommand implements Runnable {
             .formatted(
                 agent.getMetadata().getName(),
                 agent.getMetadata().getName(),
-                Agents.project(agent),
+                AgentText.project(agent),
                 targetOptions);
   }
 }

@@ -9,6 +9,7 @@ import network.mandala.manifest.Deployment;
 import network.mandala.manifest.Link;
 import network.mandala.manifest.Manifest;
 import network.mandala.manifest.Service;
+import network.mandala.tenant.api.request.PushFlags;
 
 /**
  * Which agents a push makes, and where: decided from the options and the manifest alone. Options

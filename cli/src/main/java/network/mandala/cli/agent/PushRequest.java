@@ -1,8 +1,8 @@
 package network.mandala.cli.agent;
 
 import java.time.Duration;
-import network.mandala.kubernetes.agent.DataGuard;
 import network.mandala.manifest.Manifest;
+import network.mandala.tenant.api.request.PushFlags;
 
 /**
  * A push, as a person asks for it.
@@ -16,4 +16,19 @@ record PushRequest(
     PushPlan plan,
     PushFlags flags,
     Duration timeout,
-    DataGuard.Intent data) {}
+    boolean deleteData) {
+  /** Decides which agents it makes. Project and name may be null, to take the manifest's. */
+  static PushRequest of(
+      SourceFolder source,
+      String project,
+      String name,
+      PushFlags flags,
+      Duration timeout,
+      boolean deleteData) {
+    var manifest = source.manifest().orElse(null);
+    var named =
+        manifest == null && name == null ? AgentName.ofFolder(source.folder()).orElse(null) : name;
+    return new PushRequest(
+        source, manifest, PushPlan.of(manifest, project, named, flags), flags, timeout, deleteData);
+  }
+}

@@ -12,6 +12,7 @@ import network.mandala.cli.console.Failure;
 import network.mandala.manifest.Dependencies;
 import network.mandala.manifest.Manifest;
 import network.mandala.registry.artifact.Folders;
+import network.mandala.tenant.api.request.ProgramChoice;
 
 /**
  * What is pushed: a person's folder, or one that is made for this push.

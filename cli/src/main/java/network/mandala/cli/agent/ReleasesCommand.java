@@ -20,7 +20,7 @@ final class ReleasesCommand implements Runnable {
   public void run() {
     var console = output.console();
     try (var at = place.open()) {
-      var agent = AgentBackend.at(at, console).get(reference.project(), reference.name());
+      var agent = at.project(reference.project()).agents().get(reference.name());
       console.answer(
           () -> ReleaseText.table(agent),
           agent.getStatus() == null ? List.of() : agent.getStatus().releases());

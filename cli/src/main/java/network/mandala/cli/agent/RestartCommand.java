@@ -21,9 +21,10 @@ final class RestartCommand implements Runnable {
   public void run() {
     var console = output.console();
     try (var at = place.open()) {
-      var ready =
-          AgentBackend.at(at, console)
-              .restart(reference.project(), reference.name(), timeout.duration());
+      var project = at.project(reference.project());
+      var change = project.agents().restart(reference.name());
+      console.progress("restarting agent " + reference.name());
+      var ready = new AgentWaiter(project, console).awaitServing(change, timeout.duration());
       console.answer(() -> AgentText.urls(ready), ready);
     }
   }

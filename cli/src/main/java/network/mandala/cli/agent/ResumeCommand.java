@@ -1,9 +1,5 @@
 package network.mandala.cli.agent;
 
-import java.util.Collections;
-import java.util.Map;
-import java.util.Objects;
-import network.mandala.crds.agent.AgentSpec;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -17,15 +13,6 @@ final class ResumeCommand implements Runnable {
 
   @Override
   public void run() {
-    change.run(
-        ChangeOptions.merge(ResumeCommand::fields),
-        "resumed",
-        "the bridge cannot resume an agent: use a kubeconfig, or ask your provider");
-  }
-
-  private static Map<String, Object> fields(AgentSpec spec) {
-    return Objects.equals(spec.scaling().replicas(), 0)
-        ? Map.of("suspend", false, "scaling", Collections.singletonMap("replicas", null))
-        : Map.of("suspend", false);
+    change.run((project, agent) -> project.agents().resume(agent), "resumed");
   }
 }

@@ -30,15 +30,16 @@ final class RollbackCommand implements Runnable {
   public void run() {
     var console = output.console();
     try (var at = place.open()) {
-      var rolled =
-          AgentBackend.at(at, console)
-              .rollback(reference.project(), reference.name(), to, timeout.duration());
-      if (!rolled.target().equals(RollbackTarget.NEWEST)) {
+      var project = at.project(reference.project());
+      var agent =
+          new AgentWaiter(project, console)
+              .awaitServing(project.agents().rollback(reference.name(), to), timeout.duration());
+      if (agent.getSpec().release() != null) {
         console.progress(
             "it stays at %s until the next push; to undo the rollback: mandala agent rollback %s --project %s --to newest"
-                .formatted(rolled.target(), reference.name(), reference.project()));
+                .formatted(agent.getSpec().release(), reference.name(), reference.project()));
       }
-      console.answer(() -> AgentText.urls(rolled.agent()), rolled.agent());
+      console.answer(() -> AgentText.urls(agent), agent);
     }
   }
 }

@@ -4,6 +4,7 @@ import java.util.Map;
 import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.SizeConverter;
 import network.mandala.crds.agent.Schedule;
+import network.mandala.tenant.api.request.RunChoice;
 import picocli.CommandLine.Option;
 
 /** Options about when an agent runs, its memory, and which pod a visitor reaches. */

@@ -1,7 +1,5 @@
 package network.mandala.cli.agent;
 
-import java.util.HashMap;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -39,21 +37,11 @@ final class ScaleCommand implements Runnable {
 
   @Override
   public void run() {
-    var scaling = new HashMap<String, Integer>();
-    if (min != null) {
-      scaling.put("min", min);
-    }
-    if (max != null) {
-      scaling.put("max", max);
-    }
-    if (scaling.isEmpty() == (replicas == null)) {
+    if ((min == null && max == null) == (replicas == null)) {
       throw new ParameterException(
           command.commandLine(), "Give either --replicas, or a range with --min and --max");
     }
-    scaling.put("replicas", replicas);
-    change.run(
-        ChangeOptions.merge(_ -> Map.of("scaling", scaling)),
-        "scaled",
-        "the bridge cannot scale an agent: set maxPods in agent-manifest.json and push, or use a kubeconfig");
+
+    change.run((project, agent) -> project.agents().scale(agent, replicas, min, max), "scaled");
   }
 }

@@ -7,10 +7,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import network.mandala.cli.console.Failure;
 import network.mandala.manifest.Manifest;
@@ -22,6 +20,7 @@ import network.mandala.source.FolderFiles;
 import network.mandala.source.PlanRefused;
 import network.mandala.source.Setting;
 import network.mandala.source.plan.BuildPlanner;
+import network.mandala.tenant.api.request.ProgramChoice;
 
 /**
  * The folder that a person pushes: checked, and what is to be known of it read out of it.
@@ -79,33 +78,6 @@ public record SourceFolder(Path folder, Set<String> without, String impliedManif
       throw new Failure(refused.message(Setting::option), refused);
     } catch (IOException | UncheckedIOException e) {
       throw new Failure("cannot read " + folder + ": " + e.getMessage(), e);
-    }
-  }
-
-  /**
-   * What a manifest says of a program: what a person says of it, and without a manifest of its own
-   * what its files tell.
-   */
-  Map<String, String> asked(ProgramChoice choice, boolean planned) {
-    var said = new TreeMap<String, String>();
-    if (planned) {
-      var plan = plan(choice);
-      said.put("runtime", plan.language().word());
-      plan.version().ifPresent(version -> said.put("runtimeVersion", version.value()));
-    }
-    put(said, "runtime", choice.runtime());
-    put(said, "runtimeVersion", choice.runtimeVersion());
-    put(said, "buildContext", choice.directory());
-    put(said, "entry", choice.entry());
-    put(said, "build", choice.buildCommand());
-    put(said, "command", choice.command());
-    put(said, "builder", choice.builder());
-    return said;
-  }
-
-  private static void put(Map<String, String> said, String name, String value) {
-    if (value != null) {
-      said.put(name, value);
     }
   }
 

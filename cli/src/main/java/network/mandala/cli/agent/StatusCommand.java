@@ -19,8 +19,11 @@ final class StatusCommand implements Runnable {
   public void run() {
     var console = output.console();
     try (var at = place.open()) {
-      var agent = AgentBackend.at(at, console).get(reference.project(), reference.name());
-      console.answer(() -> AgentText.status(agent), agent);
+      var agents = at.project(reference.project()).agents();
+      var agent = agents.get(reference.name());
+
+      console.answer(
+          () -> AgentText.status(agent) + AgentText.pods(agents.pods(reference.name())), agent);
     }
   }
 }

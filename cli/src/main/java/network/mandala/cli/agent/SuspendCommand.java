@@ -1,6 +1,5 @@
 package network.mandala.cli.agent;
 
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -14,9 +13,6 @@ final class SuspendCommand implements Runnable {
 
   @Override
   public void run() {
-    change.run(
-        ChangeOptions.merge(_ -> Map.of("suspend", true)),
-        "suspended",
-        "the bridge cannot suspend an agent: use a kubeconfig, or ask your provider");
+    change.run((project, agent) -> project.agents().suspend(agent), "suspended");
   }
 }

@@ -39,11 +39,7 @@ public final class KubeconfigOption {
 
   /** A client of the chosen cluster; the caller closes it. */
   public KubernetesClient client() {
-    return clientReporting(KubeconfigOption::printWarning);
-  }
 
-  /** The same, with the API server's warnings passed to {@code onWarning} instead of printed. */
-  public KubernetesClient clientReporting(Consumer<String> onWarning) {
     var environment = System.getenv();
     return client(
         find(environment)
@@ -52,11 +48,10 @@ public final class KubeconfigOption {
                 () ->
                     new Failure(
                         "no cluster is known here. Start one on this machine (./mandala up), or"
-                            + " name yours: --context NAME, --kubeconfig FILE or KUBECONFIG")),
-        onWarning);
+                            + " name yours: --context NAME, --kubeconfig FILE or KUBECONFIG")));
   }
 
-  private static void printWarning(String warning) {
+  static void printWarning(String warning) {
     System.err.println("Warning: " + warning);
   }
 
@@ -64,7 +59,7 @@ public final class KubeconfigOption {
     return client(cluster, KubeconfigOption::printWarning);
   }
 
-  private static KubernetesClient client(KubeconfigContext cluster, Consumer<String> onWarning) {
+  static KubernetesClient client(KubeconfigContext cluster, Consumer<String> onWarning) {
     if (cluster.isStoppedLocalCluster()) {
       throw new Failure(
           "the local cluster is stopped: start it with ./mandala up, or delete it with ./mandala down");

@@ -1,7 +1,8 @@
 package network.mandala.cli.connection;
 
-import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import network.mandala.cli.console.Failure;
 import network.mandala.cli.remote.ProviderLogin;
 import network.mandala.cli.remote.RemoteOption;
@@ -21,6 +22,13 @@ public final class TargetOption {
 
   /** The caller closes it. */
   public Target open() {
+    return open(NamespaceOption.DEFAULT, KubeconfigOption::printWarning);
+  }
+
+  /** With the installation's namespace, and a receiver of the API server's warnings. */
+  public Target open(String namespace, Consumer<String> warnings) {
+    Function<KubeconfigContext, Target> cluster =
+        context -> new Target.Cluster(KubeconfigOption.client(context, warnings), namespace);
     var named = remote.named();
     if (named.isPresent()) {
       requireNoCluster();
@@ -29,27 +37,15 @@ public final class TargetOption {
     var environment = System.getenv();
     return kubeconfig
         .find(environment)
-        .map(TargetOption::cluster)
+        .map(cluster)
         .or(() -> remote.ofLogin().map(Target.Remote::new))
-        .or(() -> kubeconfig.standard(environment).map(TargetOption::cluster))
+        .or(() -> kubeconfig.standard(environment).map(cluster))
         .orElseThrow(
             () ->
                 new Failure(
                     "no cluster and no provider is known here. Start a cluster on this machine "
                         + "(./mandala up), name yours (--context NAME, --kubeconfig FILE or KUBECONFIG), "
                         + "or log in to a provider: mandala login --remote URL"));
-  }
-
-  /**
-   * For what the bridge has no route for; fails with {@code refusal} there. The caller closes it.
-   */
-  public KubernetesClient openCluster(String refusal) {
-    var target = open();
-    if (target instanceof Target.Cluster cluster) {
-      return cluster.client();
-    }
-    target.close();
-    throw new Failure(refusal);
   }
 
   /** The providers that {@code --provider} names, for a command that takes several. */
@@ -70,9 +66,5 @@ public final class TargetOption {
       throw new Failure(
           "--remote and --provider name a provider, --kubeconfig and --context a cluster: name one of them");
     }
-  }
-
-  private static Target cluster(KubeconfigContext context) {
-    return new Target.Cluster(KubeconfigOption.client(context));
   }
 }

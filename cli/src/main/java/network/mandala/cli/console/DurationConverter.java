@@ -6,9 +6,9 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Durations as people write them: 90s, 5m, 2h. */
+/** Durations as people write them: 90s, 5m, 2h, 30d. */
 public final class DurationConverter implements ITypeConverter<Duration> {
-  private static final Pattern FORM = Pattern.compile("([1-9][0-9]{0,5})(s|m|h)");
+  private static final Pattern FORM = Pattern.compile("([1-9][0-9]{0,5})(s|m|h|d)");
 
   @Override
   public Duration convert(String value) {
@@ -21,6 +21,7 @@ public final class DurationConverter implements ITypeConverter<Duration> {
     return switch (matcher.group(2)) {
       case "s" -> Duration.ofSeconds(amount);
       case "m" -> Duration.ofMinutes(amount);
+      case "d" -> Duration.ofDays(amount);
       default -> Duration.ofHours(amount);
     };
   }

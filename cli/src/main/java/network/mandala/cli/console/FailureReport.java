@@ -5,7 +5,9 @@ import java.io.PrintWriter;
 import java.net.ConnectException;
 import java.nio.channels.ClosedChannelException;
 import network.mandala.kubernetes.admission.Rejection;
-import network.mandala.kubernetes.agent.DataConflict;
+import network.mandala.p2p.PlainText;
+import network.mandala.tenant.api.error.ErrorCode;
+import network.mandala.tenant.api.error.TenantError;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.ParseResult;
@@ -21,7 +23,15 @@ public final class FailureReport implements IExecutionExceptionHandler {
     PrintWriter err = command.getErr();
     switch (exception) {
       case Failure failure -> err.println("mandala: " + failure.getMessage());
-      case DataConflict conflict -> err.println("mandala: " + conflict.getMessage());
+      case TenantError refused ->
+          err.println(
+              "mandala: "
+                  + PlainText.lines(
+                      RefusedFields.withOptions(
+                          refused.getMessage(),
+                          option ->
+                              refused.code() == ErrorCode.INVALID
+                                  && command.getParseResult().hasMatchedOption(option))));
       case KubernetesClientException refused ->
           err.println(
               "mandala: "
@@ -36,7 +46,7 @@ public final class FailureReport implements IExecutionExceptionHandler {
     return CommandLine.ExitCode.SOFTWARE;
   }
 
-  static String explain(KubernetesClientException refused) {
+  public static String explain(KubernetesClientException refused) {
     return switch (refused.getCode()) {
       case 401 ->
           "the cluster does not accept the credentials of this kubeconfig: get a new one (locally:"

@@ -6,7 +6,7 @@ import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.Table;
 import network.mandala.cli.project.ProjectOption;
-import network.mandala.kubernetes.agent.RemovedVolume;
+import network.mandala.tenant.api.view.RemovedVolume;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -25,7 +25,7 @@ final class ListCommand implements Runnable {
   public void run() {
     var console = output.console();
     try (var at = target.open()) {
-      var volumes = new ProjectData(at, project.name(), console).list();
+      var volumes = at.project(project.name()).volumes().list();
       console.answer(
           () -> volumes.isEmpty() ? "no removed data in project " + project.name() : table(volumes),
           volumes);

@@ -39,8 +39,8 @@ final class PurgeCommand implements Runnable {
         "%s of agent %s for good"
             .formatted(volumes.isEmpty() ? "all removed data" : String.join(", ", volumes), agent));
     try (var at = target.open()) {
-      var data = new ProjectData(at, project.name(), console);
-      var purged = data.purge(agent, volumes);
+      var data = new ProjectData(at.project(project.name()).volumes(), console);
+      var purged = data.operations().purge(agent, volumes);
       data.awaitUnlisted(
           purged, "deleting the volumes that no pod or Runner uses", timeout.duration());
       console.answer(() -> "deleted " + ProjectData.names(purged), purged);

@@ -7,7 +7,7 @@ import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.TimeoutOption;
 import network.mandala.cli.project.ProjectOption;
-import network.mandala.kubernetes.agent.RemovedVolume;
+import network.mandala.tenant.api.view.RemovedVolume;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -38,8 +38,8 @@ final class RestoreCommand implements Runnable {
   public void run() {
     var console = output.console();
     try (var at = target.open()) {
-      var data = new ProjectData(at, project.name(), console);
-      var restored = data.restore(agent, volumes);
+      var data = new ProjectData(at.project(project.name()).volumes(), console);
+      var restored = data.operations().restore(agent, volumes);
       var names = ProjectData.names(restored);
       var state = new AgentState(at, project.name(), agent, console);
       if (!state.isWanted()) {

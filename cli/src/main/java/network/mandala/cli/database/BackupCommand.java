@@ -1,10 +1,8 @@
 package network.mandala.cli.database;
 
-import java.time.Clock;
 import java.util.Map;
-import network.mandala.cli.connection.KubeconfigOption;
+import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.OutputOption;
-import network.mandala.crds.agent.DatabaseAnnotations;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -15,22 +13,14 @@ import picocli.CommandLine.Mixin;
     mixinStandardHelpOptions = true)
 final class BackupCommand implements Runnable {
   @Mixin private OutputOption output;
-  @Mixin private KubeconfigOption kubeconfig;
+  @Mixin private TargetOption target;
   @Mixin private DatabaseReference reference;
 
   @Override
   public void run() {
     var console = output.console();
-    try (var client = kubeconfig.client()) {
-      var id = "t" + Clock.systemUTC().millis();
-      var answered =
-          new DatabaseRequests(client, console)
-              .ask(
-                  reference,
-                  DatabaseAnnotations.backup(reference.engine().word()),
-                  id,
-                  database -> DatabaseRequests.progress(database.backup(), id, "the copy"));
-      var name = answered.backup().message();
+    try (var at = target.open()) {
+      var name = new DatabaseRequests(at.project(reference.project()), reference, console).backup();
       console.answer(() -> name, Map.of("backup", name));
     }
   }

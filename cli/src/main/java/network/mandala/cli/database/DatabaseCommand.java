@@ -5,12 +5,16 @@ import picocli.CommandLine.Command;
 /** The group of commands about databases. */
 @Command(
     name = "database",
-    description = "Backs up and restores the databases of agents, and rotates their passwords.",
+    description = "Backs up, restores, imports, exports and connects to the databases of agents.",
     mixinStandardHelpOptions = true,
     subcommands = {
       ListCommand.class,
       BackupCommand.class,
       RestoreCommand.class,
-      RotateCommand.class
+      RotateCommand.class,
+      ImportCommand.class,
+      ExportCommand.class,
+      ShellCommand.class,
+      TunnelCommand.class
     })
 public final class DatabaseCommand {}

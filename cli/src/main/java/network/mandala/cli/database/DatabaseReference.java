@@ -3,6 +3,7 @@ package network.mandala.cli.database;
 import java.time.Duration;
 import network.mandala.cli.console.TimeoutOption;
 import network.mandala.cli.project.ProjectOption;
+import network.mandala.tenant.api.request.Engine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 

@@ -1,78 +1,94 @@
 package network.mandala.cli.database;
 
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.Resource;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
+import network.mandala.cli.exec.HeldPod;
+import network.mandala.cli.follow.Polling;
 import network.mandala.cli.follow.Progress;
-import network.mandala.cli.follow.ResourceWaiter;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.DatabaseRequest;
+import network.mandala.crds.agent.DatabaseState;
 import network.mandala.crds.agent.DatabaseStatus;
-import network.mandala.crds.project.Namespaces;
+import network.mandala.tenant.api.ProjectApi;
 
-/**
- * Asks the operator for something by an annotation of the Agent, and waits for its answer in the
- * status: no other right is needed than to change the Agent.
- */
-final class DatabaseRequests {
-  private final KubernetesClient client;
-  private final Console console;
-
-  DatabaseRequests(KubernetesClient client, Console console) {
-    this.client = client;
-    this.console = console;
+/** Makes requests about one database, and waits for their answers. */
+record DatabaseRequests(ProjectApi project, DatabaseReference reference, Console console) {
+  /** Returns the backup's name. */
+  String backup() {
+    var id = project.databases().backup(reference.agent(), reference.engine());
+    return await(id, database -> progress(database.backup(), id, "the copy")).backup().message();
   }
 
-  /** The Agent, which must have the database. */
-  Agent require(DatabaseReference reference) {
-    var agent = resource(reference).get();
-    if (agent == null) {
-      throw new Failure(
-          "there is no agent %s in project %s: see 'mandala agent list --project %2$s'"
-              .formatted(reference.agent(), reference.project()));
-    }
-    if (find(agent, reference.engine()).isEmpty()) {
-      throw new Failure(
-          "agent %s has no %s: add it to spec.databases"
-              .formatted(reference.agent(), reference.engine().word()));
-    }
-    return agent;
+  boolean hasBackups() {
+    return project.databases().list(reference.agent()).stream()
+        .anyMatch(
+            database ->
+                database.name().equals(reference.engine().word()) && !database.backups().isEmpty());
   }
 
-  /** Asks, waits, and returns what the operator says of the database in the end. */
-  DatabaseStatus ask(
-      DatabaseReference reference,
-      String annotation,
-      String value,
-      Function<DatabaseStatus, Progress> judge) {
-    require(reference);
-    client
-        .resources(Agent.class)
-        .inNamespace(Namespaces.ofProject(reference.project()))
-        .withName(reference.agent())
-        .patch(
-            PatchContext.of(PatchType.JSON_MERGE),
-            client
-                .getKubernetesSerialization()
-                .asJson(Map.of("metadata", Map.of("annotations", Map.of(annotation, value)))));
-    var answered =
-        new ResourceWaiter(console)
+  void restore(String backup) {
+    var id = project.databases().restore(reference.agent(), reference.engine(), backup);
+    await(
+        id,
+        database ->
+            whenReady(
+                database, progress(database.restore(), id, "going back"), "restoring the backup"));
+  }
+
+  DatabaseStatus rotate() {
+    var id = project.databases().rotate(reference.agent(), reference.engine());
+    return await(
+        id,
+        database ->
+            whenReady(
+                database,
+                id.equals(database.rotation())
+                    ? new Progress.Arrived()
+                    : new Progress.Underway("waiting for the operator to make the password"),
+                "the server starts with the new password"));
+  }
+
+  /** Starts a pod with the database's programs. */
+  HeldPod tools() {
+    return new HeldPod(project, reference.agent(), reference.engine());
+  }
+
+  /** The command for an action in that pod. */
+  static List<String> tool(String action, List<String> arguments) {
+    return Stream.concat(
+            Stream.of("/bin/sh", "-c", "eval \"$DATABASE_TOOLS\"", "sh", action),
+            arguments.stream())
+        .toList();
+  }
+
+  private DatabaseStatus await(String id, Function<DatabaseStatus, Progress> judge) {
+    return find(new Polling(console)
             .follow(
-                resource(reference),
+                () -> project.agents().get(reference.agent()),
                 agent ->
-                    agent == null
-                        ? new Progress.Stuck("the agent was deleted during the wait")
-                        : find(agent, reference.engine())
+                    agent.getMetadata().getAnnotations().containsValue(id)
+                        ? find(agent)
                             .map(judge)
-                            .orElse(new Progress.Stuck("the agent has no such database any more")),
-                reference.timeout());
-    return find(answered, reference.engine()).orElseThrow();
+                            .orElse(new Progress.Stuck("the agent has no such database any more"))
+                        : new Progress.Stuck(
+                            "a later request replaced this one: see 'mandala database list'"),
+                reference.timeout()))
+        .orElseThrow();
+  }
+
+  private Optional<DatabaseStatus> find(Agent agent) {
+    return agent.getStatus().databases().stream()
+        .filter(database -> database.name().equals(reference.engine().word()))
+        .findFirst();
+  }
+
+  private static Progress whenReady(DatabaseStatus database, Progress request, String meanwhile) {
+    return request instanceof Progress.Arrived && database.state() != DatabaseState.READY
+        ? new Progress.Underway(meanwhile)
+        : request;
   }
 
   /** How a request for a copy, or to go back to one, stands. */
@@ -87,20 +103,5 @@ final class DatabaseRequests {
           new Progress.Stuck(
               what + " failed" + (request.message() == null ? "" : ": " + request.message()));
     };
-  }
-
-  static Optional<DatabaseStatus> find(Agent agent, Engine engine) {
-    return agent.getStatus() == null
-        ? Optional.empty()
-        : agent.getStatus().databases().stream()
-            .filter(database -> database.name().equals(engine.word()))
-            .findFirst();
-  }
-
-  private Resource<Agent> resource(DatabaseReference reference) {
-    return client
-        .resources(Agent.class)
-        .inNamespace(Namespaces.ofProject(reference.project()))
-        .withName(reference.agent());
   }
 }

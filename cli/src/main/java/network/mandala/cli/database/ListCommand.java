@@ -1,16 +1,13 @@
 package network.mandala.cli.database;
 
-import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 import java.util.Locale;
-import network.mandala.cli.connection.KubeconfigOption;
-import network.mandala.cli.console.Failure;
+import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.Table;
 import network.mandala.cli.project.ProjectOption;
-import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.DatabaseStatus;
-import network.mandala.crds.project.Namespaces;
+import network.mandala.tenant.api.request.Engine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -23,7 +20,7 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true)
 final class ListCommand implements Runnable {
   @Mixin private OutputOption output;
-  @Mixin private KubeconfigOption kubeconfig;
+  @Mixin private TargetOption target;
   @Mixin private ProjectOption project;
 
   @Parameters(index = "0", paramLabel = "AGENT", description = "Name of the agent.")
@@ -39,33 +36,18 @@ final class ListCommand implements Runnable {
   @Override
   public void run() {
     var console = output.console();
-    try (var client = kubeconfig.client()) {
+    try (var at = target.open()) {
       var databases =
-          databases(client).stream()
+          at.project(project.name()).databases().list(agent).stream()
               .filter(database -> engine == null || engine.word().equals(database.name()))
               .toList();
       console.answer(() -> text(databases), databases);
     }
   }
 
-  private List<DatabaseStatus> databases(KubernetesClient client) {
-    var found =
-        client
-            .resources(Agent.class)
-            .inNamespace(Namespaces.ofProject(project.name()))
-            .withName(agent)
-            .get();
-    if (found == null) {
-      throw new Failure(
-          "there is no agent %s in project %s: see 'mandala agent list --project %2$s'"
-              .formatted(agent, project.name()));
-    }
-    return found.getStatus() == null ? List.of() : found.getStatus().databases();
-  }
-
   static String text(List<DatabaseStatus> databases) {
     if (databases.isEmpty()) {
-      return "no databases: add them to spec.databases of the agent";
+      return "no databases: add them to databases in agent-manifest.json, and push";
     }
     var table = new Table("DATABASE", "STATE", "SECRET", "COPY", "BYTES");
     for (DatabaseStatus database : databases) {

@@ -1,16 +1,14 @@
 package network.mandala.cli.domain;
 
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import network.mandala.cli.connection.Target;
 import network.mandala.cli.connection.TargetOption;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.OutputOption;
+import network.mandala.cli.console.Table;
 import network.mandala.cli.project.ProjectOption;
-import network.mandala.cli.project.Projects;
-import network.mandala.cli.project.RemoteProjects;
-import network.mandala.crds.agent.DomainTarget;
 import network.mandala.domain.HostName;
+import network.mandala.tenant.api.view.Domain;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
@@ -47,9 +45,7 @@ public final class DomainsCommand {
           boolean frontend) {
     var console = output.console();
     try (var at = target.open()) {
-      var domain =
-          backend(at, project.name(), console)
-              .add(host, agent, frontend ? DomainTarget.FRONTEND : DomainTarget.AGENT);
+      var domain = at.project(project.name()).domains().add(host, agent, frontend);
       console.answer(
           () ->
               "domain "
@@ -68,8 +64,8 @@ public final class DomainsCommand {
   void list(@Mixin OutputOption output, @Mixin TargetOption target, @Mixin ProjectOption project) {
     var console = output.console();
     try (var at = target.open()) {
-      var domains = backend(at, project.name(), console).list();
-      console.answer(() -> Domain.table(domains), domains);
+      var domains = at.project(project.name()).domains().list();
+      console.answer(() -> table(domains), domains);
     }
   }
 
@@ -89,25 +85,9 @@ public final class DomainsCommand {
           String host) {
     var console = output.console();
     try (var at = target.open()) {
-      backend(at, project.name(), console).remove(host);
+      at.project(project.name()).domains().remove(host);
       console.answer(() -> "domain " + host + " is removed", Map.of("removed", host));
     }
-  }
-
-  private static DomainBackend backend(Target at, String project, Console console) {
-    return switch (at) {
-      case Target.Remote remote ->
-          new RemoteDomains(
-              remote.bridge(), new RemoteProjects(remote.bridge(), console).id(project));
-      case Target.Cluster cluster -> {
-        var status = new Projects(cluster.client(), console).get(project).getStatus();
-        if (status == null || status.projectId() == null) {
-          throw new Failure(
-              "project %s is not ready: see 'mandala project get %s'".formatted(project, project));
-        }
-        yield new ClusterDomains(cluster.client(), project, status.projectId());
-      }
-    };
   }
 
   static final class HostConverter implements ITypeConverter<String> {
@@ -121,5 +101,25 @@ public final class DomainsCommand {
                           + value
                           + "' is not a host name: write it like shop.example.com, in ASCII"));
     }
+  }
+
+  private static String table(List<Domain> domains) {
+    if (domains.isEmpty()) {
+      return "no domains yet: mandala domains add HOST --project PROJECT";
+    }
+    var table = new Table("DOMAIN", "AGENT", "TARGET", "STATE", "MESSAGE");
+    domains.forEach(
+        domain ->
+            table.row(
+                domain.host(),
+                domain.agent(),
+                word(domain.leadsTo()),
+                word(domain.state()),
+                domain.message()));
+    return table.toString();
+  }
+
+  private static String word(Enum<?> value) {
+    return value == null ? null : value.name().toLowerCase(Locale.ROOT);
   }
 }

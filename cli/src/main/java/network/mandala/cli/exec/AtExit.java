@@ -1,11 +1,11 @@
 package network.mandala.cli.exec;
 
 /** Does something when it is closed, or when the process is ended before. */
-final class AtExit implements AutoCloseable {
+public final class AtExit implements AutoCloseable {
   private final Runnable last;
   private final Thread hook;
 
-  AtExit(Runnable last) {
+  public AtExit(Runnable last) {
     this.last = last;
     this.hook = new Thread(last);
     Runtime.getRuntime().addShutdownHook(hook);
@@ -13,11 +13,17 @@ final class AtExit implements AutoCloseable {
 
   @Override
   public void close() {
-    try {
-      Runtime.getRuntime().removeShutdownHook(hook);
-    } catch (IllegalStateException e) {
-      return; // the process ends, and does it now
+    if (cancel()) {
+      last.run();
     }
-    last.run();
+  }
+
+  /** False if it is too late, because the process is ending. */
+  public boolean cancel() {
+    try {
+      return Runtime.getRuntime().removeShutdownHook(hook);
+    } catch (IllegalStateException e) {
+      return false;
+    }
   }
 }

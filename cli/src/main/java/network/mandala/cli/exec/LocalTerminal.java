@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import network.mandala.kubernetes.exec.TerminalSize;
+import network.mandala.tenant.api.exec.TerminalSize;
 
 /**
  * The terminal that a person sits at. While it is raw, each key goes where the command runs, Ctrl-C

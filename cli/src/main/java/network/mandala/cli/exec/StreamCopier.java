@@ -5,8 +5,8 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.time.Duration;
 import network.mandala.cli.console.Failure;
-import network.mandala.kubernetes.exec.ExecEvent;
-import network.mandala.kubernetes.exec.ExecSession;
+import network.mandala.tenant.api.exec.ExecEvent;
+import network.mandala.tenant.api.exec.ExecSession;
 import sun.misc.Signal;
 
 /** Hands on what a person types, and shows what comes, until the command ends. */

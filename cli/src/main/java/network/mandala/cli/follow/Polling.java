@@ -9,10 +9,12 @@ import network.mandala.cli.console.Failure;
 import network.mandala.cli.follow.Progress.Arrived;
 import network.mandala.cli.follow.Progress.Stuck;
 import network.mandala.cli.follow.Progress.Underway;
+import network.mandala.tenant.api.error.ErrorCode;
+import network.mandala.tenant.api.error.TenantError;
 
-/** As {@link ResourceWaiter}, where nothing can be watched: asks again and again. */
+/** Waits by asking again and again. A server that is away for a while does not end the wait. */
 public final class Polling {
-  private static final Duration PAUSE = Duration.ofSeconds(1);
+  private static final Duration PAUSE = Duration.ofMillis(400);
 
   private final Console console;
 
@@ -25,8 +27,17 @@ public final class Polling {
     var end = Instant.now().plus(timeout);
     Progress before = null;
     while (true) {
-      var seen = look.get();
-      var now = judge.apply(seen);
+      T seen = null;
+      Progress now;
+      try {
+        seen = look.get();
+        now = judge.apply(seen);
+      } catch (TenantError e) {
+        if (e.code() != ErrorCode.UNAVAILABLE && e.code() != ErrorCode.RATE_LIMITED) {
+          throw e;
+        }
+        now = new Underway(e.getMessage());
+      }
       switch (now) {
         case Arrived _ -> {
           return seen;
@@ -48,7 +59,16 @@ public final class Polling {
     }
   }
 
-  private static void pause() {
+  /** The same for something that may be deleted: {@code judge} then gets null. */
+  public <T> T followResource(Supplier<T> look, Function<T, Progress> judge, Duration timeout) {
+    return follow(() -> TenantError.ifFound(look).orElse(null), judge, timeout);
+  }
+
+  public void awaitGone(Supplier<?> look, String progress, Duration timeout) {
+    followResource(look, left -> left == null ? new Arrived() : new Underway(progress), timeout);
+  }
+
+  public static void pause() {
     try {
       Thread.sleep(PAUSE);
     } catch (InterruptedException e) {

@@ -21,7 +21,7 @@ public final class HelpLayout {
               "Applications", List.of("project", "agent", "domains", "database", "data", "quote")),
           new Group("Models", List.of("infer", "runner", "model", "job", "key")),
           new Group("Open network", List.of("offer", "providers", "payer-key")),
-          new Group("Account", List.of("login", "logout", "whoami")),
+          new Group("Account", List.of("login", "logout", "whoami", "token", "mcp")),
           new Group(
               "Provider",
               List.of("install", "server", "ledger", "image", "backup", "rotate", "node")),
@@ -47,7 +47,7 @@ public final class HelpLayout {
       0  Success.
       1  The command failed, timed out or was not confirmed.
       2  Wrong usage.
-      'agent exec' returns the exit code of its command.
+      'agent exec', 'agent run' and 'database shell' return their command's code.
     """);
   }
 

@@ -1,8 +1,9 @@
 package network.mandala.cli.job;
 
-import network.mandala.cli.connection.KubeconfigOption;
+import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.TimeoutOption;
+import network.mandala.cli.follow.Polling;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -13,16 +14,20 @@ import picocli.CommandLine.Mixin;
     mixinStandardHelpOptions = true)
 final class CancelCommand implements Runnable {
   @Mixin private OutputOption output;
-  @Mixin private KubeconfigOption kubeconfig;
+  @Mixin private TargetOption target;
   @Mixin private JobReference reference;
   @Mixin private TimeoutOption timeout = new TimeoutOption("1m");
 
   @Override
   public void run() {
     var console = output.console();
-    try (var client = kubeconfig.client()) {
-      var jobs = new Jobs(client, console, reference.project());
-      var job = jobs.cancel(reference.name(), timeout.duration());
+    try (var at = target.open()) {
+      var jobs = at.project(reference.project()).jobs();
+      jobs.cancel(reference.name());
+      var job =
+          new Polling(console)
+              .followResource(
+                  () -> jobs.get(reference.name()), JobProgress::ended, timeout.duration());
       console.answer(
           () ->
               "the job %s is %s".formatted(reference.name(), JobText.word(job.getStatus().phase())),

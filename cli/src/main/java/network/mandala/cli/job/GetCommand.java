@@ -1,7 +1,7 @@
 package network.mandala.cli.job;
 
 import java.util.List;
-import network.mandala.cli.connection.KubeconfigOption;
+import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -13,14 +13,14 @@ import picocli.CommandLine.Mixin;
     mixinStandardHelpOptions = true)
 final class GetCommand implements Runnable {
   @Mixin private OutputOption output;
-  @Mixin private KubeconfigOption kubeconfig;
+  @Mixin private TargetOption target;
   @Mixin private JobReference reference;
 
   @Override
   public void run() {
     var console = output.console();
-    try (var client = kubeconfig.client()) {
-      var jobs = new Jobs(client, console, reference.project());
+    try (var at = target.open()) {
+      var jobs = at.project(reference.project()).jobs();
       var job = jobs.get(reference.name());
       console.answer(() -> JobText.table(List.of(job)), job);
     }

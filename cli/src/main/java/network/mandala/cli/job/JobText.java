@@ -2,10 +2,12 @@ package network.mandala.cli.job;
 
 import java.util.List;
 import java.util.Locale;
+import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.Table;
 import network.mandala.crds.job.InferenceJob;
 import network.mandala.crds.job.JobPhase;
 import network.mandala.crds.job.Tokens;
+import network.mandala.tenant.api.view.JobOutput;
 
 /** InferenceJobs, for a person. */
 final class JobText {
@@ -70,5 +72,13 @@ final class JobText {
 
   private static long orZero(Long count) {
     return count == null ? 0 : count;
+  }
+
+  static String output(JobOutput output) {
+    if (output.text() == null) {
+      throw new Failure(
+          "the output is large or binary: give --out FILE to 'mandala job output' to save it");
+    }
+    return output.text();
   }
 }

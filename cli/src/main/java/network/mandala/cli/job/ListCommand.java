@@ -1,6 +1,6 @@
 package network.mandala.cli.job;
 
-import network.mandala.cli.connection.KubeconfigOption;
+import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.ListOption;
 import network.mandala.cli.console.Table;
 import network.mandala.cli.project.ProjectOption;
@@ -15,14 +15,14 @@ import picocli.CommandLine.Mixin;
     mixinStandardHelpOptions = true)
 final class ListCommand implements Runnable {
   @Mixin private ListOption output;
-  @Mixin private KubeconfigOption kubeconfig;
+  @Mixin private TargetOption target;
   @Mixin private ProjectOption project;
 
   @Override
   public void run() {
-    var console = output.console();
-    try (var client = kubeconfig.client()) {
-      var jobs = new Jobs(client, console, project.name()).list();
+
+    try (var at = target.open()) {
+      var jobs = at.project(project.name()).jobs().list();
       output.answer(
           jobs,
           JobText::table,

@@ -1,9 +1,20 @@
 package network.mandala.cli.job;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.DigestOutputStream;
+import java.util.HexFormat;
 import java.util.Map;
-import network.mandala.cli.connection.KubeconfigOption;
+import network.mandala.cli.connection.Target;
+import network.mandala.cli.connection.TargetOption;
+import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.OutputOption;
+import network.mandala.cli.file.TemporaryFile;
+import network.mandala.registry.Digest;
+import network.mandala.tenant.api.view.JobOutput;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -15,7 +26,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 final class OutputCommand implements Runnable {
   @Mixin private OutputOption output;
-  @Mixin private KubeconfigOption kubeconfig;
+  @Mixin private TargetOption target;
   @Mixin private JobReference reference;
 
   @Option(
@@ -27,16 +38,35 @@ final class OutputCommand implements Runnable {
   @Override
   public void run() {
     var console = output.console();
-    try (var client = kubeconfig.client()) {
-      var jobs = new Jobs(client, console, reference.project());
-      var job = jobs.get(reference.name());
+    try (var at = target.open()) {
+      var jobs = at.project(reference.project()).jobs();
+      var result = jobs.output(reference.name());
       if (out == null) {
-        var text = jobs.output(job);
+        var text = JobText.output(result);
         console.answer(() -> text, Map.of("output", text));
       } else {
-        jobs.output(job, out);
+        save(at, result);
         console.answer(() -> "written to " + out, Map.of("file", out.toString()));
       }
+    }
+  }
+
+  private void save(Target at, JobOutput result) {
+    try (var file = TemporaryFile.beside(out)) {
+      var hash = Digest.sha256();
+      try (var bytes = new DigestOutputStream(Files.newOutputStream(file.path()), hash)) {
+        if (result.text() == null) {
+          at.api().downloadOutput(reference.project(), reference.name(), bytes);
+        } else {
+          bytes.write(result.text().getBytes(UTF_8));
+        }
+      }
+      if (!HexFormat.of().formatHex(hash.digest()).equals(result.sha256())) {
+        throw new IOException("the download was cut off; run this again");
+      }
+      file.moveTo(out);
+    } catch (IOException e) {
+      throw new Failure("cannot write %s: %s".formatted(out, e.getMessage()), e);
     }
   }
 }

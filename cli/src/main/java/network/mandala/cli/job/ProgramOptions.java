@@ -1,10 +1,9 @@
 package network.mandala.cli.job;
 
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import network.mandala.cli.console.CpuConverter;
 import network.mandala.cli.console.SizeConverter;
+import network.mandala.tenant.api.request.RequestedJob;
 import picocli.CommandLine.Option;
 
 /** A program of the tenant's that does a job. */
@@ -45,19 +44,8 @@ final class ProgramOptions {
     return image;
   }
 
-  /** What spec.program is; null: there is none. */
-  Map<String, Object> fields() {
-    if (image == null) {
-      return null;
-    }
-    var resources = new LinkedHashMap<String, Object>();
-    RequestedJob.put(resources, "cpu", cpu);
-    RequestedJob.put(resources, "memory", memory);
-    RequestedJob.put(resources, "gpu", gpu);
-    var fields = new LinkedHashMap<String, Object>();
-    fields.put("image", image);
-    RequestedJob.put(fields, "args", args.isEmpty() ? null : args);
-    RequestedJob.put(fields, "resources", resources.isEmpty() ? null : resources);
-    return fields;
+  /** Null: there is no program. */
+  RequestedJob.Program requested() {
+    return image == null ? null : new RequestedJob.Program(image, args, cpu, memory, gpu);
   }
 }

@@ -1,7 +1,7 @@
 package network.mandala.cli.job;
 
 import com.fasterxml.jackson.databind.util.RawValue;
-import network.mandala.cli.connection.KubeconfigOption;
+import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -13,15 +13,15 @@ import picocli.CommandLine.Mixin;
     mixinStandardHelpOptions = true)
 final class ReceiptCommand implements Runnable {
   @Mixin private OutputOption output;
-  @Mixin private KubeconfigOption kubeconfig;
+  @Mixin private TargetOption target;
   @Mixin private JobReference reference;
 
   @Override
   public void run() {
     var console = output.console();
-    try (var client = kubeconfig.client()) {
-      var jobs = new Jobs(client, console, reference.project());
-      var receipt = jobs.receipt(jobs.get(reference.name()));
+    try (var at = target.open()) {
+      var jobs = at.project(reference.project()).jobs();
+      var receipt = jobs.receipt(reference.name());
       // As it was signed, in either format.
       console.answer(() -> receipt, new RawValue(receipt));
     }

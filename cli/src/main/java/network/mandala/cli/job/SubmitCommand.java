@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import network.mandala.cli.connection.KubeconfigOption;
+import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.TimeoutOption;
+import network.mandala.cli.follow.Polling;
 import network.mandala.cli.project.ProjectOption;
+import network.mandala.tenant.api.request.RequestedJob;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,7 +28,7 @@ final class SubmitCommand implements Runnable {
   private static final int LONGEST = 262_144;
 
   @Mixin private OutputOption output;
-  @Mixin private KubeconfigOption kubeconfig;
+  @Mixin private TargetOption target;
   @Mixin private ProjectOption project;
   @Mixin private TimeoutOption timeout = new TimeoutOption("10m");
 
@@ -87,23 +89,28 @@ final class SubmitCommand implements Runnable {
     var requested =
         new RequestedJob(
             model,
-            program.fields(),
+            program.requested(),
             prompt(),
             secret,
             maxTokens,
             budget,
             priority,
             deadline == null ? null : Instant.now().plus(deadline));
-    try (var client = kubeconfig.client()) {
-      var jobs = new Jobs(client, console, project.name());
-      var job = jobs.submit(name == null ? RequestedJob.newName() : name, requested);
+    try (var at = target.open()) {
+      var jobs = at.project(project.name()).jobs();
+      var job = jobs.submit(name, requested);
       if (!wait) {
         console.answer(() -> job.getMetadata().getName(), job);
         return;
       }
-      var done = jobs.awaitDone(job, timeout.duration());
+      var done =
+          new Polling(console)
+              .followResource(
+                  () -> jobs.get(job.getMetadata().getName()),
+                  JobProgress::done,
+                  timeout.duration());
       console.progress(JobText.summary(done));
-      var text = jobs.output(done);
+      var text = JobText.output(jobs.output(job.getMetadata().getName()));
       console.answer(() -> text, new JobOutput(done, text));
     }
   }

@@ -1,12 +1,9 @@
 package network.mandala.cli.key;
 
-import java.time.Clock;
 import java.time.Duration;
-import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.OutputOption;
-import network.mandala.cli.ledger.LedgerOption;
+import network.mandala.cli.ledger.LedgerTargetOption;
 import network.mandala.cli.ledger.SatoshisConverter;
-import network.mandala.ledger.apikey.KeyLimits;
 import network.mandala.ledger.money.Satoshis;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,10 +15,9 @@ import picocli.CommandLine.Option;
     description = "Creates an API key and prints it once. It cannot be shown again.",
     mixinStandardHelpOptions = true)
 final class CreateCommand implements Runnable {
-  private static final int LONGEST_NAME = 100;
 
   @Mixin private OutputOption output;
-  @Mixin private LedgerOption ledger;
+  @Mixin private LedgerTargetOption ledger;
 
   @Option(
       names = {"-p", "--project"},
@@ -53,35 +49,27 @@ final class CreateCommand implements Runnable {
   @Option(
       names = "--expires",
       paramLabel = "DURATION",
-      converter = LifetimeConverter.class,
       description = "Lifetime, such as 90d, 12h (default: until it is revoked).")
   private Duration lifetime;
 
   @Override
   public void run() {
-    if (budget.isNegative() || perMinute < 0) {
-      throw new Failure("a limit must be more than zero; omit the option for no limit");
-    }
-    if (name.length() > LONGEST_NAME) {
-      throw new Failure("--name has at most " + LONGEST_NAME + " characters");
-    }
+
     ledger.use(
-        access -> {
-          var owner = access.project(project);
+        at -> {
           var made =
-              access
-                  .ledger()
-                  .apiKeys()
-                  .create(
-                      owner.projectId(),
+              at.project(project)
+                  .credentials()
+                  .createKey(
                       name,
-                      new KeyLimits(perMinute, budget),
-                      lifetime == null ? null : Clock.systemUTC().instant().plus(lifetime));
+                      budget.value(),
+                      perMinute,
+                      lifetime == null ? null : lifetime.toSeconds());
           var console = output.console();
           console.progress(
               "key %d of project %s: keep it, it is not shown again; 'mandala key revoke %d' revokes it"
-                  .formatted(made.key().id(), owner.name(), made.key().id()));
-          console.answer(() -> made.secret().reveal(), NewKeyView.of(made));
+                  .formatted(made.id(), project, made.id()));
+          console.answer(made::key, made);
         });
   }
 }

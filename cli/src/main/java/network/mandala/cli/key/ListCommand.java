@@ -1,10 +1,11 @@
 package network.mandala.cli.key;
 
-import java.time.Clock;
-import java.time.YearMonth;
-import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
 import network.mandala.cli.console.RowsOption;
-import network.mandala.cli.ledger.LedgerOption;
+import network.mandala.cli.console.Table;
+import network.mandala.cli.ledger.LedgerTargetOption;
+import network.mandala.tenant.api.view.KeyView;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 final class ListCommand implements Runnable {
   @Mixin private RowsOption rows;
-  @Mixin private LedgerOption ledger;
+  @Mixin private LedgerTargetOption ledger;
 
   @Option(
       names = {"-p", "--project"},
@@ -29,19 +30,52 @@ final class ListCommand implements Runnable {
   @Override
   public void run() {
     ledger.use(
-        access -> {
-          var now = Clock.systemUTC().instant();
-          var keys =
-              access
-                  .ledger()
-                  .apiKeys()
-                  .of(
-                      access.project(project).projectId(),
-                      YearMonth.from(now.atOffset(ZoneOffset.UTC)))
-                  .stream()
-                  .map(use -> KeyView.of(use, now))
-                  .toList();
-          rows.answer(KeyView.class, keys, () -> KeyView.table(keys));
+        at -> {
+          var keys = at.project(project).credentials().keys();
+          rows.answer(KeyView.class, keys, () -> table(keys));
         });
+  }
+
+  private static String table(List<KeyView> keys) {
+    if (keys.isEmpty()) {
+      return "no keys: 'mandala key create' makes one";
+    }
+    var table =
+        new Table(
+            "ID",
+            "KEY",
+            "NAME",
+            "STATE",
+            "CALLS",
+            "SPENT",
+            "BUDGET",
+            "A MINUTE",
+            "LAST CALL",
+            "EXPIRES");
+    for (var key : keys) {
+      table.row(
+          String.valueOf(key.id()),
+          key.key(),
+          key.name(),
+          key.state(),
+          String.valueOf(key.calls()),
+          "%.3f sat".formatted(key.spentMsat() / 1000.0),
+          budgets(key),
+          key.requestsPerMinute() == null ? null : String.valueOf(key.requestsPerMinute()),
+          key.lastCallAt(),
+          key.expiresAt());
+    }
+    return table.toString();
+  }
+
+  private static String budgets(KeyView key) {
+    var budgets = new ArrayList<String>();
+    if (key.budgetSatoshis() != null) {
+      budgets.add(key.budgetSatoshis() + " sat");
+    }
+    if (key.dailyBudgetSatoshis() != null) {
+      budgets.add(key.dailyBudgetSatoshis() + " sat a day");
+    }
+    return budgets.isEmpty() ? null : String.join(", ", budgets);
   }
 }

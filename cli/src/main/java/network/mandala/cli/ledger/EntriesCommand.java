@@ -1,12 +1,16 @@
 package network.mandala.cli.ledger;
 
 import java.time.Instant;
-import java.util.EnumSet;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import network.mandala.cli.console.RowsOption;
+import network.mandala.cli.console.Table;
 import network.mandala.cli.project.ProjectParameter;
 import network.mandala.ledger.journal.EntryKind;
-import network.mandala.ledger.journal.EntryQuery;
+import network.mandala.tenant.api.Billing;
+import network.mandala.tenant.api.view.EntryView;
+import network.mandala.tenant.service.LedgerViews;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -17,6 +21,8 @@ import picocli.CommandLine.Option;
     description = "Shows what was posted to a project's account, the newest first.",
     mixinStandardHelpOptions = true)
 final class EntriesCommand implements Runnable {
+  private static final int PAGE = 1000;
+
   @Mixin private RowsOption rows;
   @Mixin private LedgerTargetOption ledger;
   @Mixin private ProjectParameter project;
@@ -54,18 +60,45 @@ final class EntriesCommand implements Runnable {
   @Override
   public void run() {
     var name = project.name();
-    var query = EntryQuery.latest(Math.max(1, limit));
-    if (from != null) {
-      query = query.from(from);
-    }
-    if (to != null) {
-      query = query.to(to);
-    }
-    var wanted = kinds.isEmpty() ? query : query.kinds(EnumSet.copyOf(kinds));
     ledger.use(
-        books -> {
-          var entries = books.entries(name, wanted);
-          rows.answer(EntryView.class, entries, () -> EntryView.table(entries));
+        at -> {
+          var entries = read(at.project(name).billing());
+          rows.answer(EntryView.class, entries, () -> table(entries));
         });
+  }
+
+  static String table(List<EntryView> entries) {
+    if (entries.isEmpty()) {
+      return "no entries";
+    }
+    var table = new Table("ENTRY", "TIME", "KIND", "SATOSHIS", "BALANCE", "REASON", "BY");
+    for (EntryView entry : entries) {
+      table.row(
+          String.valueOf(entry.id()),
+          entry.at(),
+          entry.kind(),
+          "%+d".formatted(entry.satoshis()),
+          String.valueOf(entry.balanceAfterSatoshis()),
+          entry.reason(),
+          entry.actor());
+    }
+    return table.toString();
+  }
+
+  private List<EntryView> read(Billing billing) {
+    var words = kinds.stream().map(LedgerViews::word).collect(Collectors.toSet());
+    var entries = new ArrayList<EntryView>();
+    List<EntryView> page;
+    do {
+      page =
+          billing.entries(
+              from,
+              to,
+              words,
+              entries.isEmpty() ? null : entries.getLast().id(),
+              Math.clamp(limit - entries.size(), 1, PAGE));
+      entries.addAll(page);
+    } while (page.size() == PAGE && entries.size() < limit);
+    return entries;
   }
 }

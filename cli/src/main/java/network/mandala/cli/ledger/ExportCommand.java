@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
 final class ExportCommand implements Runnable {
   @Spec private CommandSpec command;
   @Mixin private OutputOption output;
-  @Mixin private LedgerOption ledger;
+  @Mixin private LedgerTargetOption ledger;
   @Mixin private ProjectParameter project;
 
   @Option(
@@ -39,15 +39,15 @@ final class ExportCommand implements Runnable {
   public void run() {
     var name = project.name();
     ledger.use(
-        access -> {
-          var receipts =
-              ReceiptPages.all(access.ledger().receipts(), access.project(name).projectId());
+        at -> {
+          var all = ReceiptPages.all(at.project(name).billing());
+          var receipts = all.receipts();
           var bytes = new ByteArrayOutputStream();
           ReceiptFile.write(receipts, bytes);
           var console = output.console();
           console.progress(
               "%d receipts; they are checked with the provider's key %s"
-                  .formatted(receipts.size(), VerificationView.joined(access.nodeKeys())));
+                  .formatted(receipts.size(), VerificationView.joined(all.keys())));
           if (file == null) {
             var out = command.commandLine().getOut();
             out.print(bytes.toString(StandardCharsets.UTF_8));

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import network.mandala.ledger.journal.EntryKind;
+import network.mandala.tenant.service.LedgerViews;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -12,7 +13,7 @@ final class KindConverter implements ITypeConverter<EntryKind> {
   @Override
   public EntryKind convert(String value) {
     return Arrays.stream(EntryKind.values())
-        .filter(kind -> text(kind).equals(value.toLowerCase(Locale.ROOT)))
+        .filter(kind -> LedgerViews.word(kind).equals(value.toLowerCase(Locale.ROOT)))
         .findFirst()
         .orElseThrow(
             () ->
@@ -21,11 +22,7 @@ final class KindConverter implements ITypeConverter<EntryKind> {
                         .formatted(
                             value,
                             Arrays.stream(EntryKind.values())
-                                .map(KindConverter::text)
+                                .map(LedgerViews::word)
                                 .collect(Collectors.joining(", ")))));
-  }
-
-  static String text(EntryKind kind) {
-    return kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

@@ -2,6 +2,8 @@ package network.mandala.cli.ledger;
 
 import java.util.function.Consumer;
 import network.mandala.cli.connection.KubeconfigOption;
+import network.mandala.cli.connection.LedgerAccess;
+import network.mandala.cli.connection.LedgerFailure;
 import network.mandala.cli.connection.NamespaceOption;
 import picocli.CommandLine.Mixin;
 

@@ -7,6 +7,7 @@ import network.mandala.cli.console.OutputOption;
 import network.mandala.ledger.journal.Entry;
 import network.mandala.ledger.journal.Journal;
 import network.mandala.ledger.project.LedgerProject;
+import network.mandala.tenant.service.LedgerViews;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -47,7 +48,7 @@ final class Posting {
           announce(console, name);
           var entry =
               work.post(access.ledger().journal(), found.projectId(), name, reason, access.actor());
-          console.answer(() -> text(found, entry), EntryView.of(entry));
+          console.answer(() -> text(found, entry), LedgerViews.entry(entry));
         });
   }
 

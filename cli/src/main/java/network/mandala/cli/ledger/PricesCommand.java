@@ -2,10 +2,15 @@ package network.mandala.cli.ledger;
 
 import java.time.Clock;
 import java.util.List;
+import network.mandala.cli.connection.DefaultProject;
+import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.RowsOption;
+import network.mandala.ledger.price.PriceListJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Shows price lists. */
 @Command(
@@ -14,8 +19,9 @@ import picocli.CommandLine.Parameters;
         "Shows the current price list, or its history. The chart's value 'prices' sets it.",
     mixinStandardHelpOptions = true)
 final class PricesCommand implements Runnable {
+  @Spec private CommandSpec command;
   @Mixin private RowsOption rows;
-  @Mixin private LedgerOption ledger;
+  @Mixin private LedgerTargetOption ledger;
 
   @Parameters(
       arity = "0..1",
@@ -31,12 +37,27 @@ final class PricesCommand implements Runnable {
   @Override
   public void run() {
     ledger.use(
-        access -> {
-          var prices = access.ledger().prices();
+        at -> {
+          var history =
+              at
+                  .projectOrAny(DefaultProject.find(command).orElse(""))
+                  .billing()
+                  .priceHistory()
+                  .stream()
+                  .map(PriceListJson::read)
+                  .toList();
+          var now = Clock.systemUTC().instant();
           var lists =
               which == Which.HISTORY
-                  ? prices.history()
-                  : List.of(prices.at(Clock.systemUTC().instant()));
+                  ? history
+                  : List.of(
+                      history.reversed().stream()
+                          .filter(list -> !list.effectiveFrom().isAfter(now))
+                          .findFirst()
+                          .orElseThrow(
+                              () ->
+                                  new Failure(
+                                      "there is no price list yet: billing publishes the chart's prices at its start")));
           var views = lists.stream().flatMap(PriceView::of).toList();
           rows.answer(PriceView.class, views, () -> PriceView.table(views));
         });

@@ -1,5 +1,6 @@
 package network.mandala.cli.ledger;
 
+import network.mandala.cli.connection.LedgerAccess;
 import network.mandala.ledger.project.LedgerProject;
 import picocli.CommandLine.Parameters;
 

@@ -1,25 +1,28 @@
 package network.mandala.cli.ledger;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayInputStream;
 import java.util.ArrayList;
 import java.util.List;
+import network.mandala.identity.PublicKey;
 import network.mandala.ledger.receipt.Receipt;
-import network.mandala.ledger.receipt.Receipts;
+import network.mandala.ledger.receipt.ReceiptFile;
+import network.mandala.tenant.api.Billing;
 
-/** All receipts of a project, fetched page by page. */
-final class ReceiptPages {
-  private static final int PAGE = 1000;
-
-  private ReceiptPages() {}
-
-  static List<Receipt> all(Receipts receipts, String projectId) {
+/** All receipts of a project, fetched page by page, and the provider's keys. */
+record ReceiptPages(List<Receipt> receipts, List<PublicKey> keys) {
+  static ReceiptPages all(Billing billing) {
     var all = new ArrayList<Receipt>();
     while (true) {
-      long next = all.isEmpty() ? 1 : all.getLast().sequence() + 1;
-      var page = receipts.of(projectId, next, PAGE);
-      all.addAll(page);
-      if (page.size() < PAGE) {
-        return all;
+      var page = billing.receipts(all.isEmpty() ? 0 : all.getLast().sequence());
+      if (page.receipts().isEmpty()) {
+        return new ReceiptPages(all, page.keys().stream().map(PublicKey::parse).toList());
       }
+      all.addAll(
+          ReceiptFile.read(
+              new ByteArrayInputStream(
+                  (String.join("\n", page.receipts()) + "\n").getBytes(UTF_8))));
     }
   }
 }

@@ -6,6 +6,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.Map;
+import network.mandala.cli.connection.LedgerAccess;
 import network.mandala.cli.console.RowsOption;
 import network.mandala.ledger.project.LedgerProject;
 import picocli.CommandLine.Command;

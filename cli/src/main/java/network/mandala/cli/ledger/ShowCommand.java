@@ -1,7 +1,11 @@
 package network.mandala.cli.ledger;
 
+import java.time.Duration;
+import network.mandala.cli.connection.Target;
 import network.mandala.cli.console.OutputOption;
+import network.mandala.cli.console.Table;
 import network.mandala.cli.project.ProjectParameter;
+import network.mandala.tenant.api.view.FundsView;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -19,9 +23,29 @@ final class ShowCommand implements Runnable {
   public void run() {
     var name = project.name();
     ledger.use(
-        books -> {
-          var funds = books.funds(name);
-          output.console().answer(funds::text, funds);
+        at -> {
+          var funds = at.project(name).billing().balance();
+          var shown = at instanceof Target.Remote ? funds.named(name) : funds;
+          output.console().answer(() -> text(shown), shown);
         });
+  }
+
+  private static String text(FundsView funds) {
+    return new Table("PROJECT", "BALANCE", "HELD", "PER HOUR", "LASTS", "PROJECT ID")
+        .row(
+            funds.project(),
+            funds.balanceSatoshis() + " sat",
+            funds.heldSatoshis() == 0 ? null : funds.heldSatoshis() + " sat",
+            funds.burnSatoshisPerHour() == null ? null : funds.burnSatoshisPerHour() + " sat",
+            funds.runwaySeconds() == null ? null : words(Duration.ofSeconds(funds.runwaySeconds())),
+            funds.projectId())
+        .toString();
+  }
+
+  private static String words(Duration runway) {
+    if (runway.toDays() > 3) {
+      return runway.toDays() + " days";
+    }
+    return runway.toHours() > 3 ? runway.toHours() + " hours" : runway.toMinutes() + " minutes";
   }
 }

@@ -6,6 +6,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import network.mandala.cli.connection.LedgerFailure;
 import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.OutputOption;
 import network.mandala.identity.PublicKey;
@@ -34,7 +35,7 @@ final class VerifyCommand implements Runnable {
 
   @Spec private CommandSpec command;
   @Mixin private OutputOption output;
-  @Mixin private LedgerOption ledger;
+  @Mixin private LedgerTargetOption ledger;
 
   @ArgGroup(multiplicity = "1")
   private What what;
@@ -64,11 +65,10 @@ final class VerifyCommand implements Runnable {
   public void run() {
     if (what.file == null) {
       ledger.use(
-          access ->
-              check(
-                  ReceiptPages.all(
-                      access.ledger().receipts(), access.project(what.project).projectId()),
-                  keys.isEmpty() ? access.nodeKeys() : givenKeys()));
+          at -> {
+            var all = ReceiptPages.all(at.project(what.project).billing());
+            check(all.receipts(), keys.isEmpty() ? all.keys() : givenKeys());
+          });
       return;
     }
     if (keys.isEmpty()) {

@@ -1,11 +1,12 @@
 package network.mandala.cli.model;
 
-import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import network.mandala.cli.agent.RegistryAccess;
+import java.util.Map;
+import network.mandala.cli.agent.ArtifactUpload;
 import network.mandala.cli.agent.TransferProgress;
+import network.mandala.cli.connection.Target;
 import network.mandala.cli.console.Console;
 import network.mandala.cli.console.Failure;
 import network.mandala.crds.runner.Backend;
@@ -13,21 +14,20 @@ import network.mandala.crds.runner.JobType;
 import network.mandala.model.InvalidModel;
 import network.mandala.model.ModelFile;
 import network.mandala.model.OnnxFile;
-import network.mandala.registry.RegistryClient;
-import network.mandala.registry.RegistryFault;
+import network.mandala.registry.Reference;
 import network.mandala.registry.artifact.ModelLayer;
 import network.mandala.registry.artifact.ModelParts;
-import network.mandala.registry.artifact.ModelStore;
 import network.mandala.registry.download.DownloadFault;
 import network.mandala.registry.download.ModelDownload;
+import network.mandala.tenant.api.request.Blob;
 
 /** Stores models in the registries of projects. */
 public final class Models {
-  private final KubernetesClient client;
+  private final Target target;
   private final Console console;
 
-  public Models(KubernetesClient client, Console console) {
-    this.client = client;
+  public Models(Target target, Console console) {
+    this.target = target;
     this.console = console;
   }
 
@@ -115,24 +115,24 @@ public final class Models {
   Pushed push(ModelFiles files, String project, String wanted) {
     var name = wanted == null ? ModelName.of(files.named()) : ModelName.require(wanted);
     var model = read(files);
-    var access = RegistryAccess.of(client, project);
-    try (var registry =
-        new RegistryClient(access.host(), access.credentials(), access.transport())) {
+    try {
       console.progress("reading the file for its SHA-256");
       var layer = ModelLayer.of(files.files());
+      var blob =
+          new Blob(
+              Blob.Kind.MODEL,
+              name,
+              layer.digest().value().substring("sha256:".length()),
+              layer.size());
       var artifact =
-          new ModelStore(registry)
-              .push(layer, access.model(project, name), TransferProgress.uploading(console));
+          Reference.parse(
+              new ArtifactUpload(target.project(project), console)
+                  .store(blob, layer::open, Map.of()));
       return new Pushed(
           "oci:///" + artifact.repository() + "@" + artifact.selector(),
           layer.model().value().substring("sha256:".length()),
           files.backend(),
           model);
-    } catch (RegistryFault fault) {
-      throw new Failure(
-          "the model could not be stored in the registry %s: %s Run this again, or ask the provider."
-              .formatted(access.host(), fault.getMessage()),
-          fault);
     } catch (IOException e) {
       throw new Failure("cannot read " + files.named() + ": " + e.getMessage(), e);
     }

@@ -1,7 +1,7 @@
 package network.mandala.cli.model;
 
 import java.nio.file.Path;
-import network.mandala.cli.connection.KubeconfigOption;
+import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.project.ProjectOption;
 import picocli.CommandLine.Command;
@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true)
 final class PushCommand implements Runnable {
   @Mixin private OutputOption output;
-  @Mixin private KubeconfigOption kubeconfig;
+  @Mixin private TargetOption target;
   @Mixin private ProjectOption project;
 
   @Parameters(
@@ -56,8 +56,8 @@ final class PushCommand implements Runnable {
   @Override
   public void run() {
     var console = output.console();
-    try (var client = kubeconfig.client()) {
-      var pushed = push(new Models(client, console));
+    try (var at = target.open()) {
+      var pushed = push(new Models(at, console));
       console.answer(pushed::source, pushed);
     }
   }

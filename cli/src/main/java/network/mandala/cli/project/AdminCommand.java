@@ -30,7 +30,7 @@ final class AdminCommand {
     var name = project.name();
     var console = output.console();
     try (var at = place.open()) {
-      var admins = ProjectBackend.at(at, console).admins(name);
+      var admins = at.project(name).projects().members();
       console.answer(
           () -> {
             var table = new Table("KEY", "ROLE");
@@ -59,7 +59,7 @@ final class AdminCommand {
     var console = output.console();
     var admin = new Admin(checked(key), role);
     try (var at = place.open()) {
-      ProjectBackend.at(at, console).putAdmin(name, admin);
+      at.project(name).projects().putMember(admin);
       console.answer(
           () -> "%s is %s of project %s".formatted(admin.identityKey(), word(role), name), admin);
     }
@@ -78,7 +78,7 @@ final class AdminCommand {
     var console = output.console();
     var checked = checked(key);
     try (var at = place.open()) {
-      ProjectBackend.at(at, console).removeAdmin(name, checked);
+      at.project(name).projects().removeMember(checked);
       console.answer(
           () -> "%s has no role in project %s".formatted(checked, name),
           Map.of("removed", checked));

@@ -68,8 +68,8 @@ final class CreateCommand implements Runnable {
   public void run() {
     var console = output.console();
     try (var at = place.open()) {
-      var projects = ProjectBackend.at(at, console);
-      var applied = projects.apply(name, spec());
+      var projects = new ProjectWaiter(at, console);
+      var applied = at.api().createProject(name, spec());
       var project = wait ? projects.awaitReady(applied, timeout.duration()) : applied;
       console.answer(
           () -> wait ? "project " + name + " is ready" : "project " + name + " is applied",

@@ -6,6 +6,7 @@ import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.ConfirmOption;
 import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.TimeoutOption;
+import network.mandala.cli.follow.Polling;
 import network.mandala.crds.project.Balance;
 import network.mandala.crds.project.ProjectStatus;
 import picocli.CommandLine.Command;
@@ -31,9 +32,9 @@ final class DeleteCommand implements Runnable {
   public void run() {
     var console = output.console();
     try (var at = place.open()) {
-      var projects = ProjectBackend.at(at, console);
+      var projects = at.project(name).projects();
       long balanceSatoshis =
-          Optional.ofNullable(projects.get(name).getStatus())
+          Optional.ofNullable(projects.get().getStatus())
               .map(ProjectStatus::balance)
               .map(Balance::satoshis)
               .orElse(0L);
@@ -45,7 +46,10 @@ final class DeleteCommand implements Runnable {
       confirmation.require(
           "Delete project %s at %s with everything in it? Its data cannot be restored."
               .formatted(name, at.url()));
-      projects.delete(name, timeout.duration());
+      at.api().deleteProject(name);
+      console.progress("deleting project " + name + " and everything in it");
+      new Polling(console)
+          .awaitGone(projects::get, "its resources are being deleted", timeout.duration());
       console.answer(
           () -> "project " + name + " is deleted",
           Map.of("deleted", name, "balanceSatoshis", balanceSatoshis));

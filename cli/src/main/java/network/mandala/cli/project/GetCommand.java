@@ -18,7 +18,7 @@ final class GetCommand implements Runnable {
     var name = reference.name();
     var console = output.console();
     try (var at = place.open()) {
-      var project = ProjectBackend.at(at, console).get(name);
+      var project = at.project(name).projects().get();
       console.answer(() -> ProjectText.of(project), project);
     }
   }

@@ -18,9 +18,9 @@ final class ListCommand implements Runnable {
 
   @Override
   public void run() {
-    var console = output.console();
+
     try (var at = place.open()) {
-      var projects = ProjectBackend.at(at, console).list();
+      var projects = at.api().listProjects();
       output.answer(
           projects,
           ProjectText::table,

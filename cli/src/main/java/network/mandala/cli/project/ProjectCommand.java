@@ -12,6 +12,7 @@ import picocli.CommandLine.Command;
       GetCommand.class,
       ListCommand.class,
       AdminCommand.class,
+      ContactsCommand.class,
       DeleteCommand.class
     })
 public final class ProjectCommand {}

@@ -47,12 +47,7 @@ final class AgentFile {
     try (var values = YAML.readerFor(JsonNode.class).<JsonNode>readValues(text)) {
       return values.readAll();
     } catch (JsonProcessingException e) {
-      var place = e.getLocation() == null ? "" : " in line " + e.getLocation().getLineNr();
-      throw new Failure(
-          "%s is not YAML%s: %s"
-              .formatted(
-                  source, place, e.getOriginalMessage().lines().findFirst().orElse("unreadable")),
-          e);
+      throw new Failure(source + " is not YAML" + YamlFault.of(e), e);
     } catch (IOException e) {
       throw new Failure(source + " cannot be read: " + e.getMessage(), e);
     }

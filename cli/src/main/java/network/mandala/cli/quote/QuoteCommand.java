@@ -1,24 +1,22 @@
 package network.mandala.cli.quote;
 
-import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
-import network.mandala.cli.connection.KubeconfigOption;
 import network.mandala.cli.connection.NamespaceOption;
+import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.Console;
 import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.OutputOption;
-import network.mandala.cli.project.Projects;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.project.Namespaces;
 import network.mandala.ledger.money.Satoshis;
 import network.mandala.ledger.price.PriceList;
 import network.mandala.ledger.price.PriceListJson;
 import network.mandala.ledger.quote.PricingContext;
 import network.mandala.ledger.quote.Quote;
+import network.mandala.tenant.api.ProjectApi;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,7 +31,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 public final class QuoteCommand implements Runnable {
   @Mixin private OutputOption output;
-  @Mixin private KubeconfigOption kubeconfig;
+  @Mixin private TargetOption target;
 
   @Option(
       names = {"-f", "--file"},
@@ -69,17 +67,14 @@ public final class QuoteCommand implements Runnable {
     var agents = QuoteSource.read(path, System.in);
     var chosen = project == null ? projectOf(agents) : project;
     // Admission would warn about the placeholder source and namespace of the dry run.
-    try (var client = kubeconfig.clientReporting(_ -> {})) {
-      var prices = prices(client);
-      var dryRun = new DryRun(client, console);
-      var target =
-          chosen.isEmpty()
-              ? Objects.requireNonNullElse(client.getNamespace(), "default")
-              : Namespaces.ofProject(chosen);
-      agents.forEach(agent -> dryRun.check(agent, target));
+    try (var at = target.open(namespace.name(), _ -> {})) {
+      var api = at.projectOrAny(chosen);
+      var prices = prices(api);
+      agents.forEach(
+          agent -> api.pushes().validate(agent.name(), agent.fields()).forEach(console::progress));
       var quote = quote(agents, prices, new PricingContext(true, tee));
       var awake = quote(agents, prices, new PricingContext(false, tee));
-      var view = QuoteView.of(quote, awake, prices, funds(client, console, chosen, agents, quote));
+      var view = QuoteView.of(quote, awake, prices, funds(api, console, chosen, agents, quote));
       console.answer(view::text, view);
       if (view.funds() != null && !view.funds().affordable()) {
         throw new Failure(view.shortage());
@@ -119,17 +114,9 @@ public final class QuoteCommand implements Runnable {
     return projects.isEmpty() ? "" : projects.getFirst();
   }
 
-  private PriceList prices(KubernetesClient client) {
-    var map =
-        client.configMaps().inNamespace(namespace.name()).withName(PriceListJson.CONFIG_MAP).get();
-    var text = map == null || map.getData() == null ? null : map.getData().get(PriceListJson.KEY);
-    if (text == null) {
-      throw new Failure(
-          "there is no price list (ConfigMap %s in namespace %s): this installation has no ledger, so it charges nothing; or it is in another namespace (--namespace)"
-              .formatted(PriceListJson.CONFIG_MAP, namespace.name()));
-    }
+  private static PriceList prices(ProjectApi api) {
     try {
-      return PriceListJson.read(text);
+      return PriceListJson.read(api.billing().prices());
     } catch (IllegalArgumentException e) {
       throw new Failure(
           e.getMessage() + ". The operator writes it: is this mandala older than the installation?",
@@ -139,34 +126,25 @@ public final class QuoteCommand implements Runnable {
 
   /** Null when there is no balance to look at. */
   private QuoteView.ProjectFunds funds(
-      KubernetesClient client,
-      Console console,
-      String chosen,
-      List<QuotedAgent> agents,
-      Quote quote) {
+      ProjectApi api, Console console, String chosen, List<QuotedAgent> agents, Quote quote) {
     if (chosen.isEmpty()) {
       console.progress("no project is named, so no balance is checked: use --project PROJECT");
       return null;
     }
-    var status = new Projects(client, console).get(chosen).getStatus();
+    var status = api.projects().get().getStatus();
     if (status == null || status.balance() == null || status.balance().satoshis() == null) {
       console.progress(
           "project " + chosen + " has no balance yet, or the installation has no ledger");
       return null;
     }
     return QuoteView.ProjectFunds.of(
-        chosen,
-        new Satoshis(status.balance().satoshis()),
-        others(client, status.namespace(), agents),
-        quote,
-        wanted);
+        chosen, new Satoshis(status.balance().satoshis()), others(api, agents), quote, wanted);
   }
 
   /** What the project's agents cost at least that the quote does not speak of. */
-  private static Satoshis others(
-      KubernetesClient client, String namespace, List<QuotedAgent> agents) {
+  private static Satoshis others(ProjectApi api, List<QuotedAgent> agents) {
     var quoted = agents.stream().map(QuotedAgent::name).collect(Collectors.toSet());
-    return client.resources(Agent.class).inNamespace(namespace).list().getItems().stream()
+    return api.agents().list().stream()
         .filter(agent -> !quoted.contains(agent.getMetadata().getName()))
         .map(Agent::getStatus)
         .filter(Objects::nonNull)

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import network.mandala.cli.console.Failure;
+import network.mandala.tenant.client.BridgeUrl;
 
 /**
  * The providers of the network that a person has used: which peer each name meant at first use, as

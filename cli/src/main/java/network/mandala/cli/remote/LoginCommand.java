@@ -7,6 +7,9 @@ import java.util.Map;
 import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.remote.Logins.Login;
 import network.mandala.identity.PublicKey;
+import network.mandala.tenant.client.BridgeClient;
+import network.mandala.tenant.client.BridgeUrl;
+import network.mandala.tenant.client.SignedClient;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -73,10 +76,12 @@ public final class LoginCommand implements Runnable {
     var key = made ? file.make(new SecureRandom()) : file.read();
     var expected =
         trustNewNode ? null : known.map(login -> PublicKey.parse(login.node())).orElse(null);
-    try (var node = new BridgeClient(url, new SignedClient(url, key, expected))) {
+    var signed = new SignedClient(url, key, expected);
+    try (var node = new BridgeClient(url, signed)) {
       node.put(BridgeClient.path("registration"), Map.of());
-      logins.remember(url, new Login(path.toString(), node.nodeKey()));
-      return new Done(url.toString(), key.publicKey().hex(), node.nodeKey(), path.toString(), made);
+      logins.remember(url, new Login(path.toString(), signed.nodeKey().hex()));
+      return new Done(
+          url.toString(), key.publicKey().hex(), signed.nodeKey().hex(), path.toString(), made);
     }
   }
 }

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import network.mandala.tenant.client.BridgeUrl;
 
 /**
  * What {@code mandala login} remembers: for each bridge the file of the key and who the bridge said

@@ -2,6 +2,7 @@ package network.mandala.cli.remote;
 
 import java.util.Collections;
 import network.mandala.cli.console.OutputOption;
+import network.mandala.tenant.client.BridgeUrl;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

@@ -10,6 +10,9 @@ import network.mandala.cli.console.Failure;
 import network.mandala.cli.remote.Logins.Login;
 import network.mandala.identity.PublicKey;
 import network.mandala.identity.bsv.WalletKey;
+import network.mandala.tenant.client.BridgeClient;
+import network.mandala.tenant.client.BridgeUrl;
+import network.mandala.tenant.client.SignedClient;
 
 /**
  * Registers a person's key at a bridge that a provider has announced. Unlike {@code mandala login}
@@ -41,17 +44,18 @@ public final class ProviderLogin {
     var known = logins.at(url);
     var path = keyFileFor(url);
     var pinned = known.map(login -> PublicKey.parse(login.node())).orElse(null);
-    var client = new BridgeClient(url, new SignedClient(url, key(path, console), pinned));
+    var signed = new SignedClient(url, key(path, console), pinned);
+    var client = new BridgeClient(url, signed);
     try {
-      if (announcedKey != null && !announcedKey.equalsIgnoreCase(client.nodeKey())) {
+      if (announcedKey != null && !announcedKey.equalsIgnoreCase(signed.nodeKey().hex())) {
         throw new Failure(
             ("%s has the identity key %s, but the provider announces %s: nothing was deployed."
                     + " Ask the provider which is right")
-                .formatted(url, client.nodeKey(), announcedKey));
+                .formatted(url, signed.nodeKey().hex(), announcedKey));
       }
       client.put(BridgeClient.path("registration"), Map.of());
       if (known.isEmpty()) {
-        logins.add(url, new Login(path.toString(), client.nodeKey()));
+        logins.add(url, new Login(path.toString(), signed.nodeKey().hex()));
       }
       providers.rememberBridge(peerId, url);
     } catch (RuntimeException e) {

@@ -2,9 +2,15 @@ package network.mandala.cli.remote;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import network.mandala.cli.console.Failure;
 import network.mandala.identity.PublicKey;
+import network.mandala.tenant.api.BearerToken;
+import network.mandala.tenant.client.BridgeClient;
+import network.mandala.tenant.client.BridgeUrl;
+import network.mandala.tenant.client.SignedClient;
+import network.mandala.tenant.client.TokenConnection;
 import picocli.CommandLine.Option;
 
 /** The options that name a bridge instead of a cluster, and the key to use there. */
@@ -12,7 +18,8 @@ public final class RemoteOption {
   @Option(
       names = "--remote",
       paramLabel = "URL",
-      description = "URL of a provider's bridge, to use a key instead of a kubeconfig.")
+      description =
+          "URL of a provider's bridge, to use a key or $MANDALA_TOKEN instead of a kubeconfig.")
   private String url;
 
   @Option(
@@ -44,7 +51,28 @@ public final class RemoteOption {
     if (url == null && keyFile != null) {
       throw new Failure("--key-file needs --remote URL or --provider NAME");
     }
-    return Optional.ofNullable(url).map(BridgeUrl::parse).map(this::open);
+    var token =
+        keyFile == null && url != null ? token(System.getenv()) : Optional.<BearerToken>empty();
+    return Optional.ofNullable(url)
+        .map(BridgeUrl::parse)
+        .map(
+            bridge ->
+                token.isPresent()
+                    ? new BridgeClient(bridge, new TokenConnection(bridge, token.get()))
+                    : open(bridge));
+  }
+
+  /** It is sent only to the bridge that {@code --remote} names. */
+  private static Optional<BearerToken> token(Map<String, String> environment) {
+    return Optional.ofNullable(environment.get("MANDALA_TOKEN"))
+        .filter(text -> !text.isBlank())
+        .map(
+            text ->
+                BearerToken.parse(text)
+                    .orElseThrow(
+                        () ->
+                            new Failure(
+                                "MANDALA_TOKEN is not a token: set it to what 'mandala token create' prints, which begins with mt_")));
   }
 
   /** The names and peer IDs of {@code --provider}, each once. */

@@ -1,8 +1,8 @@
 package network.mandala.cli.runner;
 
-import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
-import network.mandala.cli.connection.KubeconfigOption;
+import network.mandala.cli.connection.Target;
+import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.Console;
 import network.mandala.cli.console.CpuConverter;
 import network.mandala.cli.console.OutputOption;
@@ -11,8 +11,8 @@ import network.mandala.cli.console.TimeoutOption;
 import network.mandala.cli.model.HubModel;
 import network.mandala.cli.model.Models;
 import network.mandala.cli.project.ProjectOption;
-import network.mandala.cli.project.Projects;
 import network.mandala.crds.runner.Backend;
+import network.mandala.tenant.api.request.RequestedRunner;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true)
 final class CreateCommand implements Runnable {
   @Mixin private OutputOption output;
-  @Mixin private KubeconfigOption kubeconfig;
+  @Mixin private TargetOption target;
   @Mixin private ProjectOption project;
   @Mixin private TimeoutOption timeout = new TimeoutOption("10m");
 
@@ -116,10 +116,10 @@ final class CreateCommand implements Runnable {
   @Override
   public void run() {
     var console = output.console();
-    try (var client = kubeconfig.client()) {
-      new Projects(client, console).requireReady(project.name());
-      var runners = new Runners(client, console);
-      var written = runners.apply(project.name(), name, requested(client, console));
+    try (var at = target.open()) {
+      var operations = at.project(project.name()).runners();
+      var runners = new RunnerWaiter(operations, console);
+      var written = operations.apply(name, requested(at, console));
       var runner =
           noWait ? written : runners.awaitFacts(runners.awaitReady(written, timeout.duration()));
       console.answer(
@@ -140,8 +140,8 @@ final class CreateCommand implements Runnable {
         : ServedModel.of(models.push(Path.of(model), project.name(), name));
   }
 
-  private RequestedRunner requested(KubernetesClient client, Console console) {
-    var served = served(new Models(client, console));
+  private RequestedRunner requested(Target at, Console console) {
+    var served = served(new Models(at, console));
     return new RequestedRunner(
         backend == null ? served.backend() : backend,
         modelId,

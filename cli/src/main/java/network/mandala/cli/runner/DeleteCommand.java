@@ -1,10 +1,11 @@
 package network.mandala.cli.runner;
 
 import java.util.Map;
-import network.mandala.cli.connection.KubeconfigOption;
+import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.ConfirmOption;
 import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.TimeoutOption;
+import network.mandala.cli.follow.Polling;
 import network.mandala.cli.project.ProjectOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,7 +20,7 @@ import picocli.CommandLine.Parameters;
 final class DeleteCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private ConfirmOption confirmation;
-  @Mixin private KubeconfigOption kubeconfig;
+  @Mixin private TargetOption target;
   @Mixin private TimeoutOption timeout = new TimeoutOption("2m");
 
   @Parameters(paramLabel = "NAME", description = "Name of the runner.")
@@ -30,9 +31,12 @@ final class DeleteCommand implements Runnable {
   @Override
   public void run() {
     var console = output.console();
-    try (var client = kubeconfig.client()) {
+    try (var at = target.open()) {
       confirmation.require("Delete runner %s of project %s?".formatted(name, project.name()));
-      new Runners(client, console).delete(project.name(), name, timeout.duration());
+      var runners = at.project(project.name()).runners();
+      runners.delete(name);
+      new Polling(console)
+          .awaitGone(() -> runners.get(name), "its pods are terminating", timeout.duration());
       console.answer(() -> "runner " + name + " is deleted", Map.of("deleted", name));
     }
   }

@@ -1,8 +1,9 @@
 package network.mandala.cli.runner;
 
-import network.mandala.cli.connection.KubeconfigOption;
+import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.ListOption;
 import network.mandala.cli.console.Table;
+import network.mandala.crds.runner.Runner;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -16,7 +17,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 final class ListCommand implements Runnable {
   @Mixin private ListOption output;
-  @Mixin private KubeconfigOption kubeconfig;
+  @Mixin private TargetOption target;
 
   @Option(
       names = {"-p", "--project"},
@@ -26,9 +27,9 @@ final class ListCommand implements Runnable {
 
   @Override
   public void run() {
-    var console = output.console();
-    try (var client = kubeconfig.client()) {
-      var runners = new Runners(client, console).list(project);
+
+    try (var at = target.open()) {
+      var runners = at.list(project, Runner.class, one -> one.runners().list());
       output.answer(
           runners,
           RunnerText::table,

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Objects;
 import network.mandala.cli.console.Table;
 import network.mandala.crds.condition.StatusConditions;
+import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.runner.PriceUnit;
 import network.mandala.crds.runner.Pricing;
 import network.mandala.crds.runner.Runner;
@@ -46,7 +47,7 @@ final class RunnerText {
       var status = runner.getStatus() == null ? RunnerStatus.empty() : runner.getStatus();
       table.row(
           runner.getMetadata().getName(),
-          Runners.project(runner),
+          runner.getMetadata().getNamespace().replaceFirst("^" + Namespaces.PREFIX, ""),
           RunnerProgress.isReady(runner) ? "yes" : "no",
           runner.getSpec().model().id(),
           Objects.toString(context(status), null),

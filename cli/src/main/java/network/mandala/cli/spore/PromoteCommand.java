@@ -1,8 +1,9 @@
 package network.mandala.cli.spore;
 
 import java.nio.file.Path;
-import network.mandala.cli.connection.KubeconfigOption;
+import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.OutputOption;
+import network.mandala.tenant.api.request.RequestedSpore;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -16,7 +17,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 final class PromoteCommand implements Runnable {
   @Mixin private OutputOption output;
-  @Mixin private KubeconfigOption kubeconfig;
+  @Mixin private TargetOption target;
   @Mixin private SporeReference reference;
   @Mixin private Rollout rollout;
 
@@ -39,14 +40,17 @@ final class PromoteCommand implements Runnable {
   @Override
   public void run() {
     var console = output.console();
-    var change = RequestedSpore.otherBundle(digest, rollout.allowOlder());
-    try (var client = kubeconfig.client()) {
-      var spores = new Spores(client, console, reference.project(client));
+    RequestedSpore.requireDigest(digest);
+    try (var at = target.open()) {
+      var project = reference.project(at);
+      var spores = project.spores();
       spores.get(reference.name());
-      spores.publish(repository, digest);
+      new RegistryRepository(project, console).publish(repository, digest);
       var spore =
-          spores.awaitServing(
-              spores.change(reference.name(), change), digest, rollout.timeoutOrNull());
+          new SporeWaiter(spores, console)
+              .await(
+                  spores.promote(reference.name(), digest, rollout.allowOlder()),
+                  rollout.timeoutOrNull());
       console.answer(() -> SporeText.where(spore), spore);
     }
   }

@@ -2,8 +2,7 @@ package network.mandala.cli.spore;
 
 import java.nio.file.Path;
 import java.util.Map;
-import network.mandala.cli.agent.RegistryAccess;
-import network.mandala.cli.connection.KubeconfigOption;
+import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.OutputOption;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -19,7 +18,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 final class PublishCommand implements Runnable {
   @Mixin private OutputOption output;
-  @Mixin private KubeconfigOption kubeconfig;
+  @Mixin private TargetOption target;
 
   @Option(
       names = {"--spore", "-spore"},
@@ -62,9 +61,8 @@ final class PublishCommand implements Runnable {
   }
 
   private String inRegistry(BundleFile bundle) {
-    try (var client = kubeconfig.client()) {
-      return new RegistryRepository(RegistryAccess.of(client, where.project), where.project)
-          .put(bundle);
+    try (var at = target.open()) {
+      return new RegistryRepository(at.project(where.project), output.console()).put(bundle);
     }
   }
 }

@@ -3,55 +3,43 @@ package network.mandala.cli.spore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import network.mandala.cli.agent.ArtifactUpload;
+import network.mandala.cli.console.Console;
 import network.mandala.cli.console.Failure;
-import network.mandala.registry.Digest;
-import network.mandala.registry.Progress;
-import network.mandala.registry.PushAccess;
-import network.mandala.registry.Referrers;
-import network.mandala.registry.RegistryClient;
-import network.mandala.registry.RegistryFault;
-import network.mandala.registry.artifact.SporeStore;
+import network.mandala.tenant.api.ProjectApi;
+import network.mandala.tenant.api.request.Blob;
 
 /** The bundles of a project in the registry. */
-final class RegistryRepository {
-  private final PushAccess access;
-  private final String project;
-
-  RegistryRepository(PushAccess access, String project) {
-    this.access = access;
-    this.project = project;
-  }
-
-  /** What a Spore names, by digest; a copy with the documents beside it attached. */
+record RegistryRepository(ProjectApi project, Console console) {
+  /** Stores it with the documents beside it. Returns what a Spore names, by digest. */
   String put(BundleFile bundle) {
-    try (var registry =
-        new RegistryClient(access.host(), access.credentials(), access.transport())) {
-      var artifact =
-          new SporeStore(registry)
-              .push(
-                  bundle.path(),
-                  new Digest("sha256:" + bundle.digest()),
-                  access.spores(project),
-                  Progress.SILENT);
-      var documents = new ArrayList<Referrers.Document>();
-      Path beside = bundle.path().toAbsolutePath().getParent();
+    try {
+      var documents = new LinkedHashMap<String, byte[]>();
       for (var attachment : Attachment.values()) {
-        var document = attachment.in(beside, bundle.digest());
+        var document = attachment.in(bundle.path().toAbsolutePath().getParent(), bundle.digest());
         if (Files.isRegularFile(document)) {
-          documents.add(
-              new Referrers.Document(attachment.mediaType(), Files.readAllBytes(document)));
+          documents.put(attachment.mediaType(), Files.readAllBytes(document));
         }
       }
-      new Referrers(registry).attach(artifact, documents);
-      return artifact.toString();
-    } catch (RegistryFault fault) {
-      throw new Failure(
-          "the spore could not be stored in the registry %s: %s Run this again, or ask the provider."
-              .formatted(access.host(), fault.getMessage()),
-          fault);
+      return new ArtifactUpload(project, console)
+          .store(
+              new Blob(Blob.Kind.SPORE, "bundle", bundle.digest(), Files.size(bundle.path())),
+              bundle.path(),
+              documents);
     } catch (IOException e) {
       throw new Failure("cannot read " + bundle.path() + ": " + e.getMessage(), e);
     }
+  }
+
+  /** Stores the bundle if a folder has it. */
+  void publish(Path repository, String digest) {
+    new FolderRepository(repository)
+        .find(digest)
+        .ifPresent(
+            bundle -> {
+              console.progress("publishing " + bundle.path() + " to project " + project.name());
+              put(bundle);
+            });
   }
 }

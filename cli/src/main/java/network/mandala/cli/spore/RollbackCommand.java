@@ -1,6 +1,6 @@
 package network.mandala.cli.spore;
 
-import network.mandala.cli.connection.KubeconfigOption;
+import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.TimeoutOption;
 import picocli.CommandLine.Command;
@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 final class RollbackCommand implements Runnable {
   @Mixin private OutputOption output;
-  @Mixin private KubeconfigOption kubeconfig;
+  @Mixin private TargetOption target;
   @Mixin private SporeReference reference;
   @Mixin private TimeoutOption timeout = new TimeoutOption("5m");
 
@@ -31,15 +31,11 @@ final class RollbackCommand implements Runnable {
   @Override
   public void run() {
     var console = output.console();
-    try (var client = kubeconfig.client()) {
-      var spores = new Spores(client, console, reference.project(client));
-      var digest = SporeRollback.target(spores.get(reference.name()), to);
-      console.progress("rolling back to " + digest);
-      var spore =
-          spores.awaitServing(
-              spores.change(reference.name(), RequestedSpore.otherBundle(digest, true)),
-              digest,
-              timeout.duration());
+    try (var at = target.open()) {
+      var spores = reference.project(at).spores();
+      var written = spores.rollback(reference.name(), to);
+      console.progress("rolling back to " + written.getSpec().bundle().digest());
+      var spore = new SporeWaiter(spores, console).await(written, timeout.duration());
       console.answer(() -> SporeText.where(spore), spore);
     }
   }

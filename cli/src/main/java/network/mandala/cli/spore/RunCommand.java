@@ -1,8 +1,9 @@
 package network.mandala.cli.spore;
 
 import java.nio.file.Path;
-import network.mandala.cli.connection.KubeconfigOption;
+import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.OutputOption;
+import network.mandala.tenant.api.request.RequestedSpore;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -16,7 +17,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 final class RunCommand implements Runnable {
   @Mixin private OutputOption output;
-  @Mixin private KubeconfigOption kubeconfig;
+  @Mixin private TargetOption target;
   @Mixin private SporeReference reference;
   @Mixin private Rollout rollout;
 
@@ -95,12 +96,13 @@ final class RunCommand implements Runnable {
     if (edge != null) {
       console.progress("-edge is not used: the installation has one edge for all spores");
     }
-    try (var client = kubeconfig.client()) {
-      var spores = new Spores(client, console, reference.project(client));
-      spores.publish(repository, digest);
+    try (var at = target.open()) {
+      var project = reference.project(at);
+      var spores = project.spores();
+      new RegistryRepository(project, console).publish(repository, digest);
       var spore =
-          spores.awaitServing(
-              spores.apply(reference.name(), requested), digest, rollout.timeoutOrNull());
+          new SporeWaiter(spores, console)
+              .await(spores.run(reference.name(), requested), rollout.timeoutOrNull());
       console.answer(() -> SporeText.where(spore), spore);
     }
   }

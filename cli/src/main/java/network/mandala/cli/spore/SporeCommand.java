@@ -15,9 +15,11 @@ import picocli.CommandLine.Command;
       PublishCommand.class,
       TrustCommand.class,
       RunCommand.class,
+      ListCommand.class,
       StatusCommand.class,
       StopCommand.class,
       PromoteCommand.class,
-      RollbackCommand.class
+      RollbackCommand.class,
+      DeleteCommand.class
     })
 public final class SporeCommand {}

@@ -1,8 +1,8 @@
 package network.mandala.cli.spore;
 
-import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 import java.util.stream.Collectors;
+import network.mandala.cli.connection.Target;
 import network.mandala.cli.console.Failure;
 import network.mandala.crds.project.Project;
 import picocli.CommandLine.Option;
@@ -17,12 +17,12 @@ final class SporeProject {
       description = "Name of the project (default: $MANDALA_PROJECT, or the only project).")
   private String project;
 
-  String name(KubernetesClient client) {
+  String name(Target at) {
     if (project != null && !project.isEmpty()) {
       return project;
     }
     var projects =
-        client.resources(Project.class).list().getItems().stream()
+        at.api().listProjects().stream()
             .map(found -> found.getMetadata().getName())
             .filter(name -> !name.equals(Project.CANARY))
             .toList();

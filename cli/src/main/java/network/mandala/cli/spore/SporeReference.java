@@ -1,6 +1,7 @@
 package network.mandala.cli.spore;
 
-import io.fabric8.kubernetes.client.KubernetesClient;
+import network.mandala.cli.connection.Target;
+import network.mandala.tenant.api.ProjectApi;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -32,7 +33,7 @@ final class SporeReference {
     return named.app != null ? named.app : named.name;
   }
 
-  String project(KubernetesClient client) {
-    return project.name(client);
+  ProjectApi project(Target at) {
+    return at.project(project.name(at));
   }
 }

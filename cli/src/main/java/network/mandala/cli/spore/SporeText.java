@@ -1,6 +1,7 @@
 package network.mandala.cli.spore;
 
 import io.fabric8.kubernetes.api.model.Condition;
+import java.util.List;
 import network.mandala.cli.console.Table;
 import network.mandala.crds.condition.StatusConditions;
 import network.mandala.crds.spore.Spore;
@@ -24,16 +25,7 @@ final class SporeText {
   static String status(Spore spore) {
     var status = spore.getStatus() == null ? SporeStatus.empty() : spore.getStatus();
     var text = new StringBuilder();
-    text.append(
-        new Table("NAME", "STATE", "COLOUR", "PODS", "NODES", "DIGEST", "URL")
-            .row(
-                spore.getMetadata().getName(),
-                word(status.state()),
-                word(status.activeColour()),
-                orZero(status.readyReplicas()) + "/" + orZero(status.replicas()),
-                nodes(spore),
-                shortened(status.digest()),
-                status.url()));
+    text.append(table(List.of(spore)));
     if (!status.endpoints().isEmpty()) {
       var endpoints = new Table("ENDPOINT", "NODE");
       status.endpoints().forEach(endpoint -> endpoints.row(endpoint.url(), endpoint.nodeId()));
@@ -112,5 +104,21 @@ final class SporeText {
   /** A stranger's text on a terminal: nothing in it moves the cursor. */
   private static String shown(String text) {
     return text == null ? null : text.replaceAll("\\p{Cntrl}", "?");
+  }
+
+  static String table(List<Spore> spores) {
+    var table = new Table("NAME", "STATE", "COLOUR", "PODS", "NODES", "DIGEST", "URL");
+    for (var spore : spores) {
+      var status = spore.getStatus() == null ? SporeStatus.empty() : spore.getStatus();
+      table.row(
+          spore.getMetadata().getName(),
+          word(status.state()),
+          word(status.activeColour()),
+          orZero(status.readyReplicas()) + "/" + orZero(status.replicas()),
+          nodes(spore),
+          shortened(status.digest()),
+          status.url());
+    }
+    return table.toString();
   }
 }

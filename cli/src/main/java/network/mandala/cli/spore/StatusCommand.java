@@ -1,6 +1,6 @@
 package network.mandala.cli.spore;
 
-import network.mandala.cli.connection.KubeconfigOption;
+import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -12,14 +12,14 @@ import picocli.CommandLine.Mixin;
     mixinStandardHelpOptions = true)
 final class StatusCommand implements Runnable {
   @Mixin private OutputOption output;
-  @Mixin private KubeconfigOption kubeconfig;
+  @Mixin private TargetOption target;
   @Mixin private SporeReference reference;
 
   @Override
   public void run() {
     var console = output.console();
-    try (var client = kubeconfig.client()) {
-      var spore = new Spores(client, console, reference.project(client)).get(reference.name());
+    try (var at = target.open()) {
+      var spore = reference.project(at).spores().get(reference.name());
       console.answer(() -> SporeText.status(spore), spore);
     }
   }

@@ -1,7 +1,6 @@
 package network.mandala.cli.spore;
 
-import java.util.Map;
-import network.mandala.cli.connection.KubeconfigOption;
+import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.TimeoutOption;
 import picocli.CommandLine.Command;
@@ -14,19 +13,17 @@ import picocli.CommandLine.Mixin;
     mixinStandardHelpOptions = true)
 final class StopCommand implements Runnable {
   @Mixin private OutputOption output;
-  @Mixin private KubeconfigOption kubeconfig;
+  @Mixin private TargetOption target;
   @Mixin private SporeReference reference;
   @Mixin private TimeoutOption timeout = new TimeoutOption("2m");
 
   @Override
   public void run() {
     var console = output.console();
-    try (var client = kubeconfig.client()) {
-      var spores = new Spores(client, console, reference.project(client));
+    try (var at = target.open()) {
+      var spores = reference.project(at).spores();
       var stopped =
-          spores.awaitStopped(
-              spores.change(reference.name(), Map.of("spec", Map.of("suspend", true))),
-              timeout.duration());
+          new SporeWaiter(spores, console).await(spores.stop(reference.name()), timeout.duration());
       console.answer(() -> "spore " + reference.name() + " is stopped", stopped);
     }
   }

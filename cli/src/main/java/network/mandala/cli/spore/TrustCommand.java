@@ -1,16 +1,12 @@
 package network.mandala.cli.spore;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import network.mandala.cli.connection.KubeconfigOption;
+import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.OutputOption;
-import network.mandala.crds.project.Project;
 import network.mandala.crds.project.TrustedSigner;
 import network.mandala.identity.InvalidKey;
 import network.mandala.identity.spore.SporePublicKey;
-import network.mandala.kubernetes.FieldManager;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -23,7 +19,7 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true)
 final class TrustCommand implements Runnable {
   @Mixin private OutputOption output;
-  @Mixin private KubeconfigOption kubeconfig;
+  @Mixin private TargetOption target;
   @Mixin private SporeProject project;
 
   @Parameters(paramLabel = "NAME", description = "Name of the signer.")
@@ -45,34 +41,15 @@ final class TrustCommand implements Runnable {
   @Override
   public void run() {
     var signer = new TrustedSigner(name, checked(key), apps, null, null, null);
-    try (var client = kubeconfig.client()) {
-      var projectName = project.name(client);
-      var resource = client.resources(Project.class).withName(projectName);
-      var known = resource.get();
-      if (known == null) {
-        throw new Failure("there is no project " + projectName);
-      }
-      FieldManager.CLI.merge(
-          resource,
-          Map.of(
-              // Somebody else's change in between is refused, and not undone.
-              "metadata",
-              Map.of("resourceVersion", known.getMetadata().getResourceVersion()),
-              "spec",
-              Map.of("trustedSigners", with(known.getSpec().trustedSigners(), signer))));
+    try (var at = target.open()) {
+      var projectName = project.name(at);
+      at.project(projectName).projects().trust(signer);
       output
           .console()
           .answer(
               () -> "project %s trusts %s: %s".formatted(projectName, name, signer.publicKey()),
               signer);
     }
-  }
-
-  static List<TrustedSigner> with(List<TrustedSigner> known, TrustedSigner signer) {
-    var all = new ArrayList<>(known);
-    all.removeIf(other -> other.name().equals(signer.name()));
-    all.add(signer);
-    return all;
   }
 
   private static String checked(String key) {

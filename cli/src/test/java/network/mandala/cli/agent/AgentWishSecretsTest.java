@@ -9,6 +9,11 @@ import java.util.Set;
 import network.mandala.crds.reference.SecretKey;
 import network.mandala.manifest.SecretVariable;
 import network.mandala.manifest.Service;
+import network.mandala.tenant.api.request.ProgramChoice;
+import network.mandala.tenant.api.request.PushFlags;
+import network.mandala.tenant.api.request.RunChoice;
+import network.mandala.tenant.service.push.ManagedFields;
+import network.mandala.tenant.service.push.RequestedAgent;
 import org.junit.jupiter.api.Test;
 
 /** What becomes of secrets in a push, and in the next one. */

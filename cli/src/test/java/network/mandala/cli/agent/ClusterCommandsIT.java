@@ -5,15 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import network.mandala.cli.CommandRun;
+import network.mandala.cli.Main;
+import network.mandala.cli.connection.DefaultProject;
+import network.mandala.cli.connection.FolderLinks;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.agent.AgentStatus;
@@ -22,6 +28,7 @@ import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectStatus;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.kubernetes.FieldManager;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -182,9 +189,7 @@ class ClusterCommandsIT {
   @Test
   void variablesOfOtherWritersCanBeRemovedOrMadeSecret() {
     new FieldManager("kubectl")
-        .merge(
-            new Agents(api.client()).resource(project, "shop"),
-            Map.of("spec", Map.of("env", Map.of("A", "1", "B", "2", "C", "3"))));
+        .merge(shop(), Map.of("spec", Map.of("env", Map.of("A", "1", "B", "2", "C", "3"))));
 
     run("agent env set shop --secret A=4 --no-wait").ok();
     assertThat(run("agent env unset shop B COLOR TYPO --no-wait").err())
@@ -249,6 +254,87 @@ class ClusterCommandsIT {
     assertThat(run("domains add https://a.test").exitCode()).isEqualTo(2);
   }
 
+  @Test
+  void aChangeThatAnotherReplacesDoesNotSucceed() {
+    var first =
+        CompletableFuture.supplyAsync(
+            () -> run("agent env set shop COLOR=blue"), Thread::startVirtualThread);
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> spec().env().containsValue("blue"));
+    run("agent env set shop COLOR=green --no-wait").ok();
+
+    assertThat(first.join().failed()).contains("a later change replaced this one (spec.env.COLOR)");
+  }
+
+  @Test
+  void changesAtTheSameTimeLoseNoVariable() {
+    var names = List.of("A", "B", "C", "D", "E", "F");
+    names.stream()
+        .map(
+            name ->
+                CompletableFuture.supplyAsync(
+                    () ->
+                        name.compareTo("D") < 0
+                            ? push("-e", name + "=1")
+                            : run("agent env set shop --no-wait", name + "=1"),
+                    Thread::startVirtualThread))
+        .toList()
+        .forEach(change -> change.join().ok());
+
+    assertThat(spec().env().keySet()).containsAll(names);
+  }
+
+  @Test
+  void aRolledBackAgentRefusesVariablesThatItWouldNotGet() {
+    FieldManager.CLI.merge(shop(), Map.of("spec", Map.of("release", "r1")));
+
+    assertThat(run("agent env set shop COLOR=blue").failed()).contains("rolled back");
+    assertThat(spec().env()).containsEntry("COLOR", "red");
+  }
+
+  @Test
+  void aPushTakesOverWhatAnUploadThroughTheBridgeWrote() {
+    FieldManager.BRIDGE.apply(
+        api.client(),
+        Agent.class,
+        namespace,
+        "shop",
+        Map.of(
+            "command",
+            List.of("old"),
+            "env",
+            Map.of("KEPT", "1"),
+            "envFrom",
+            Stream.of("manifest-1", "environment-1")
+                .map(name -> Map.of("secretRef", Map.of("name", "mandala-bridge-" + name)))
+                .toList()));
+
+    assertThat(push().err()).contains("older client's upload");
+    assertThat(spec().command()).isEmpty();
+    assertThat(spec().env()).containsKey("KEPT");
+    assertThat(spec().envFrom())
+        .extracting(source -> source.secretRef().name())
+        .containsExactly("mandala-bridge-environment-1");
+  }
+
+  @Test
+  void aFolderRemembersItsProjectAndName(@TempDir Path config) {
+    for (var options : List.of("-n other -p " + project, "-e AGAIN=yes")) {
+      var words =
+          "agent push %s --wait=false --kubeconfig=%s %s"
+              .formatted(folder, api.kubeconfig(), options)
+              .split(" ");
+      assertThat(
+              Main.commandLine(words)
+                  .setDefaultValueProvider(new DefaultProject(Map.of(), new FolderLinks(config)))
+                  .execute(words))
+          .isZero();
+    }
+
+    assertThat(run("agent env list other").ok()).contains("AGAIN");
+  }
+
   private void writeManifest(String deployment) throws IOException {
     Files.writeString(
         folder.resolve("agent-manifest.json"),
@@ -275,12 +361,16 @@ class ClusterCommandsIT {
             .toArray(String[]::new));
   }
 
+  private Resource<Agent> shop() {
+    return api.client().resources(Agent.class).inNamespace(namespace).withName("shop");
+  }
+
   private AgentSpec spec() {
-    return new Agents(api.client()).get(project, "shop").getSpec();
+    return shop().get().getSpec();
   }
 
   private void setStatus(String yaml) {
-    var agent = new Agents(api.client()).get(project, "shop");
+    var agent = shop().get();
     agent.setStatus(Serialization.unmarshal("---\n" + yaml, AgentStatus.class));
     api.client().resource(agent).updateStatus();
   }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.registry.image.ImageSettings;
+import network.mandala.tenant.api.request.ProgramChoice;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -9,6 +9,9 @@ import java.util.Set;
 import network.mandala.cli.console.Failure;
 import network.mandala.crds.project.Network;
 import network.mandala.manifest.Manifest;
+import network.mandala.tenant.api.request.ProgramChoice;
+import network.mandala.tenant.api.request.PushFlags;
+import network.mandala.tenant.api.request.RunChoice;
 import org.junit.jupiter.api.Test;
 
 class PushPlanTest {

@@ -9,6 +9,7 @@ import java.util.Map;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.agent.SessionAffinity;
 import network.mandala.manifest.Manifest;
+import network.mandala.tenant.api.request.ProgramChoice;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

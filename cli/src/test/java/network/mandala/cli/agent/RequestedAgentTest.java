@@ -13,12 +13,19 @@ import network.mandala.source.BuildPlan;
 import network.mandala.source.Found;
 import network.mandala.source.Language;
 import network.mandala.source.Process;
+import network.mandala.tenant.api.request.PlanFacts;
+import network.mandala.tenant.api.request.ProgramChoice;
+import network.mandala.tenant.api.request.PushFlags;
+import network.mandala.tenant.api.request.RunChoice;
+import network.mandala.tenant.service.push.ManagedFields;
+import network.mandala.tenant.service.push.PushAnnotations;
+import network.mandala.tenant.service.push.RequestedAgent;
 import org.junit.jupiter.api.Test;
 
 class RequestedAgentTest {
   private static final String ARTIFACT = "registry/demo/hello/source@sha256:" + "0".repeat(64);
 
-  private static final BuildPlan PLAN = plan(null, true);
+  private static final PlanFacts PLAN = plan(null, true);
 
   @Test
   void whatIsPlannedFromTheFilesIsSaidAndPlannedAnewTheNextTime() {
@@ -178,18 +185,20 @@ class RequestedAgentTest {
     return new ProgramChoice(runtime, null, null, entry, null, null, List.of(port));
   }
 
-  private static BuildPlan plan(String version, boolean listens) {
-    return new BuildPlan(
-        Language.NODE,
-        Optional.ofNullable(version).map(named -> new Found<>(named, "a file")),
-        Optional.empty(),
-        List.of(),
-        List.of(new Process("web", "node index.js", listens, "a file")),
-        Optional.empty(),
-        Map.of(),
-        Optional.empty(),
-        Optional.empty(),
-        List.of());
+  private static PlanFacts plan(String version, boolean listens) {
+    return PlanFacts.of(
+        new BuildPlan(
+            Language.NODE,
+            Optional.ofNullable(version).map(named -> new Found<>(named, "a file")),
+            Optional.empty(),
+            List.of(),
+            List.of(new Process("web", "node index.js", listens, "a file")),
+            Optional.empty(),
+            Map.of(),
+            Optional.empty(),
+            Optional.empty(),
+            List.of()),
+        false);
   }
 
   private static RequestedAgent requested(PushFlags flags) {

@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
-import network.mandala.cli.console.Failure;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSpec;
+import network.mandala.tenant.api.error.TenantError;
+import network.mandala.tenant.service.push.RollbackTarget;
 import org.junit.jupiter.api.Test;
 
 class RollbackTargetTest {
@@ -32,14 +33,14 @@ class RollbackTargetTest {
     assertThat(RollbackTarget.of(agent, "r3")).isEqualTo("r3");
     assertThat(RollbackTarget.of(agent, "newest")).isEqualTo("newest");
     assertThatThrownBy(() -> RollbackTarget.of(agent, "r9"))
-        .isInstanceOf(Failure.class)
+        .isInstanceOf(TenantError.class)
         .hasMessageContaining("there are: r3, r2");
   }
 
   @Test
   void theFirstOneHasNoneBefore() {
     assertThatThrownBy(() -> RollbackTarget.of(agent("r1", "r1 Active"), null))
-        .isInstanceOf(Failure.class)
+        .isInstanceOf(TenantError.class)
         .hasMessageContaining("no release before");
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
 import network.mandala.http.Json;
+import network.mandala.tenant.api.request.RunChoice;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 

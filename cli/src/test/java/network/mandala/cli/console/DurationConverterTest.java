@@ -12,13 +12,13 @@ import picocli.CommandLine.TypeConversionException;
 
 class DurationConverterTest {
   @ParameterizedTest
-  @CsvSource({"90s,PT90S", "5m,PT5M", "2H,PT2H"})
+  @CsvSource({"90s,PT90S", "5m,PT5M", "2H,PT2H", "30d,P30D"})
   void readsWhatPeopleWrite(String text, Duration expected) {
     assertThat(new DurationConverter().convert(text)).isEqualTo(expected);
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "5", "0s", "-1m", "1.5h", "5 m", "1d", "9999999s"})
+  @ValueSource(strings = {"", "5", "0s", "-1m", "1.5h", "5 m", "1w", "9999999s"})
   void refusesTheRest(String text) {
     assertThatThrownBy(() -> new DurationConverter().convert(text))
         .isInstanceOf(TypeConversionException.class)

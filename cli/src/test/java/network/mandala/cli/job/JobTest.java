@@ -9,6 +9,7 @@ import java.util.Map;
 import network.mandala.cli.follow.Progress.Stuck;
 import network.mandala.cli.follow.Progress.Underway;
 import network.mandala.crds.job.InferenceJob;
+import network.mandala.tenant.api.request.RequestedJob;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,7 +55,8 @@ class JobTest {
     var options = new ProgramOptions();
     new CommandLine(options)
         .parseArgs("--image", "demo/sum", "--arg", "-v", "--arg", "x", "--cpu", "2", "--gpu", "1");
-    var requested = new RequestedJob(null, options.fields(), "1 2", false, null, null, null, null);
+    var requested =
+        new RequestedJob(null, options.requested(), "1 2", false, null, null, null, null);
 
     assertThat(requested.spec("a"))
         .isEqualTo(

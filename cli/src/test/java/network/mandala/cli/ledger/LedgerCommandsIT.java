@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import network.mandala.cli.Main;
+import network.mandala.cli.connection.LedgerAccess;
 import network.mandala.crds.project.Network;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.identity.PrivateKey;

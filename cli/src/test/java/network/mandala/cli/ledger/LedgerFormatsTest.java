@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Instant;
 import network.mandala.ledger.journal.EntryKind;
 import network.mandala.ledger.money.Satoshis;
+import network.mandala.tenant.service.LedgerViews;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -62,7 +63,7 @@ class LedgerFormatsTest {
   @Test
   void readsEveryKindThatItWrites() {
     for (EntryKind kind : EntryKind.values()) {
-      assertThat(new KindConverter().convert(KindConverter.text(kind))).isEqualTo(kind);
+      assertThat(new KindConverter().convert(LedgerViews.word(kind))).isEqualTo(kind);
     }
     assertThatThrownBy(() -> new KindConverter().convert("gift")).hasMessageContaining("top-up");
   }

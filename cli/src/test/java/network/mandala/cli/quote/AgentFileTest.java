@@ -72,4 +72,18 @@ class AgentFileTest {
         .hasMessageContaining("agent")
         .hasMessageContaining(words);
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "a:\\n\\tb: 1 | line 2, column 1: a tab cannot indent",
+        "a: b: c | line 1, column 5: this colon",
+        "a: \"b | a quote is never closed",
+        "a:\\n  b: 1\\n c: 2 | line 3, column 2: this is not indented"
+      })
+  void wrongYamlIsExplainedWithItsPlace(String yaml, String message) {
+    assertThatThrownBy(() -> AgentFile.read(yaml.translateEscapes(), "a.yaml"))
+        .hasMessageContaining(message);
+  }
 }

@@ -14,6 +14,7 @@ import java.util.Map;
 import network.mandala.cli.console.Console;
 import network.mandala.cli.console.OutputFormat;
 import network.mandala.identity.bsv.WalletKey;
+import network.mandala.tenant.client.BridgeUrl;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

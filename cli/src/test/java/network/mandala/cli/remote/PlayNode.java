@@ -26,6 +26,7 @@ import network.mandala.runtime.http.HttpServer;
 import network.mandala.runtime.http.HttpSettings;
 import network.mandala.runtime.http.IncomingRequest;
 import network.mandala.runtime.http.Reply;
+import network.mandala.tenant.client.BridgeUrl;
 
 /** The bridge's real server, gate and signer; what it answers can be changed on its way. */
 final class PlayNode implements AutoCloseable {

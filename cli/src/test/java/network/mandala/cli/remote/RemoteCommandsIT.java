@@ -124,10 +124,9 @@ class RemoteCommandsIT {
     anAgent(id.textValue(), namespace);
 
     assertThat(run(third, "agent", "build-log", "hello", "--project", "bread").err())
-        .contains("Agent hello has no finished build");
+        .contains("agent hello has no build log");
     var back = run(third, "agent", "rollback", "hello", "--project", "bread", "--timeout", "1s");
-    assertThat(back.err())
-        .contains("rolling back to r1", "last status: the release is being rolled out");
+    assertThat(back.err()).contains("rolling back to r1", "last status: waiting for the operator");
     assertThat(hello(namespace).getSpec().release()).isEqualTo("r1");
     assertThat(run(third, "agent", "rollback", "hello", "--project", "bread", "--to", "r7").err())
         .contains("there is no release r7 of agent hello; there are: r2, r1");
@@ -211,14 +210,11 @@ class RemoteCommandsIT {
         "env set shop A=1",
         "env unset shop A"
       })
-  void aCommandWithoutARouteSaysSo(String words) {
+  void aCommandInAnUnknownProjectSaysSo(String words) {
     var result = run(mine, ("agent " + words + " -p demo").split(" "));
 
     assertThat(result.exitCode()).isOne();
-    assertThat(result.err())
-        .startsWith("mandala: the bridge cannot")
-        .contains("kubeconfig")
-        .hasLineCount(1);
+    assertThat(result.err()).startsWith("mandala: there is no project demo").hasLineCount(1);
   }
 
   @Test
@@ -229,7 +225,7 @@ class RemoteCommandsIT {
     assertThat(run(key, "domains", "add", "wine.test", "-p", id).err())
         .contains("mandala_project.wine.test");
     assertThat(run(key, "domains", "add", "wine.test", "-p", id, "--agent", "a").err())
-        .contains("leave --agent out");
+        .contains("has no agent");
 
     dns.txt("mandala_project.wine.test", DomainProof.ofFrontend(id).recordValue());
     json(run(key, "domains", "add", "wine.test", "-p", id, "--frontend"));

@@ -9,10 +9,12 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import network.mandala.cli.console.Failure;
 import network.mandala.identity.PublicKey;
 import network.mandala.identity.bsv.WalletKey;
 import network.mandala.runtime.http.Reply;
+import network.mandala.tenant.api.error.TenantError;
+import network.mandala.tenant.client.BridgeUrl;
+import network.mandala.tenant.client.SignedClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -86,7 +88,7 @@ class SignedClientTest {
       node.onTheWay(change);
 
       assertThatThrownBy(() -> text(client, "GET", "/v2/echo/x", ""))
-          .isInstanceOf(Failure.class)
+          .isInstanceOf(TenantError.class)
           .hasMessageContaining("without the provider's signature");
     }
   }
@@ -99,7 +101,7 @@ class SignedClientTest {
       node.onTheWay(change(reply -> without(reply, "x-bsv-auth-signature")));
 
       assertThatThrownBy(() -> text(client, "POST", "/v2/echo/x", "{}"))
-          .isInstanceOf(Failure.class);
+          .isInstanceOf(TenantError.class);
 
       assertThat(node.echoed()).isEqualTo(before + 1);
     }

@@ -10,6 +10,7 @@ import network.mandala.cli.follow.Progress.Underway;
 import network.mandala.crds.runner.Backend;
 import network.mandala.crds.runner.JobType;
 import network.mandala.crds.runner.Runner;
+import network.mandala.tenant.api.request.RequestedRunner;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

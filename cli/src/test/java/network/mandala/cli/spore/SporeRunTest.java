@@ -10,9 +10,11 @@ import network.mandala.cli.console.Failure;
 import network.mandala.cli.follow.Progress.Arrived;
 import network.mandala.cli.follow.Progress.Stuck;
 import network.mandala.cli.follow.Progress.Underway;
-import network.mandala.crds.project.TrustedSigner;
 import network.mandala.crds.spore.Spore;
 import network.mandala.crds.spore.SporeReason;
+import network.mandala.tenant.api.error.TenantError;
+import network.mandala.tenant.api.request.RequestedSpore;
+import network.mandala.tenant.service.SporeRollback;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,7 +51,7 @@ class SporeRunTest {
   @CsvSource({"0, 3", "2, 0", "-1, -1", "50, 3", "2000000000, 2000000000"})
   void neitherNoneNorMoreThanAHundredInstances(int instances, int nodes) {
     assertThatThrownBy(() -> new RequestedSpore(ONE, instances, nodes, 0, 1, 1, "2s", false))
-        .isInstanceOf(Failure.class)
+        .isInstanceOf(TenantError.class)
         .hasMessageContaining("from 1 to 100");
   }
 
@@ -57,7 +59,7 @@ class SporeRunTest {
   @CsvSource({"abc", "../../etc/passwd", "''"})
   void aDigestIsADigest(String digest) {
     assertThatThrownBy(() -> RequestedSpore.otherBundle(digest, false))
-        .isInstanceOf(Failure.class)
+        .isInstanceOf(TenantError.class)
         .hasMessageContaining("64 lower case hexadecimal digits");
   }
 
@@ -134,12 +136,12 @@ class SporeRunTest {
   @Test
   void saysWhichThereAre() {
     assertThatThrownBy(() -> SporeRollback.target(withHistory(ONE, ONE, ONE, TWO), "4"))
-        .isInstanceOf(Failure.class)
+        .isInstanceOf(TenantError.class)
         .hasMessageContaining("no bundle that has served begins with '4'; there are: " + ONE);
     assertThatThrownBy(() -> SporeRollback.target(withHistory(ONE, ONE, ONE, TWO), ""))
-        .isInstanceOf(Failure.class);
+        .isInstanceOf(TenantError.class);
     assertThatThrownBy(() -> SporeRollback.target(withHistory(ONE, ONE, ONE), null))
-        .isInstanceOf(Failure.class)
+        .isInstanceOf(TenantError.class)
         .hasMessageContaining("no other bundle of spore billing has served before");
   }
 
@@ -153,15 +155,6 @@ class SporeRunTest {
     assertThatThrownBy(() -> SporeProject.only(List.of()))
         .isInstanceOf(Failure.class)
         .hasMessageContaining("mandala project create");
-  }
-
-  @Test
-  void aSignerOfTheSameNameHasItsNewKey() {
-    var old = signer("ada", "a");
-    var other = signer("bob", "b");
-
-    assertThat(TrustCommand.with(List.of(old, other), signer("ada", "c")))
-        .containsExactly(other, signer("ada", "c"));
   }
 
   @Test
@@ -187,10 +180,6 @@ class SporeRunTest {
         .contains("v2?[2J")
         .endsWith("Ready: first\nsecond");
     assertThat(SporeText.where(of("{}"))).contains("mandala spore status");
-  }
-
-  private static TrustedSigner signer(String name, String key) {
-    return new TrustedSigner(name, key, List.of(), null, null, null);
   }
 
   private static Spore withHistory(String wanted, String serving, String... history) {

@@ -22,5 +22,8 @@ public final class PodLabels {
   /** Which database: mysql, mongo or redis. */
   public static final String DATABASE = "mandala.network/database";
 
+  /** A pod for one command of a tenant. */
+  public static final String COMPONENT_ONE_OFF = "one-off";
+
   private PodLabels() {}
 }

@@ -156,4 +156,20 @@ class StructureTest {
     }
     return reached;
   }
+
+  @Test
+  void tenantsCommandsReachTheClusterOnlyThroughTheService() {
+    assertThat(SOURCES)
+        .filteredOn(
+            file ->
+                file.packageName()
+                    .matches(
+                        ".*\\.cli\\.(agent|data|database|domain|exec|job|key|mcp|model|project|quote|runner|spore|token)"))
+        .filteredOn(
+            file ->
+                file.code().contains("KubernetesClient") || file.code().contains("FieldManager"))
+        .extracting(SourceFile::name)
+        // It only compares the server's address.
+        .containsExactly("LocalImages");
+  }
 }

@@ -3,6 +3,7 @@ package network.mandala.kubernetes;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -41,6 +42,24 @@ public record FieldManager(String name) {
       Map<String, Object> spec) {
     resource(client, type, namespace, name, annotations, spec)
         .patch(context(PatchType.SERVER_SIDE_APPLY).withForce(true).build());
+  }
+
+  /**
+   * As above, to an object as it was read: fails with 409 if it has changed since. Returns the
+   * result.
+   */
+  public <T extends HasMetadata> T apply(
+      KubernetesClient client,
+      Class<T> type,
+      ObjectMeta read,
+      Map<String, String> annotations,
+      Map<String, Object> spec) {
+    var resource = resource(client, type, read.getNamespace(), read.getName(), annotations, spec);
+    resource.item().getMetadata().setResourceVersion(read.getResourceVersion());
+    return client
+        .getKubernetesSerialization()
+        .convertValue(
+            resource.patch(context(PatchType.SERVER_SIDE_APPLY).withForce(true).build()), type);
   }
 
   /** Fails as applying the spec would, but stores nothing. Returns the resulting spec. */

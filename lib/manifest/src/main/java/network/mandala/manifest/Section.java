@@ -220,7 +220,7 @@ final class Section {
                       if (value.isObject()) {
                         of(inner.path(key), value, problems)
                             .ifPresent(section -> sections.accept(key, section));
-                      } else {
+                      } else if (!value.isNull()) {
                         text(inner.path(key), value).ifPresent(text -> texts.accept(key, text));
                       }
                     }));

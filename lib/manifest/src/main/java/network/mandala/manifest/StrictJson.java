@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
+import network.mandala.http.JsonFault;
 
 /**
  * Reads JSON from strangers: bounded in size, depth and numbers, UTF-8 only, and with each name at
@@ -70,7 +71,7 @@ final class StrictJson {
       problems.add(
           "$",
           "is not valid JSON: %s (line %d, column %d)",
-          JsonPath.printable(e.getOriginalMessage()),
+          JsonPath.printable(JsonFault.words(e)),
           at == null ? 0 : at.getLineNr(),
           at == null ? 0 : at.getColumnNr());
     } catch (IOException e) {

@@ -5,12 +5,12 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /** Reports what is read from it. */
-final class CountedStream extends FilterInputStream {
+public final class CountedStream extends FilterInputStream {
   private final long total;
   private final Progress progress;
   private long done;
 
-  CountedStream(InputStream in, long total, Progress progress) {
+  public CountedStream(InputStream in, long total, Progress progress) {
     super(in);
     this.total = total;
     this.progress = progress;

@@ -3,6 +3,7 @@ package network.mandala.registry;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -243,6 +244,17 @@ public final class RegistryClient implements AutoCloseable {
    */
   public void pullBlob(
       String repository, Digest digest, Path file, long maxBytes, Progress progress) {
+    pullBlob(repository, digest, () -> Files.newOutputStream(file), maxBytes, progress);
+  }
+
+  /** Opens where a blob goes, once the registry has answered. */
+  public interface Sink {
+    OutputStream open() throws IOException;
+  }
+
+  /** As above, to a stream that it closes. */
+  public void pullBlob(
+      String repository, Digest digest, Sink sink, long maxBytes, Progress progress) {
     String what = repository + "@" + digest;
     var answer = wire.send(pullFrom(repository), request(blobPath(repository, digest)).GET());
     if (answer.statusCode() != 200) {
@@ -252,7 +264,7 @@ public final class RegistryClient implements AutoCloseable {
     var hash = Digest.sha256();
     try (var in = answer.body();
         var guard = new StallGuard(in, PATIENCE);
-        var out = Files.newOutputStream(file)) {
+        var out = sink.open()) {
       byte[] buffer = new byte[64 * 1024];
       long done = 0;
       for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {

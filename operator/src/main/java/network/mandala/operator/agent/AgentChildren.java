@@ -16,11 +16,13 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import network.mandala.kubernetes.tenant.OneOff;
 import network.mandala.operator.agent.observed.LiveDeployment;
 import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.agent.plan.AgentDatabases;
@@ -45,9 +47,12 @@ import network.mandala.operator.agent.workload.AgentService;
 import network.mandala.operator.agent.workload.AgentVolume;
 import network.mandala.operator.agent.workload.ContainerEnvironment;
 import network.mandala.operator.agent.workload.FrontendDeployment;
+import network.mandala.operator.agent.workload.OneOffJob;
 import network.mandala.operator.build.BuildGrantSecret;
 import network.mandala.operator.build.BuildInput;
 import network.mandala.operator.build.BuildJob;
+import network.mandala.operator.database.DatabaseBackups;
+import network.mandala.operator.database.DatabaseTools;
 import network.mandala.operator.funding.ProjectFunds;
 import network.mandala.operator.project.ProjectGate;
 import network.mandala.operator.reconcile.Labels;
@@ -130,6 +135,7 @@ public final class AgentChildren {
       case AgentPlan.Await await -> {
         var desired = new ArrayList<>(building(await.build()));
         desired.addAll(databases(await));
+        desired.addAll(oneOffs(await, null, null));
         desired.addAll(RetainedObjects.of(observed, desired, observed.status().releases()));
         yield new DesiredObjects(desired, BUILDING);
       }
@@ -172,6 +178,7 @@ public final class AgentChildren {
     if (!content.isScheduled() && AgentReplicas.maySpread(observed, content)) {
       desired.add(AgentDisruptionBudget.desired(observed.names()));
     }
+    desired.addAll(oneOffs(run, run.project(), run.target()));
     desired.addAll(RetainedObjects.of(observed, desired, run.releases()));
     return new DesiredObjects(desired, ALL);
   }
@@ -190,6 +197,9 @@ public final class AgentChildren {
       desired.add(AgentCronJob.suspended(pod(observed, suspend.project(), suspend.target())));
     }
     desired.addAll(databases(suspend));
+    if (!suspend.project().funds().isSuspended()) {
+      desired.addAll(oneOffs(suspend, suspend.project(), suspend.target()));
+    }
     if (suspend.target() != null
         && suspend.target().content().hasFrontend()
         && observed.frontend().deployment() != null) {
@@ -248,6 +258,29 @@ public final class AgentChildren {
       Observed observed, ProjectGate.Open project, ReleaseContent content) {
     return new FrontendDeployment(
         observed.names(), observed.settings(), project, FrontendImage.forPods(observed, content));
+  }
+
+  /** Without a target, only those of databases. */
+  private List<Job> oneOffs(AgentPlan plan, ProjectGate.Open project, Target target) {
+    var jobs = new ArrayList<Job>();
+    for (var request : OneOff.active(observed.agent(), now)) {
+      if (request.target().equals(OneOff.RELEASE) && target != null) {
+        jobs.add(OneOffJob.ofRelease(pod(observed, project, target), request));
+      }
+      for (var database : plan.databases(observed)) {
+        if (request.target().equals(database.engine().word())) {
+          boolean hasBackups =
+              observed
+                  .volumes()
+                  .find(DatabaseBackups.volumeOf(observed.name(), database.engine()))
+                  .isPresent();
+          jobs.add(
+              OneOffJob.of(
+                  observed.names(), request, DatabaseTools.pod(database, hasBackups), Map.of()));
+        }
+      }
+    }
+    return jobs;
   }
 
   private List<HasMetadata> databases(AgentPlan plan) {

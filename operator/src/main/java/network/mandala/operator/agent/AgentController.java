@@ -2,10 +2,9 @@ package network.mandala.operator.agent;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import java.util.Objects;
+import java.time.Duration;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import network.mandala.crds.agent.Agent;
 import network.mandala.domain.NameServers;
 import network.mandala.operator.agent.diagnosis.SymptomReader;
 import network.mandala.operator.agent.domain.WildcardCertificate;
@@ -17,22 +16,13 @@ import network.mandala.operator.domain.DomainProofs;
 import network.mandala.operator.reconcile.Controllers;
 import network.mandala.operator.registry.TagDigests;
 import network.mandala.operator.registry.Usage;
+import network.mandala.operator.usage.AgentMeter;
 import network.mandala.runtime.PeriodicTasks;
 
 /** Wires the Agent controller. The only class that other packages may use. */
 public final class AgentController {
 
   private AgentController() {}
-
-  /** Ignores updates that only change the status. */
-  private static boolean matters(Agent now, Agent before) {
-    var metadata = now.getMetadata();
-    var old = before.getMetadata();
-    return !Objects.equals(metadata.getGeneration(), old.getGeneration())
-        || !Objects.equals(metadata.getAnnotations(), old.getAnnotations())
-        || !Objects.equals(metadata.getFinalizers(), old.getFinalizers())
-        || !Objects.equals(metadata.getDeletionTimestamp(), old.getDeletionTimestamp());
-  }
 
   /**
    * Registers the controller; it starts with the operator.
@@ -56,7 +46,16 @@ public final class AgentController {
     var settings = AgentSettings.of(config);
     var gateway = config.ingress().gateway();
     var routes = new RouteObjects(platform.client(), gateway);
-    var eventSources = new AgentEventSources(context.stale(), routes);
+    var logs =
+        context
+            .lifecycle()
+            .closeOnShutdown(new LogArchiver(platform.client(), config.logs(), platform.clock()));
+    var meter =
+        context
+            .lifecycle()
+            .closeOnShutdown(
+                new AgentMeter(platform.client(), config.prometheus(), platform.clock()));
+    var eventSources = new AgentEventSources(context.stale(), routes, logs::observe);
     if (ledgerClient.isConnected()) {
       series.register(
           new AllocationMetrics(
@@ -87,10 +86,16 @@ public final class AgentController {
         .lifecycle()
         .onLeading(
             () ->
-                tasks.every(
-                    ClaimSweep.INTERVAL,
-                    "claim-sweep",
-                    new ClaimSweep(platform, eventSources, claims)));
+                tasks
+                    .every(
+                        ClaimSweep.INTERVAL,
+                        "claim-sweep",
+                        new ClaimSweep(platform, eventSources, claims))
+                    .every(
+                        Duration.ofMinutes(1),
+                        "log-archive",
+                        () -> logs.catchUp(eventSources.pods().toList()))
+                    .every(Duration.ofHours(1), "log-expiry", logs::expire));
     var actions =
         new AgentActions(
             platform,
@@ -108,8 +113,14 @@ public final class AgentController {
             reconciler,
             configuration -> {
               Controllers.standard(configuration, settings.driftCheck());
-              // One-time requests are annotations, which do not change the generation.
-              configuration.withGenerationAware(false).withOnUpdateFilter(AgentController::matters);
+
+              configuration
+                  .withGenerationAware(false)
+                  .withOnUpdateFilter(
+                      (now, before) -> {
+                        meter.observe(now, before);
+                        return Controllers.changesMoreThanStatus(now, before);
+                      });
             });
     return usage;
   }

@@ -58,6 +58,7 @@ final class AgentEventSources {
 
   private final StaleResources stale;
   private final RouteObjects routes;
+  private final Consumer<Pod> podChanges;
   private EventSourceContext<Agent> context;
   private InformerEventSource<Pod, Agent> pods;
   private InformerEventSource<Deployment, Agent> deployments;
@@ -69,7 +70,9 @@ final class AgentEventSources {
   private final SimpleInboundEventSource<Agent> domains = new SimpleInboundEventSource<>("domains");
   private final SimpleInboundEventSource<Agent> woken = new SimpleInboundEventSource<>("woken");
 
-  AgentEventSources(StaleResources stale, RouteObjects routes) {
+  /** {@code podChanges} is called without the delay of the reconcile queue, and must not block. */
+  AgentEventSources(StaleResources stale, RouteObjects routes, Consumer<Pod> podChanges) {
+    this.podChanges = podChanges;
     this.routes = routes;
     this.stale = stale;
   }
@@ -271,7 +274,12 @@ final class AgentEventSources {
         Labels.AGENT_CHILDREN_SELECTOR,
         Labels.AGENT,
         trim,
-        (now, before) -> true,
+        (now, before) -> {
+          if (now instanceof Pod pod) {
+            podChanges.accept(pod);
+          }
+          return true;
+        },
         ProjectNames::homeOf,
         context);
   }

@@ -10,8 +10,11 @@ import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import network.mandala.crds.agent.Agent;
+import network.mandala.kubernetes.tenant.OneOff;
 import network.mandala.operator.agent.domain.AgentCertificates;
 import network.mandala.operator.agent.plan.AgentPlan;
 import network.mandala.operator.agent.plan.RequeueDelay;
@@ -82,8 +85,13 @@ final class AgentReconciler implements Reconciler<Agent>, Cleaner<Agent> {
     if (observed.specChanged()) {
       eventSources.wakeFrontendsBeside(agent);
     }
+    var expiries =
+        OneOff.active(agent, now).stream().map(request -> Duration.between(now, request.until()));
     return UpdateControl.<Agent>noUpdate()
-        .rescheduleAfter(RequeueDelay.after(observed, plan, fault, now));
+        .rescheduleAfter(
+            Stream.concat(expiries, Stream.of(RequeueDelay.after(observed, plan, fault, now)))
+                .min(Comparator.naturalOrder())
+                .orElseThrow());
   }
 
   @Override

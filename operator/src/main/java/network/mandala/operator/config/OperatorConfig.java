@@ -45,6 +45,7 @@ public record OperatorConfig(
     Canary canary,
     Http http,
     Duration keepRemovedData,
+    Logs logs,
     String podSecurityVersion) {
 
   /** The form of public URLs. Port 0 is the scheme's default. */
@@ -158,7 +159,10 @@ public record OperatorConfig(
   public record Activator(boolean enabled, String namespace, Map<String, String> podLabels) {}
 
   /** The bridge, which acts for tenants that have a key but no cluster account. */
-  public record Bridge(boolean enabled, String namespace) {}
+  public record Bridge(boolean enabled, String namespace, String url) {}
+
+  /** The archive of ended containers' logs; a size of 0 turns it off. */
+  public record Logs(Duration keep, int kibibytesPerProject) {}
 
   /** The market, which creates InferenceJobs for peers of the open network. */
   public record Market(List<String> projects, String namespace) {}
@@ -341,7 +345,9 @@ public record OperatorConfig(
                 "labels of the activator's pods: agents accept connections from them")),
         new Bridge(
             in.flag("bridge.enabled", false, "give the bridge access to project namespaces"),
-            in.text("bridge.namespace", "mandala-system", "namespace of its ServiceAccount")),
+            in.text("bridge.namespace", "mandala-system", "namespace of its ServiceAccount"),
+            in.text(
+                "bridge.url", "", "its public URL, which is shown to tenants with a kubeconfig")),
         new Market(
             in.names("market.projects", "projects in which the market may create jobs"),
             in.text("market.namespace", "mandala-system", "namespace of its ServiceAccount")),
@@ -385,6 +391,11 @@ public record OperatorConfig(
             "data.keepRemoved",
             Duration.ofDays(7),
             "how long removed volumes, databases and their backups are kept"),
+        new Logs(
+            in.duration(
+                "logs.keep", Duration.ofDays(7), "how long the logs of ended containers are kept"),
+            in.intBetween(
+                "logs.kibibytesPerProject", 0, 900, 512, "their compressed size; 0 keeps none")),
         in.text(
             "podSecurityVersion",
             "v1.31",

@@ -13,7 +13,7 @@ import network.mandala.runtime.config.ConfigReader;
  * @param edge label matchers for the edge proxy's scrapes
  */
 public record PrometheusConfig(
-    PrometheusSettings server, Duration interval, String cadvisor, String edge) {
+    PrometheusSettings server, Duration interval, String cadvisor, String edge, String requests) {
   private static final long MAX_RESPONSE_BYTES = 64L << 20;
 
   static PrometheusConfig read(ConfigReader in) {
@@ -36,6 +36,10 @@ public record PrometheusConfig(
         in.text(
             "prometheus.edge",
             "namespace=\"mandala-system\",pod=~\"mandala-activator-.*\"",
-            "label matchers for the edge proxy's scrapes"));
+            "label matchers for the edge proxy's scrapes"),
+        in.text(
+            "prometheus.requests",
+            "traefik_service_requests_total{namespace=\"kube-system\",service=~\"NAMESPACE-AGENT(-activator)?-http@kubernetes\"}",
+            "counter of an agent's requests; NAMESPACE and AGENT are replaced"));
   }
 }

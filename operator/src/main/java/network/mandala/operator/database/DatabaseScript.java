@@ -35,4 +35,9 @@ final class DatabaseScript {
       throw new UncheckedIOException(e);
     }
   }
+
+  /** What a tenant runs in a one-off pod. */
+  static String tools(DatabaseEngine engine) {
+    return text(engine.word() + "-tools.sh") + text("tools.sh");
+  }
 }

@@ -1,9 +1,12 @@
 package network.mandala.operator.image;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.function.Supplier;
+import network.mandala.crds.job.InferenceJob;
+import network.mandala.kubernetes.tenant.ReadRequests;
 import network.mandala.operator.registry.Access;
 import network.mandala.operator.registry.RegistryCleaner;
 import network.mandala.registry.Digest;
@@ -17,9 +20,6 @@ import org.slf4j.LoggerFactory;
 public final class JobOutputs {
 
   private static final Logger log = LoggerFactory.getLogger(JobOutputs.class);
-
-  /** Not a valid agent name, so it cannot collide. */
-  private static final String FOLDER = "job_outputs";
 
   private final InstallationRegistry installation;
   private final RegistryCleaner cleaner;
@@ -39,11 +39,43 @@ public final class JobOutputs {
   public String store(
       String project, String uid, String job, String sha256, long size, Supplier<InputStream> bytes)
       throws IOException {
-    var target = new Reference(installation.host(), repository(project, job), "");
+    return push(
+        project,
+        uid,
+        new Reference(installation.host(), repository(project, job), ""),
+        new Digest("sha256:" + sha256),
+        size,
+        bytes);
+  }
+
+  /** Stores the copy of a Secret's entry for who may not read Secrets. */
+  public void export(String project, String uid, InferenceJob job, String key, byte[] content)
+      throws IOException {
+    var target =
+        new Reference(
+            installation.host(),
+            repository(project, job.getMetadata().getName()),
+            ReadRequests.exportTag(job, key));
+    push(
+        project,
+        uid,
+        target,
+        Digest.of(content),
+        content.length,
+        () -> new ByteArrayInputStream(content));
+  }
+
+  private String push(
+      String project,
+      String uid,
+      Reference target,
+      Digest digest,
+      long size,
+      Supplier<InputStream> bytes)
+      throws IOException {
     var rights = List.of(Access.pullAndPush(target.repository()));
     try (var registry = installation.open(project, uid, rights)) {
-      var artifact =
-          new OutputStore(registry).push(new Digest("sha256:" + sha256), size, bytes, target);
+      var artifact = new OutputStore(registry).push(digest, size, bytes, target);
       return artifact.repository() + "@" + artifact.selector();
     } catch (RegistryFault fault) {
       throw new IOException(fault.getMessage(), fault);
@@ -62,6 +94,6 @@ public final class JobOutputs {
   }
 
   private static String repository(String project, String job) {
-    return "%s/%s/%s".formatted(project, FOLDER, job);
+    return ReadRequests.jobRepository(project, job);
   }
 }

@@ -15,6 +15,7 @@ import network.mandala.operator.image.JobOutputs;
 import network.mandala.operator.jobpod.Kueue;
 import network.mandala.operator.jobpod.ProgramOutput;
 import network.mandala.operator.jobpod.ProgramSettings;
+import network.mandala.operator.reconcile.Controllers;
 import network.mandala.runtime.config.KeyHistory;
 import network.mandala.scheduler.JobScheduler;
 import network.mandala.scheduler.call.Transcript;
@@ -78,6 +79,7 @@ public final class JobController implements AutoCloseable {
                 : JobScheduler.Preemption.NEVER,
             platform.clock());
     var output = new ProgramOutput(Transcript.MAX_BYTES);
+    var outputs = new JobOutputs(context.registry(), context.cleaner());
     var programs =
         new JobPrograms(
             platform.children(),
@@ -85,7 +87,7 @@ public final class JobController implements AutoCloseable {
             secrets,
             ProgramSettings.of(config),
             output,
-            new JobOutputs(context.registry(), context.cleaner()));
+            outputs);
     var metrics = new JobMetrics(platform.metrics());
     metrics.watch(scheduler);
     var actions =
@@ -98,8 +100,17 @@ public final class JobController implements AutoCloseable {
             programs,
             eventSources::candidates,
             metrics);
-    context.register(
-        new JobReconciler(eventSources, scheduler, secrets, actions, platform.clock()));
+    var exports = new JobExports(platform.client(), secrets, outputs);
+    context
+        .operator()
+        .register(
+            new JobReconciler(eventSources, scheduler, secrets, actions, exports, platform.clock()),
+            configuration -> {
+              Controllers.standard(configuration, settings.driftCheck());
+              configuration
+                  .withGenerationAware(false)
+                  .withOnUpdateFilter(Controllers::changesMoreThanStatus);
+            });
     return new JobController(scheduler, output, eventSources::pods);
   }
 

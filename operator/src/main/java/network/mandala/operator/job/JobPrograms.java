@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import network.mandala.crds.job.InferenceJob;
 import network.mandala.crds.project.Namespaces;
+import network.mandala.kubernetes.tenant.ReadRequests;
 import network.mandala.operator.image.JobOutputs;
 import network.mandala.operator.jobpod.Kueue;
 import network.mandala.operator.jobpod.ProgramJob;
@@ -17,6 +18,7 @@ import network.mandala.operator.jobpod.ProgramOutput;
 import network.mandala.operator.jobpod.ProgramSettings;
 import network.mandala.operator.jobpod.ProgramState;
 import network.mandala.operator.reconcile.Children;
+import network.mandala.operator.reconcile.Labels;
 import network.mandala.scheduler.job.Cause.Reason;
 import network.mandala.scheduler.job.NotAdmitted;
 import network.mandala.webhook.rule.ImageRules;
@@ -118,7 +120,8 @@ final class JobPrograms {
   /** Deletes the job's output from the registry. */
   void forget(InferenceJob job) {
     var status = Observed.statusOf(job);
-    if (status.output() != null && status.output().artifact() != null) {
+    if ((status.output() != null && status.output().artifact() != null)
+        || !Labels.annotation(job, ReadRequests.EXPORT).isEmpty()) {
       Namespaces.projectOf(job.getMetadata().getNamespace())
           .ifPresent(project -> outputs.delete(project, job.getMetadata().getName()));
     }

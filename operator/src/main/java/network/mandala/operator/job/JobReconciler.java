@@ -35,6 +35,7 @@ final class JobReconciler implements Reconciler<InferenceJob>, Cleaner<Inference
   private final JobScheduler scheduler;
   private final JobSecrets secrets;
   private final JobActions actions;
+  private final JobExports exports;
   private final Clock clock;
 
   JobReconciler(
@@ -42,7 +43,9 @@ final class JobReconciler implements Reconciler<InferenceJob>, Cleaner<Inference
       JobScheduler scheduler,
       JobSecrets secrets,
       JobActions actions,
+      JobExports exports,
       Clock clock) {
+    this.exports = exports;
     this.eventSources = eventSources;
     this.scheduler = scheduler;
     this.secrets = secrets;
@@ -60,6 +63,9 @@ final class JobReconciler implements Reconciler<InferenceJob>, Cleaner<Inference
   public UpdateControl<InferenceJob> reconcile(InferenceJob job, Context<InferenceJob> context) {
     var now = clock.instant();
     var observed = observe(job, context);
+    eventSources
+        .projectOf(job.getMetadata().getNamespace())
+        .ifPresent(project -> exports.answer(job, project));
     var control = UpdateControl.<InferenceJob>noUpdate();
     try {
       return control.rescheduleAfter(

@@ -243,4 +243,15 @@ final class JobSecrets {
     return secret.getMetadata().getOwnerReferences().stream()
         .anyMatch(owner -> job.getMetadata().getUid().equals(owner.getUid()));
   }
+
+  /** The output and the final receipt, by their keys, as far as they exist. */
+  Map<String, byte[]> results(InferenceJob job) {
+    var results = new TreeMap<String, byte[]>();
+    Map.of(OUTPUT, outputOf(job), RECEIPT, receiptOf(job))
+        .forEach(
+            (key, secret) ->
+                Optional.ofNullable(data(job, secret).get(key))
+                    .ifPresent(value -> results.put(key, Base64.getDecoder().decode(value))));
+    return results;
+  }
 }

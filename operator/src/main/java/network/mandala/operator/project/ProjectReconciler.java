@@ -1,6 +1,7 @@
 package network.mandala.operator.project;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LimitRange;
 import io.fabric8.kubernetes.api.model.ResourceQuota;
@@ -31,11 +32,13 @@ import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectReason;
 import network.mandala.crds.project.ProjectStatus;
+import network.mandala.kubernetes.tenant.ProjectCopy;
 import network.mandala.operator.canary.Canary;
 import network.mandala.operator.funding.FundingAssessment;
 import network.mandala.operator.funding.LedgerClient;
 import network.mandala.operator.reconcile.Events;
 import network.mandala.operator.reconcile.Fault;
+import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.reconcile.Platform;
 import network.mandala.operator.reconcile.StatusWriter;
 import org.slf4j.Logger;
@@ -55,7 +58,6 @@ final class ProjectReconciler implements Reconciler<Project>, Cleaner<Project> {
           ResourceQuota.class,
           LimitRange.class,
           Secret.class,
-          ConfigMap.class,
           ServiceAccount.class,
           RoleBinding.class);
 
@@ -108,18 +110,28 @@ final class ProjectReconciler implements Reconciler<Project>, Cleaner<Project> {
     var plan = ProjectPlan.decide(observed, credentials, settings);
     return switch (plan) {
       case ProjectPlan.Run run -> {
-        platform.children().apply(project, context, run.children(), CHILDREN);
+        var configMaps =
+            run.children().stream().collect(Collectors.partitioningBy(ConfigMap.class::isInstance));
+        platform.children().apply(project, context, configMaps.get(false), CHILDREN);
         var funding =
             ledgerClient.registerAndAssess(
                 project,
                 ProjectStatuses.projectId(project),
                 Namespaces.ofProject(observed.name()),
                 ProjectStatuses.ours(project.getStatus()));
-        report(
-            project,
+        var ready =
             ProjectStatuses.ready(
-                project, settings.config().registry().host(), observed.agents(), funding, now),
-            context);
+                project, settings.config().registry().host(), observed.agents(), funding, now);
+        // Before the status, so that a project that is ready can be used.
+        platform
+            .children()
+            .apply(
+                project,
+                context,
+                Stream.concat(configMaps.get(true).stream(), Stream.of(copy(project, ready)))
+                    .toList(),
+                Set.of(ConfigMap.class));
+        report(project, ready, context);
         // Only after the status and the event have said so.
         if (funding.isReclaimed()) {
           reclaim.run(project);
@@ -127,7 +139,11 @@ final class ProjectReconciler implements Reconciler<Project>, Cleaner<Project> {
         yield after(requeueDelay(now, credentials.renewAt(), funding));
       }
       case ProjectPlan.Refuse refuse -> {
-        report(project, notReady(project, context, refuse.reason(), refuse.fix()), context);
+        var status = notReady(project, context, refuse.reason(), refuse.fix());
+        if (observed.namespace() instanceof Observed.NamespaceState.Ours) {
+          platform.children().apply(project, context, List.of(copy(project, status)), Set.of());
+        }
+        report(project, status, context);
         yield after(AFTER_REFUSAL);
       }
       case ProjectPlan.Wait wait -> {
@@ -254,5 +270,22 @@ final class ProjectReconciler implements Reconciler<Project>, Cleaner<Project> {
             .min(Duration::compareTo)
             .orElse(driftCheck);
     return next.compareTo(SOON) < 0 ? SOON : next;
+  }
+
+  private ConfigMap copy(Project project, ProjectStatus status) {
+    var name = project.getMetadata().getName();
+    var copy =
+        new ConfigMapBuilder()
+            .withNewMetadata()
+            .withName(ProjectCopy.NAME)
+            .withNamespace(Namespaces.ofProject(name))
+            .withLabels(Labels.ofProject(name))
+            .endMetadata()
+            .addToData(ProjectCopy.PROJECT, ProjectCopy.of(project, status).toString());
+    var bridge = settings.config().bridge();
+    return (bridge.enabled() && !bridge.url().isEmpty()
+            ? copy.addToData(ProjectCopy.BRIDGE_URL, bridge.url())
+            : copy)
+        .build();
   }
 }

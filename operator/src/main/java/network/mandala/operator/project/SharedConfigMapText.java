@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import network.mandala.kubernetes.tenant.ProjectCopy;
 
 /**
  * Deduplicates the data of cached ConfigMaps. Each project has a copy of the trust bundle, up to
@@ -17,6 +18,9 @@ final class SharedConfigMapText implements Consumer<ConfigMap> {
   @Override
   public void accept(ConfigMap configMap) {
     var data = configMap.getData();
+    if (data.containsKey(ProjectCopy.PROJECT)) {
+      return;
+    }
     configMap.setData(last.updateAndGet(known -> Objects.equals(known, data) ? known : data));
   }
 }

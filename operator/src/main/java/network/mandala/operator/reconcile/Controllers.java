@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.javaoperatorsdk.operator.api.config.ControllerConfigurationOverrider;
 import io.javaoperatorsdk.operator.processing.retry.GenericRetry;
 import java.time.Duration;
+import java.util.Objects;
 
 /** The settings that all controllers share. */
 public final class Controllers {
@@ -29,5 +30,15 @@ public final class Controllers {
                 .setIntervalMultiplier(2)
                 .setMaxInterval(MAX_RETRY.toMillis())
                 .withoutMaxAttempts());
+  }
+
+  /** For kinds whose one-time requests are annotations, which do not change the generation. */
+  public static boolean changesMoreThanStatus(HasMetadata now, HasMetadata before) {
+    var metadata = now.getMetadata();
+    var old = before.getMetadata();
+    return !Objects.equals(metadata.getGeneration(), old.getGeneration())
+        || !Objects.equals(metadata.getAnnotations(), old.getAnnotations())
+        || !Objects.equals(metadata.getFinalizers(), old.getFinalizers())
+        || !Objects.equals(metadata.getDeletionTimestamp(), old.getDeletionTimestamp());
   }
 }

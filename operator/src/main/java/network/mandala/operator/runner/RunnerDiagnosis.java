@@ -145,7 +145,7 @@ final class RunnerDiagnosis {
             condition ->
                 new Problem(
                     RunnerReason.ROLLOUT_TIMED_OUT,
-                    "New pods did not become ready in time. Inspect them: kubectl describe pod -n %s -l mandala.network/runner=%s"
+                    "New pods did not become ready in time. Ask the provider to check them: kubectl describe pod -n %s -l mandala.network/runner=%s"
                         .formatted(observed.namespace(), observed.name())));
   }
 }

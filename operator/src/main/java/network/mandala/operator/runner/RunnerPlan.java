@@ -52,7 +52,7 @@ sealed interface RunnerPlan {
       return Optional.of(
           new Problem(
               RunnerReason.PROJECT_SUSPENDED,
-              "Project %s is suspended for insufficient balance. Top it up to resume this Runner; kubectl get mproj %1$s -o wide shows the amount."
+              "Project %s is suspended for insufficient balance. Top it up to resume this Runner; 'mandala project get %1$s' shows the amount."
                   .formatted(project.name())));
     }
     return observed.spec().endpoint() == null

@@ -75,7 +75,7 @@ sealed interface Plan {
           project,
           SporeState.STOPPED,
           SporeReason.PROJECT_SUSPENDED,
-          "Project %s is suspended for insufficient balance. Top it up to resume this Spore; kubectl get mproj %1$s -o wide shows the amount."
+          "Project %s is suspended for insufficient balance. Top it up to resume this Spore; 'mandala project get %1$s' shows the amount."
               .formatted(project.name()));
     }
     if (observed.spec().budget().maxInstances() == 0) {

@@ -28,7 +28,7 @@ public final class Measurements implements AutoCloseable {
   private static final int MILLIS = 1000;
 
   /** Only the size of a response is limited. */
-  private static final SampleRules ANY_SAMPLE =
+  static final SampleRules ANY_SAMPLE =
       new SampleRules(0, Long.MAX_VALUE, Double.MAX_VALUE, Integer.MAX_VALUE);
 
   private final PrometheusConfig config;

@@ -5,7 +5,7 @@ trap 'rm -f "$part"' EXIT
 gzip -dc "$copy" >"$part"
 tail -n 1 "$part" | grep -q '^-- Dump completed'
 mysql --defaults-file=/tmp/client.cnf --execute "DROP DATABASE IF EXISTS \`$DATABASE_NAME\`; CREATE DATABASE \`$DATABASE_NAME\`"
-mysql --defaults-file=/tmp/client.cnf "$DATABASE_NAME" <"$part"
+mysql --defaults-file=/tmp/client.cnf --max-allowed-packet=1G "$DATABASE_NAME" <"$part"
 rm -f "$part"
 echo "restored $COPY"
 report "$COPY"

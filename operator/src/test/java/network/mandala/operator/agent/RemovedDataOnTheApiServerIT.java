@@ -23,12 +23,12 @@ import network.mandala.crds.project.Quota;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.kubernetes.agent.AgentClaim;
-import network.mandala.kubernetes.agent.AgentWriter;
-import network.mandala.kubernetes.agent.DataGuard;
-import network.mandala.kubernetes.agent.RemovedData;
-import network.mandala.kubernetes.agent.RemovedVolume;
 import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.testing.AgentControllers;
+import network.mandala.tenant.api.view.RemovedVolume;
+import network.mandala.tenant.service.data.AgentWriter;
+import network.mandala.tenant.service.data.DataGuard;
+import network.mandala.tenant.service.data.RemovedData;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -123,7 +123,7 @@ class RemovedDataOnTheApiServerIT {
         .hasMessageContainingAll("its volume at /notes", "--delete-data");
 
     assertThat(guard().admit("pushed", spec, DataGuard.Intent.DELETE)).isPresent();
-    assertThat(writer().push("pushed", spec, _ -> Map.of())).isPresent();
+    assertThat(writer().push("pushed", tenant.get("pushed"), spec, _ -> Map.of())).isNotNull();
     until("pushed", () -> assertThat(removed("pushed")).containsExactly("pushed-data"));
     run("pushed", STORED);
     assertThat(mounted("pushed")).containsExactly("pushed-data.2");
@@ -227,9 +227,10 @@ class RemovedDataOnTheApiServerIT {
             writer()
                 .push(
                     "rows",
+                    tenant.get("rows"),
                     Map.of("source", Map.of("image", "a"), "databases", Map.of("redis", Map.of())),
                     _ -> Map.of()))
-        .isPresent();
+        .isNotNull();
     assertThat(tenant.get("rows").getSpec().databases().redis().memory()).isEqualTo("300Mi");
     assertThat(database("rows").backups()).containsExactly(new DatabaseCopy(copy, 42L));
     assertThat(tenant.children("rows")).noneMatch(child -> child.startsWith("Job/"));

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import network.mandala.cli.CommandRun;
 
 /** Runs commands as a person does: arguments in, exit code and two streams out. */
@@ -39,7 +40,7 @@ final class CommandLine {
 
   /** In this JVM, because a new one for each command would take a quarter of the tests' CPU. */
   static Result mandala(String... arguments) {
-    var run = CommandRun.of("", List.of(arguments));
+    var run = CommandRun.of("", asTenant(arguments));
     return new Result(run.exitCode(), run.out(), run.err());
   }
 
@@ -51,8 +52,31 @@ final class CommandLine {
   /** Through {@code ./mandala}, with variables of its own. */
   static Result mandala(Map<String, String> environment, String... arguments) {
     var command = new ArrayList<>(List.of(CHECKOUT.resolve("mandala").toString()));
-    command.addAll(List.of(arguments));
+    command.addAll(asTenant(arguments));
     return run(environment, command.toArray(String[]::new));
+  }
+
+  /**
+   * A tenant's command about a test's project gets only the tenant's role, unless it names a
+   * target.
+   */
+  private static List<String> asTenant(String... arguments) {
+    var words = new ArrayList<>(List.of(arguments));
+    if (words.getFirst().matches("agent|data|database|domains|job|key|model|quote|runner|spore")
+        && words.stream().noneMatch(word -> word.matches("--(remote|provider|kubeconfig).*"))) {
+      Pattern.compile(" (?:-p|--project)[ =](\\S+)")
+          .matcher(String.join(" ", words))
+          .results()
+          .map(found -> found.group(1))
+          .filter(TestProject.NAMES::contains)
+          .findFirst()
+          .ifPresent(
+              project ->
+                  words.add(
+                      words.contains("--") ? words.indexOf("--") : words.size(),
+                      "--kubeconfig=" + RoleKubeconfig.of(project, "edit")));
+    }
+    return words;
   }
 
   static Result run(String... command) {

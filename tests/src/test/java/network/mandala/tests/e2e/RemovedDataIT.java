@@ -4,7 +4,6 @@ import static network.mandala.tests.e2e.CommandLine.mandala;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -39,7 +38,7 @@ class RemovedDataIT {
     var project = "--project=" + PROJECT.name();
     var url = fill(mandala("agent", "push", Sources.shop(source, DATA).toString(), project).ok());
     assertRefused(mandala("agent", "push", Sources.test("shop").toString(), project), url);
-    var kubeconfig = tenantKubeconfig();
+    var kubeconfig = RoleKubeconfig.of(PROJECT.name(), "edit");
     var role = "--kubeconfig=" + kubeconfig;
 
     try (var tenant =
@@ -124,43 +123,5 @@ class RemovedDataIT {
     return mandala(
         Map.of("XDG_CONFIG_HOME", home.toString(), "MANDALA_PROJECT", "shop"),
         Stream.concat(Stream.of(words), Stream.of("--remote", BRIDGE)).toArray(String[]::new));
-  }
-
-  private Path tenantKubeconfig() throws IOException {
-    var client = TestCluster.client();
-    client
-        .resourceList(
-            """
-        apiVersion: v1
-        kind: ServiceAccount
-        metadata: {name: tenant}
-        ---
-        apiVersion: rbac.authorization.k8s.io/v1
-        kind: RoleBinding
-        metadata: {name: tenant}
-        roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: mandala-tenant-edit}
-        subjects: [{kind: ServiceAccount, name: tenant}]
-        """)
-        .inNamespace(PROJECT.namespace())
-        .create();
-    var token =
-        client
-            .serviceAccounts()
-            .inNamespace(PROJECT.namespace())
-            .withName("tenant")
-            .tokenRequest(new TokenRequestBuilder().withNewSpec().endSpec().build())
-            .getStatus()
-            .getToken();
-    var config = client.getConfiguration();
-    return Files.writeString(
-        home.resolve("kubeconfig"),
-        """
-        current-context: tenant
-        contexts: [{name: tenant, context: {cluster: test, user: tenant}}]
-        clusters: [{name: test, cluster: {server: "%s", certificate-authority: %s, certificate-authority-data: %s}}]
-        users: [{name: tenant, user: {token: "%s"}}]
-        """
-            .formatted(
-                config.getMasterUrl(), config.getCaCertFile(), config.getCaCertData(), token));
   }
 }

@@ -57,4 +57,16 @@ final class Sources {
       throw new UncheckedIOException(e);
     }
   }
+
+  /** A program without dependencies; with these members in a manifest, if there are any. */
+  static Path till(Path folder, String members) throws IOException {
+    write(folder.resolve("index.js"), Files.readString(test("till").resolve("index.js")));
+    return members.isEmpty()
+        ? folder
+        : write(
+            folder.resolve("agent-manifest.json"),
+            "{'schema': 'mandala-agent', 'name': 'till', 'agent': {}, %s}"
+                .formatted(members)
+                .replace('\'', '"'));
+  }
 }

@@ -9,6 +9,8 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import network.mandala.crds.Api;
 import network.mandala.crds.agent.Agent;
@@ -24,6 +26,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  */
 final class TestProject implements BeforeAllCallback, AfterAllCallback {
 
+  static final Set<String> NAMES = ConcurrentHashMap.newKeySet();
+
   private final String name;
 
   /** {@code word} tells a person who looks at the cluster which test it belongs to. */
@@ -36,6 +40,7 @@ final class TestProject implements BeforeAllCallback, AfterAllCallback {
   @Override
   public void beforeAll(ExtensionContext context) {
     mandala("project", "create", name).ok();
+    NAMES.add(name);
   }
 
   @Override
@@ -124,12 +129,14 @@ final class TestProject implements BeforeAllCallback, AfterAllCallback {
             Map.of("name", agent, "namespace", namespace(), "annotations", annotations),
             "spec",
             Serialization.unmarshal(spec, Map.class));
-    TestCluster.client()
-        .genericKubernetesResources("mandala.network/v1alpha1", "Agent")
-        .inNamespace(namespace())
-        .load(
-            new java.io.ByteArrayInputStream(
-                Serialization.asYaml(manifest).getBytes(java.nio.charset.StandardCharsets.UTF_8)))
-        .serverSideApply();
+    try (var tenant = RoleKubeconfig.client(name, "edit")) {
+      tenant
+          .genericKubernetesResources("mandala.network/v1alpha1", "Agent")
+          .inNamespace(namespace())
+          .load(
+              new java.io.ByteArrayInputStream(
+                  Serialization.asYaml(manifest).getBytes(java.nio.charset.StandardCharsets.UTF_8)))
+          .serverSideApply();
+    }
   }
 }

@@ -109,7 +109,7 @@ public record AgentClaim(PersistentVolumeClaim claim) {
     return time(REMOVED_AT).orElse(Instant.EPOCH);
   }
 
-  Optional<Instant> restoredFrom() {
+  public Optional<Instant> restoredFrom() {
     return time(RESTORED_FROM);
   }
 

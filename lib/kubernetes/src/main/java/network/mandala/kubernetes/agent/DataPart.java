@@ -31,29 +31,29 @@ public enum DataPart {
         });
   }
 
-  boolean isIn(Map<String, Object> spec) {
+  public boolean isIn(Map<String, Object> spec) {
     var holder = this == STORAGE ? spec : spec.get("databases");
     return holder instanceof Map<?, ?> fields && fields.get(word()) != null;
   }
 
   /** A spec with only this part. In a merge patch, null removes it. */
-  Map<String, Object> spec(Object definition) {
+  public Map<String, Object> spec(Object definition) {
     Map<String, Object> field = Collections.singletonMap(word(), definition);
     return this == STORAGE ? field : Map.of("databases", field);
   }
 
   /** Marks a part that a restore has added. Pushes treat it as their own. */
-  FieldManager restoreManager() {
+  public FieldManager restoreManager() {
     return new FieldManager("mandala-restore-" + word());
   }
 
-  boolean isRestoredIn(Agent agent) {
+  public boolean isRestoredIn(Agent agent) {
     return agent.getMetadata().getManagedFields().stream()
         .filter(entry -> restoreManager().name().equals(entry.getManager()))
         .anyMatch(entry -> Serialization.asJson(entry.getFieldsV1()).contains("f:" + word()));
   }
 
-  String describe(AgentSpec spec) {
+  public String describe(AgentSpec spec) {
     return this == STORAGE
         ? "its volume at " + spec.storage().mountPath()
         : "its %s database with its backups".formatted(word());

@@ -93,16 +93,16 @@ public final class ModelLayer {
     return model;
   }
 
-  Digest digest() {
+  public Digest digest() {
     return digest;
   }
 
-  long size() {
+  public long size() {
     return size;
   }
 
   /** All its bytes; a file that has changed since gives others than its digest says. */
-  InputStream open() {
+  public InputStream open() {
     var parts = new ArrayList<InputStream>();
     try {
       for (var entry : entries) {

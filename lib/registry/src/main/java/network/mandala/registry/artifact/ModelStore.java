@@ -1,7 +1,7 @@
 package network.mandala.registry.artifact;
 
+import network.mandala.registry.Descriptor;
 import network.mandala.registry.Digest;
-import network.mandala.registry.Manifest;
 import network.mandala.registry.Progress;
 import network.mandala.registry.Reference;
 import network.mandala.registry.RegistryClient;
@@ -32,10 +32,10 @@ public final class ModelStore {
   public Reference push(ModelLayer layer, Reference target, Progress progress) {
     var name = target.repository();
     registry.pushBlob(name, layer.digest(), layer.size(), layer::open, progress);
-    registry.pushBlob(name, OneLayer.EMPTY_CONFIG);
-    var manifest = OneLayer.manifest(ARTIFACT_TYPE, LAYER_TYPE, layer.digest(), layer.size());
+
     var tagged = target.selector().isEmpty() ? target.with(tag(layer.digest())) : target;
-    return target.with(registry.pushManifest(tagged, Manifest.IMAGE, manifest));
+    return OneLayer.push(
+        registry, ARTIFACT_TYPE, new Descriptor(LAYER_TYPE, layer.digest(), layer.size()), tagged);
   }
 
   private static String tag(Digest layer) {

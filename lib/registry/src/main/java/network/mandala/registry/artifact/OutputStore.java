@@ -3,8 +3,8 @@ package network.mandala.registry.artifact;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.function.Supplier;
+import network.mandala.registry.Descriptor;
 import network.mandala.registry.Digest;
-import network.mandala.registry.Manifest;
 import network.mandala.registry.Progress;
 import network.mandala.registry.Reference;
 import network.mandala.registry.RegistryClient;
@@ -27,7 +27,7 @@ public final class OutputStore {
   }
 
   /**
-   * Stores an output under a tag that is its SHA-256.
+   * Stores an output under the given tag, or else under its SHA-256.
    *
    * @param bytes opened again for each attempt
    * @param repository in which it is stored
@@ -37,10 +37,12 @@ public final class OutputStore {
       Digest content, long size, Supplier<InputStream> bytes, Reference repository) {
     var name = repository.repository();
     registry.pushBlob(name, content, size, bytes, Progress.SILENT);
-    registry.pushBlob(name, OneLayer.EMPTY_CONFIG);
-    var manifest = OneLayer.manifest(ARTIFACT_TYPE, LAYER_TYPE, content, size);
-    var tag = content.value().substring("sha256:".length());
-    return repository.with(registry.pushManifest(repository.with(tag), Manifest.IMAGE, manifest));
+    var tagged =
+        repository.selector().isEmpty()
+            ? repository.with(content.value().substring("sha256:".length()))
+            : repository;
+    return OneLayer.push(
+        registry, ARTIFACT_TYPE, new Descriptor(LAYER_TYPE, content, size), tagged);
   }
 
   /**

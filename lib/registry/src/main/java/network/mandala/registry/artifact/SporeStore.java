@@ -3,8 +3,8 @@ package network.mandala.registry.artifact;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import network.mandala.registry.Descriptor;
 import network.mandala.registry.Digest;
-import network.mandala.registry.Manifest;
 import network.mandala.registry.Progress;
 import network.mandala.registry.Reference;
 import network.mandala.registry.RegistryClient;
@@ -37,10 +37,11 @@ public final class SporeStore {
   public Reference push(Path bundle, Digest content, Reference repository, Progress progress)
       throws IOException {
     registry.pushBlob(repository.repository(), content, bundle, progress);
-    registry.pushBlob(repository.repository(), OneLayer.EMPTY_CONFIG);
-    var manifest = OneLayer.manifest(ARTIFACT_TYPE, LAYER_TYPE, content, Files.size(bundle));
-    return repository.with(
-        registry.pushManifest(repository.with(tag(content)), Manifest.IMAGE, manifest));
+    return OneLayer.push(
+        registry,
+        ARTIFACT_TYPE,
+        new Descriptor(LAYER_TYPE, content, Files.size(bundle)),
+        repository.with(tag(content)));
   }
 
   /**

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import network.mandala.http.Json;
-import network.mandala.source.JsonFault;
+import network.mandala.http.JsonFault;
 import network.mandala.source.PlanRefused;
 import network.mandala.source.SourceFiles;
 

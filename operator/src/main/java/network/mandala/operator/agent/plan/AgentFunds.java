@@ -22,7 +22,7 @@ public final class AgentFunds {
   static Problem suspended(Observed observed, ProjectGate.Open project) {
     return new Problem(
         AgentReason.PROJECT_SUSPENDED,
-        "Project %s is suspended for insufficient balance: no pods run%s; %s. Top it up (kubectl get mproj %s -o wide shows the amount). The agent then resumes automatically."
+        "Project %s is suspended for insufficient balance: no pods run%s; %s. Top it up ('mandala project get %s' shows the amount). The agent then resumes automatically."
             .formatted(
                 project.name(),
                 isUnpaid(observed) ? ", and its hosts answer with 402" : "",

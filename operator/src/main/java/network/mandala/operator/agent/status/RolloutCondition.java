@@ -83,7 +83,7 @@ final class RolloutCondition {
                 state == ReleaseState.FAILED
                     ? new Problem(
                         AgentReason.ROLLOUT_TIMED_OUT,
-                        "%s after %s; the cause is unknown. Inspect the pods: kubectl describe pods -l mandala.network/agent=%s"
+                        "%s after %s; the cause is unknown. Read 'mandala agent logs %s', or ask the provider."
                             .formatted(
                                 pods(run.target()),
                                 RolloutFailure.duration(

@@ -81,6 +81,11 @@ public record ContainerEnvironment(AgentNames agent, AgentSpec spec, AgentSettin
                 }
               });
     }
+    if (content.isScheduled()
+        && !content.schedule().timeZone().matches("(Etc/)?UTC")
+        && !EnvironmentSecret.gives(spec, "TZ")) {
+      variables.put("TZ", content.schedule().timeZone());
+    }
     variables.put("MANDALA_AGENT", agent.name());
     variables.put("MANDALA_PROJECT", agent.project());
     if (content.hasVolume() && isBuiltFromLanguage() && !EnvironmentSecret.gives(spec, "HOME")) {

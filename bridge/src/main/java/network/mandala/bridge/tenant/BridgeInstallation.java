@@ -1,0 +1,61 @@
+package network.mandala.bridge.tenant;
+
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import network.mandala.crds.project.Project;
+import network.mandala.crds.project.ProjectStatus;
+import network.mandala.identity.HexId;
+import network.mandala.ledger.Ledger;
+import network.mandala.ledger.price.NoPriceList;
+import network.mandala.ledger.price.PriceListJson;
+import network.mandala.ledger.project.LedgerProject;
+import network.mandala.tenant.api.error.ErrorCode;
+import network.mandala.tenant.api.error.TenantError;
+import network.mandala.tenant.service.Installation;
+import network.mandala.tenant.service.OlderClients;
+
+/** The bridge's ledger, as one project sees it. */
+public record BridgeInstallation(
+    Ledger ledger, List<String> receiptKeys, Project project, OlderClients older, Clock clock)
+    implements Installation {
+  @Override
+  public Optional<LedgerProject> account(String name) {
+    return ledger.projects().byId(accountId(project));
+  }
+
+  static String accountId(Project project) {
+    return Optional.ofNullable(project.getStatus())
+        .map(ProjectStatus::projectId)
+        .orElse(project.getMetadata().getName());
+  }
+
+  @Override
+  public String prices() {
+    try {
+      return PriceListJson.write(ledger.prices().at(clock.instant()));
+    } catch (NoPriceList e) {
+      throw new TenantError(
+          ErrorCode.UNAVAILABLE, "the provider has not published its prices yet: try again", e);
+    }
+  }
+
+  @Override
+  public OlderClients olderClients(String name) {
+    return HexId.isValid(name) ? older : OlderClients.NONE;
+  }
+
+  @Override
+  public void requireFunds(String name) {
+    long satoshis =
+        account(name)
+            .map(account -> ledger.accounts().balance(account.projectId()).value())
+            .orElse(0L);
+    if (satoshis < 1) {
+      throw new TenantError(
+          ErrorCode.UNPAID,
+          "project %s has %d satoshis, and a push needs a positive balance: top it up with a wallet, or ask the provider for a credit"
+              .formatted(name, satoshis));
+    }
+  }
+}

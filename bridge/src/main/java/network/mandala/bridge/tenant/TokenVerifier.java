@@ -1,0 +1,63 @@
+package network.mandala.bridge.tenant;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Clock;
+import network.mandala.bridge.project.ProjectStore;
+import network.mandala.bridge.route.TokenCaller;
+import network.mandala.crds.format.Formats;
+import network.mandala.crds.project.Role;
+import network.mandala.runtime.http.Refusal;
+import network.mandala.runtime.http.Reply;
+import network.mandala.tenant.api.BearerToken;
+import network.mandala.tenant.api.request.TenantRole;
+import network.mandala.tenant.service.JdbiTokens;
+import network.mandala.tenant.service.NamespaceProof;
+
+/** Checks bearer tokens. Nothing is cached, so a revocation holds at once on every replica. */
+public record TokenVerifier(
+    ProjectStore projects, JdbiTokens tokens, KubernetesClient client, Clock clock) {
+  /** Refuses a token with 401. */
+  public TokenCaller verify(String text) {
+    var token =
+        BearerToken.parse(text).orElseThrow(() -> refused("is malformed; tokens begin with mt_"));
+    var project = projects.findNamed(token.project()).orElseThrow(() -> refused("is unknown here"));
+    if (token.kind().equals(BearerToken.KUBERNETES)) {
+      var user =
+          new NamespaceProof(client, token)
+              .verify(clock.instant())
+              .orElseThrow(() -> refused("is unknown here"));
+      return new TokenCaller(
+          "kubectl:%.58s".formatted(user.replaceAll("[^!-~]", "?")),
+          token.project(),
+          TenantRole.ADMIN,
+          false);
+    }
+    var stored =
+        tokens
+            .find(token, BridgeInstallation.accountId(project))
+            .orElseThrow(() -> refused("is unknown here"));
+    if (!stored.state().equals("active")) {
+      throw refused(
+          stored.state().equals("revoked") ? "was revoked" : "expired at " + stored.expiresAt());
+    }
+    if (stored.createdBy().matches(Formats.IDENTITY_KEY)
+        && project.getSpec().admins().stream()
+            .noneMatch(
+                member ->
+                    member.identityKey().equals(stored.createdBy())
+                        && member.role() != Role.VIEWER)) {
+      throw refused("was created by a key that is no longer an admin");
+    }
+    return new TokenCaller("token:" + stored.id(), token.project(), stored.role(), true);
+  }
+
+  private static Refusal refused(String why) {
+    return new Refusal(
+        Reply.error(
+                401,
+                "The token "
+                    + why
+                    + ". An admin of the project makes a new one with 'mandala token create'")
+            .with("www-authenticate", "Bearer error=\"invalid_token\""));
+  }
+}

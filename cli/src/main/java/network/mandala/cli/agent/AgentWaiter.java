@@ -1,0 +1,89 @@
+package network.mandala.cli.agent;
+
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Set;
+import network.mandala.cli.console.Console;
+import network.mandala.cli.console.Failure;
+import network.mandala.cli.exec.AtExit;
+import network.mandala.cli.follow.Polling;
+import network.mandala.cli.follow.Progress;
+import network.mandala.crds.agent.Agent;
+import network.mandala.crds.agent.AgentReason;
+import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.condition.StatusConditions;
+import network.mandala.tenant.api.ProjectApi;
+import network.mandala.tenant.api.view.AgentChange;
+
+/** Waits until a change of an agent is in effect. */
+public record AgentWaiter(ProjectApi project, Console console) {
+  /** Shows the change's notes. Without a timeout it then returns. */
+  public Agent await(AgentChange change, Duration timeout) {
+    change.notes().forEach(console::progress);
+    if (timeout == null) {
+      return change.agent();
+    }
+    var name = change.agent().getMetadata().getName();
+    var interrupted =
+        new AtExit(
+            () ->
+                console.progress(
+                    "no longer waiting, but the change goes on: see 'mandala agent status %s --project %s'"
+                        .formatted(name, project.name())));
+    try {
+      return new Polling(console)
+          .followResource(
+              () -> project.agents().get(name), agent -> AgentProgress.of(agent, change), timeout);
+    } finally {
+      interrupted.cancel();
+    }
+  }
+
+  /** The same for a change after which the agent is to answer. */
+  Agent awaitServing(AgentChange change, Duration timeout) {
+    var agent = await(change, timeout);
+    if (timeout == null) {
+      return agent;
+    }
+    var name = agent.getMetadata().getName();
+    if (agent.getSpec().suspend() || Objects.equals(agent.getSpec().scaling().replicas(), 0)) {
+      throw new Failure(
+          "the change is saved, but agent %1$s is stopped: run 'mandala agent resume %1$s --project %2$s'"
+              .formatted(name, project.name()));
+    }
+    agent.getStatus().conditions().stream()
+        .filter(condition -> "False".equals(condition.getStatus()))
+        .forEach(condition -> console.progress("note: " + StatusConditions.describe(condition)));
+    new UrlProbe(console).probe(agent.getStatus(), () -> project.agents().get(name));
+    return agent;
+  }
+
+  /** Wakes an agent if it sleeps. */
+  void wake(String name, Duration timeout) {
+    var status = project.agents().get(name).getStatus();
+    var asleep = Set.of(AgentReason.SLEEPING.word(), AgentReason.WAKING.word());
+    if (status == null
+        || status.url() == null
+        || status.conditions().stream()
+            .noneMatch(condition -> asleep.contains(condition.getReason()))) {
+      return;
+    }
+    console.progress("the agent sleeps: waking it with a request to " + status.url());
+    UrlProbe.wake(status.url(), timeout);
+    new Polling(console)
+        .follow(
+            () -> hasReadyPod(name),
+            ready ->
+                ready
+                    ? new Progress.Arrived()
+                    : AgentProgress.whyNotReady(project.agents().get(name))
+                        .<Progress>map(Progress.Stuck::new)
+                        .orElse(new Progress.Underway("a pod is being started")),
+            timeout);
+  }
+
+  boolean hasReadyPod(String name) {
+    return project.agents().pods(name).stream()
+        .anyMatch(pod -> pod.ready() && PodLabels.COMPONENT_AGENT.equals(pod.component()));
+  }
+}

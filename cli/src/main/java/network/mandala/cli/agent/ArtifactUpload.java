@@ -1,0 +1,113 @@
+package network.mandala.cli.agent;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestOutputStream;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import network.mandala.cli.console.Console;
+import network.mandala.cli.console.Failure;
+import network.mandala.cli.file.TemporaryFile;
+import network.mandala.registry.CountedStream;
+import network.mandala.registry.Digest;
+import network.mandala.registry.artifact.Limits;
+import network.mandala.registry.artifact.Packed;
+import network.mandala.registry.artifact.SourceArchive;
+import network.mandala.registry.artifact.SourceRefused;
+import network.mandala.tenant.api.ProjectApi;
+import network.mandala.tenant.api.error.ErrorCode;
+import network.mandala.tenant.api.error.TenantError;
+import network.mandala.tenant.api.request.Blob;
+
+/** Brings sources, models and spores to a project's registry. What is there already is not sent. */
+public record ArtifactUpload(ProjectApi project, Console console) {
+  /** A registry that is being restarted is back by then. */
+  private static final Duration OUTAGE = Duration.ofSeconds(30);
+
+  /** Returns the artifact's reference, by digest. */
+  public String store(Blob blob, Supplier<InputStream> content, Map<String, byte[]> documents) {
+    Supplier<String> register = () -> project.pushes().register(blob, documents);
+    var end = Instant.now().plus(OUTAGE);
+    while (true) {
+      try {
+        return TenantError.ifFound(register)
+            .orElseGet(
+                () -> {
+                  project
+                      .api()
+                      .upload(
+                          project.name(),
+                          blob,
+                          () ->
+                              new CountedStream(
+                                  content.get(),
+                                  blob.sizeBytes(),
+                                  TransferProgress.uploading(console)));
+                  return register.get();
+                });
+      } catch (TenantError e) {
+        if (e.code() != ErrorCode.UNAVAILABLE || Instant.now().isAfter(end)) {
+          throw e;
+        }
+        console.progress("the registry does not answer, trying again: " + e.getMessage());
+        LockSupport.parkNanos(OUTAGE.dividedBy(10).toNanos());
+      }
+    }
+  }
+
+  public String store(Blob blob, Path file, Map<String, byte[]> documents) {
+    return store(
+        blob,
+        () -> {
+          try {
+            return Files.newInputStream(file);
+          } catch (IOException e) {
+            throw new Failure("cannot read " + file + ": " + e.getMessage(), e);
+          }
+        },
+        documents);
+  }
+
+  /** An unchanged folder gives the same artifact. */
+  String source(SourceFolder source, String agent) {
+    console.progress("packing " + source.folder());
+    try (var archive = TemporaryFile.create()) {
+      var hash = Digest.sha256();
+      Packed packed;
+      try (var out = new DigestOutputStream(Files.newOutputStream(archive.path()), hash)) {
+        packed =
+            SourceArchive.pack(source.folder(), Map.of(), source.without(), out, Limits.DEFAULT);
+      }
+      var artifact =
+          store(
+              new Blob(
+                  Blob.Kind.SOURCE,
+                  agent,
+                  HexFormat.of().formatHex(hash.digest()),
+                  Files.size(archive.path())),
+              archive.path(),
+              Map.of());
+      console.progress(
+          "pushed %d files, %s packed%s"
+              .formatted(
+                  packed.files(),
+                  TransferProgress.size(packed.packedBytes()),
+                  packed.leftOut().isEmpty()
+                      ? ""
+                      : ", "
+                          + packed.leftOut().size()
+                          + " left out (.git, node_modules and the like)"));
+      return artifact;
+    } catch (SourceRefused refused) {
+      throw new Failure(refused.getMessage(), refused);
+    } catch (IOException e) {
+      throw new Failure("cannot pack " + source.folder() + ": " + e.getMessage(), e);
+    }
+  }
+}

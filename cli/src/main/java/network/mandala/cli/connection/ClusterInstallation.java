@@ -1,0 +1,65 @@
+package network.mandala.cli.connection;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.List;
+import java.util.Optional;
+import network.mandala.cli.console.Failure;
+import network.mandala.identity.PublicKey;
+import network.mandala.ledger.Ledger;
+import network.mandala.ledger.price.PriceListJson;
+import network.mandala.ledger.project.LedgerProject;
+import network.mandala.tenant.service.Installation;
+
+/** The ledger with the provider's Secrets, opened at first use. Thread-safe. */
+public final class ClusterInstallation implements Installation, AutoCloseable {
+  private final KubernetesClient client;
+  private final String namespace;
+  private LedgerAccess access;
+
+  ClusterInstallation(KubernetesClient client, String namespace) {
+    this.client = client;
+    this.namespace = namespace;
+  }
+
+  @Override
+  public Ledger ledger() {
+    return access().ledger();
+  }
+
+  /** An ID also finds a deleted project. */
+  @Override
+  public Optional<LedgerProject> account(String project) {
+    return ledger().projects().byName(project).or(() -> ledger().projects().byId(project));
+  }
+
+  @Override
+  public List<String> receiptKeys() {
+    return access().nodeKeys().stream().map(PublicKey::hex).toList();
+  }
+
+  @Override
+  public String prices() {
+    return Optional.ofNullable(
+            client.configMaps().inNamespace(namespace).withName(PriceListJson.CONFIG_MAP).get())
+        .map(map -> map.getData().get(PriceListJson.KEY))
+        .orElseThrow(
+            () ->
+                new Failure(
+                    "there is no price list (ConfigMap %s in namespace %s): billing has not started yet, this installation has no ledger, or it is in another namespace (--namespace)"
+                        .formatted(PriceListJson.CONFIG_MAP, namespace)));
+  }
+
+  private synchronized LedgerAccess access() {
+    if (access == null) {
+      access = LedgerAccess.open(client, namespace);
+    }
+    return access;
+  }
+
+  @Override
+  public synchronized void close() {
+    if (access != null) {
+      access.close();
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package network.mandala.cli.project;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import network.mandala.cli.connection.TargetOption;
+import network.mandala.cli.console.OutputOption;
+import network.mandala.crds.project.Contacts;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Who hears of a low balance. */
+@Command(
+    name = "contacts",
+    description = "Shows who is alerted when the balance runs low. With options, replaces them.",
+    mixinStandardHelpOptions = true)
+final class ContactsCommand implements Runnable {
+  @Mixin private OutputOption output;
+  @Mixin private TargetOption target;
+  @Mixin private ProjectParameter project;
+
+  @Option(names = "--email", paramLabel = "ADDRESS", description = "An email address; up to 10.")
+  private List<String> emails;
+
+  @Option(
+      names = "--webhook",
+      paramLabel = "URL",
+      description = "An HTTPS URL that gets a signed POST; up to 5.")
+  private List<String> webhooks;
+
+  @Option(names = "--clear", description = "Remove all that are not given.")
+  private boolean clear;
+
+  @Override
+  public void run() {
+    try (var at = target.open()) {
+      var projects = at.project(project.name()).projects();
+      var before = clear ? Contacts.nobody() : projects.contacts();
+      var contacts =
+          clear || emails != null || webhooks != null
+              ? projects.setContacts(
+                  new Contacts(
+                      Objects.requireNonNullElse(emails, before.emails()),
+                      Objects.requireNonNullElse(webhooks, before.webhooks())))
+              : before;
+      var all = Stream.concat(contacts.emails().stream(), contacts.webhooks().stream()).toList();
+      output
+          .console()
+          .answer(
+              () ->
+                  all.isEmpty() ? "nobody is alerted: add --email ADDRESS" : String.join("\n", all),
+              contacts);
+    }
+  }
+}

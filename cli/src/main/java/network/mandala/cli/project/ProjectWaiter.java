@@ -1,0 +1,47 @@
+package network.mandala.cli.project;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import network.mandala.cli.connection.Target;
+import network.mandala.cli.console.Console;
+import network.mandala.cli.follow.Polling;
+import network.mandala.cli.follow.Progress;
+import network.mandala.crds.condition.StatusConditions;
+import network.mandala.crds.project.Project;
+
+/** Waits for projects. */
+public record ProjectWaiter(Target target, Console console) {
+  /** Creates it unless it exists, and waits until it can be used. */
+  public Project create(String name, Duration timeout) {
+    return awaitReady(target.api().createProject(name, Map.of()), timeout);
+  }
+
+  public Project awaitReady(Project applied, Duration timeout) {
+    long generation = Objects.requireNonNullElse(applied.getMetadata().getGeneration(), 1L);
+    return new Polling(console)
+        .followResource(
+            target.project(applied.getMetadata().getName()).projects()::get,
+            project -> progress(project, generation),
+            timeout);
+  }
+
+  static Progress progress(Project project, long generation) {
+    if (project == null || project.isMarkedForDeletion()) {
+      return new Progress.Stuck("the project was deleted during the wait");
+    }
+    var status = project.getStatus();
+    if (status == null
+        || status.observedGeneration() == null
+        || status.observedGeneration() < generation) {
+      return new Progress.Underway("waiting for the operator to see the project");
+    }
+    if (StatusConditions.isTrue(status.conditions(), "Ready")) {
+      return new Progress.Arrived();
+    }
+    return new Progress.Underway(
+        StatusConditions.find(status.conditions(), "Ready")
+            .map(StatusConditions::describe)
+            .orElse("the operator is reconciling the project"));
+  }
+}

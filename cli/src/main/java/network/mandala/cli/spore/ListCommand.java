@@ -1,0 +1,26 @@
+package network.mandala.cli.spore;
+
+import network.mandala.cli.connection.TargetOption;
+import network.mandala.cli.console.OutputOption;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Shows the Spores of a project. */
+@Command(
+    name = "list",
+    aliases = "ls",
+    description = "Lists the spores of a project.",
+    mixinStandardHelpOptions = true)
+final class ListCommand implements Runnable {
+  @Mixin private OutputOption output;
+  @Mixin private TargetOption target;
+  @Mixin private SporeProject project;
+
+  @Override
+  public void run() {
+    try (var at = target.open()) {
+      var spores = at.project(project.name(at)).spores().list();
+      output.console().answer(() -> SporeText.table(spores), spores);
+    }
+  }
+}

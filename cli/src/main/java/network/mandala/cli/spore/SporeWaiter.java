@@ -1,0 +1,38 @@
+package network.mandala.cli.spore;
+
+import java.time.Duration;
+import network.mandala.cli.console.Console;
+import network.mandala.cli.follow.Polling;
+import network.mandala.cli.follow.Progress;
+import network.mandala.crds.spore.Spore;
+import network.mandala.tenant.api.Spores;
+
+/** Waits for spores. */
+record SporeWaiter(Spores spores, Console console) {
+  /**
+   * Until its bundle serves, or until it has stopped if it is suspended. Without a timeout it
+   * returns at once.
+   */
+  Spore await(Spore written, Duration timeout) {
+    return timeout == null
+        ? written
+        : new Polling(console)
+            .followResource(
+                () -> spores.get(written.getMetadata().getName()),
+                spore -> progress(spore, written),
+                timeout);
+  }
+
+  private static Progress progress(Spore spore, Spore written) {
+    var asked = written.getSpec();
+    if (spore != null
+        && !(asked.bundle().equals(spore.getSpec().bundle())
+            && asked.suspend().equals(spore.getSpec().suspend()))) {
+      return new Progress.Stuck("a later change replaced this one: see 'mandala spore status'");
+    }
+    long generation = written.getMetadata().getGeneration();
+    return asked.suspend()
+        ? SporeProgress.stopped(spore, generation)
+        : SporeProgress.serving(spore, asked.bundle().digest(), generation);
+  }
+}

@@ -1,0 +1,98 @@
+package network.mandala.cli.token;
+
+import java.time.Duration;
+import network.mandala.cli.console.OutputOption;
+import network.mandala.cli.console.Table;
+import network.mandala.cli.ledger.LedgerTargetOption;
+import network.mandala.cli.project.ProjectOption;
+import network.mandala.tenant.api.request.TenantRole;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The group of commands about tokens. */
+@Command(
+    name = "token",
+    description =
+        "Manages tokens (mt_...) for CI and assistants. Each has one role in one project.",
+    mixinStandardHelpOptions = true)
+public final class TokenCommand {
+  @Command(
+      name = "create",
+      description = "Creates a token and prints it once. Use it as MANDALA_TOKEN, with --remote.",
+      mixinStandardHelpOptions = true)
+  void create(
+      @Mixin OutputOption output,
+      @Mixin LedgerTargetOption target,
+      @Mixin ProjectOption project,
+      @Option(
+              names = "--role",
+              paramLabel = "ROLE",
+              defaultValue = "deployer",
+              description = "viewer, deployer or admin (default ${DEFAULT-VALUE}).")
+          TenantRole role,
+      @Option(
+              names = "--expires",
+              paramLabel = "DURATION",
+              defaultValue = "30d",
+              description = "Lifetime, at most 3650d (default ${DEFAULT-VALUE}).")
+          Duration lifetime,
+      @Option(names = "--name", paramLabel = "NAME", description = "Label for the token.")
+          String name) {
+    target.use(
+        at -> {
+          var token =
+              at.project(project.name())
+                  .credentials()
+                  .createToken(name, role, lifetime.toSeconds());
+          var console = output.console();
+          console.progress(
+              "token %d is %s of project %s until %s: keep it, it is not shown again"
+                  .formatted(token.id(), role, project.name(), token.expiresAt()));
+          console.answer(token::token, token);
+        });
+  }
+
+  @Command(
+      name = "list",
+      aliases = "ls",
+      description = "Lists the tokens of a project, newest first.",
+      mixinStandardHelpOptions = true)
+  void list(
+      @Mixin OutputOption output, @Mixin LedgerTargetOption target, @Mixin ProjectOption project) {
+    target.use(
+        at -> {
+          var tokens = at.project(project.name()).credentials().tokens();
+          var table = new Table("ID", "NAME", "ROLE", "STATE", "EXPIRES", "CREATED BY");
+          tokens.forEach(
+              token ->
+                  table.row(
+                      String.valueOf(token.id()),
+                      token.name(),
+                      token.role().toString(),
+                      token.state(),
+                      token.expiresAt(),
+                      token.createdBy()));
+          output.console().answer(table::toString, tokens);
+        });
+  }
+
+  @Command(
+      name = "revoke",
+      description = "Revokes a token at once.",
+      mixinStandardHelpOptions = true)
+  void revoke(
+      @Mixin OutputOption output,
+      @Mixin LedgerTargetOption target,
+      @Mixin ProjectOption project,
+      @Parameters(paramLabel = "ID", description = "From 'mandala token list'.") long id) {
+    target.use(
+        at ->
+            output
+                .console()
+                .answer(
+                    () -> "token " + id + " is revoked",
+                    at.project(project.name()).credentials().revokeToken(id)));
+  }
+}

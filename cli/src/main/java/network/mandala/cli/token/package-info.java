@@ -1,0 +1,2 @@
+/** Tokens for CI and assistants. */
+package network.mandala.cli.token;

@@ -1,0 +1,44 @@
+#!/usr/bin/env bash
+# Measures time and memory of mandala database import and export through the bridge, beside mysql and mysqldump through kubectl exec.
+# Usage: dev/benchmarks/dump.sh [MEGABYTES...]      default: 100 1000
+# Needs the cluster of ./mandala up, its KUBECONFIG, kubectl and python3. Makes a project of its own, and deletes it. Asserts nothing.
+set -euo pipefail
+ROOT=$(dirname "${BASH_SOURCE[0]}")/../..
+REMOTE=--remote=http://localhost:7777
+work=$(mktemp -d "${TMPDIR:-/tmp}/mandala-dump-XXXXXX")
+export XDG_CONFIG_HOME=$work MANDALA_PROJECT=dump
+trap '"$ROOT/mandala" project delete dump $REMOTE --yes >/dev/null 2>&1; rm -rf "$work"' EXIT
+[ "$#" -gt 0 ] || set -- 100 1000
+
+measure() { # what, command...
+  python3 -c '
+import resource, subprocess, sys, time
+start = time.time()
+subprocess.run(sys.argv[2:], check=True, stdout=subprocess.DEVNULL)
+print(f"{sys.argv[1]}: {time.time() - start:.0f} s, {resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss >> 10} MiB")' "$@"
+}
+
+"$ROOT/mandala" login $REMOTE >/dev/null
+id=$("$ROOT/mandala" project create dump $REMOTE -o json | python3 -c 'import json, sys; print(json.load(sys.stdin)["metadata"]["name"])')
+cp -r "$ROOT/examples/hello-node" "$work/shop"
+echo '{"schema": "mandala-agent", "name": "shop", "agent": {}, "databases": {"mysql": true}}' >"$work/shop/agent-manifest.json"
+"$ROOT/mandala" agent push "$work/shop" $REMOTE >/dev/null
+server=(kubectl -n "mandala-project-$id" exec -i shop-mysql-0 --)
+
+echo "load of the machine before: $(cut -d' ' -f1-3 /proc/loadavg), $(nproc) cores"
+for megabytes in "$@"; do
+  # Rows of 1 kB, a fifth of it random.
+  python3 - "$megabytes" >"$work/in.sql" <<'PYTHON'
+import random, sys
+random.seed(1)
+print("DROP TABLE IF EXISTS notes; CREATE TABLE notes (id int PRIMARY KEY, text text);")
+for batch in range(int(sys.argv[1])):
+    print("INSERT INTO notes VALUES " + ",".join(f"({batch * 1000 + row},'{random.randbytes(100).hex() * 5}')" for row in range(1000)) + ";")
+PYTHON
+  measure "$megabytes MB, import" "$ROOT/mandala" database import shop mysql "$work/in.sql" $REMOTE --yes
+  measure "$megabytes MB, export" "$ROOT/mandala" database export shop mysql "$work/out.sql" $REMOTE
+  wc -c "$work/in.sql" "$work/out.sql"
+  echo "bridge: $(kubectl -n mandala-system exec deployment/mandala-bridge -- grep VmHWM /proc/1/status)"
+  measure "$megabytes MB, mysql" "${server[@]}" mysql --defaults-file=/tmp/client.cnf agent <"$work/in.sql"
+  measure "$megabytes MB, mysqldump" "${server[@]}" mysqldump --defaults-file=/tmp/client.cnf --no-tablespaces --set-gtid-purged=OFF agent </dev/null
+done

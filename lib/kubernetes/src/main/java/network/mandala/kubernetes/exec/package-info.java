@@ -1,2 +1,0 @@
-/** Runs commands in agents' pods through the API server. */
-package network.mandala.kubernetes.exec;

@@ -1,0 +1,87 @@
+package network.mandala.tenant.api;
+
+import java.util.List;
+import network.mandala.crds.agent.Agent;
+import network.mandala.tenant.api.request.TenantRole;
+import network.mandala.tenant.api.view.AgentChange;
+import network.mandala.tenant.api.view.AgentMetrics;
+import network.mandala.tenant.api.view.PodView;
+
+/** A project's agents. Writes return at once. */
+public interface Agents {
+  @Operation(
+      name = "agent.list",
+      role = TenantRole.VIEWER,
+      effect = Effect.READS,
+      summary = "Lists the agents.")
+  List<Agent> list();
+
+  @Operation(
+      name = "agent.get",
+      role = TenantRole.VIEWER,
+      effect = Effect.READS,
+      summary = "Shows an agent, with its URL, releases, databases and the reason of a failure.")
+  Agent get(String agent);
+
+  @Operation(
+      name = "agent.pods",
+      role = TenantRole.VIEWER,
+      effect = Effect.READS,
+      summary = "Lists an agent's pods, with restarts and the last exit.")
+  List<PodView> pods(String agent);
+
+  @Operation(
+      name = "agent.metrics",
+      role = TenantRole.VIEWER,
+      effect = Effect.READS,
+      summary = "Shows an agent's CPU, memory, requests and estimated cost.")
+  AgentMetrics metrics(String agent);
+
+  @Operation(
+      name = "agent.restart",
+      role = TenantRole.DEPLOYER,
+      effect = Effect.WRITES,
+      summary = "Replaces an agent's pods.")
+  AgentChange restart(String agent);
+
+  @Operation(
+      name = "agent.rollback",
+      role = TenantRole.DEPLOYER,
+      effect = Effect.WRITES,
+      summary = "Runs an earlier release until the next push.")
+  AgentChange rollback(
+      String agent,
+      @Omittable("A release ID, or newest. Default: the previous release.") String release);
+
+  @Operation(
+      name = "agent.scale",
+      role = TenantRole.DEPLOYER,
+      effect = Effect.WRITES,
+      summary = "Sets a fixed number of pods, or a range.")
+  AgentChange scale(
+      String agent,
+      @Omittable("A fixed number.") Integer replicas,
+      @Omittable("The lower end of a range.") Integer min,
+      @Omittable("The upper end of a range.") Integer max);
+
+  @Operation(
+      name = "agent.suspend",
+      role = TenantRole.DEPLOYER,
+      effect = Effect.WRITES,
+      summary = "Stops an agent and keeps its data.")
+  AgentChange suspend(String agent);
+
+  @Operation(
+      name = "agent.resume",
+      role = TenantRole.DEPLOYER,
+      effect = Effect.WRITES,
+      summary = "Starts an agent that is suspended or scaled to zero.")
+  AgentChange resume(String agent);
+
+  @Operation(
+      name = "agent.delete",
+      role = TenantRole.ADMIN,
+      effect = Effect.DESTROYS,
+      summary = "Deletes an agent. Its data is kept for a while.")
+  void delete(String agent);
+}

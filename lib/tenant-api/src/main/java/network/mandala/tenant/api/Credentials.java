@@ -1,0 +1,67 @@
+package network.mandala.tenant.api;
+
+import java.util.List;
+import network.mandala.tenant.api.request.TenantRole;
+import network.mandala.tenant.api.view.KeyView;
+import network.mandala.tenant.api.view.NewKeyView;
+import network.mandala.tenant.api.view.TokenView;
+
+/** API keys, which call models, and tokens, which use these operations. */
+public interface Credentials {
+  @Operation(
+      name = "key.list",
+      role = TenantRole.VIEWER,
+      effect = Effect.READS,
+      needsProviderRights = true,
+      summary = "Lists the API keys, with this month's spending.")
+  List<KeyView> keys();
+
+  @Operation(
+      name = "key.create",
+      role = TenantRole.ADMIN,
+      effect = Effect.WRITES,
+      needsProviderRights = true,
+      forAssistants = false,
+      summary = "Creates an API key, and shows it once.")
+  NewKeyView createKey(
+      @Omittable("A label.") String name,
+      @Omittable("Per calendar month. Default: no limit.") long budgetSatoshis,
+      @Omittable("Default: no limit.") int requestsPerMinute,
+      @Omittable("Default: until it is revoked.") Long lifetimeSeconds);
+
+  @Operation(
+      name = "key.revoke",
+      role = TenantRole.ADMIN,
+      effect = Effect.DESTROYS,
+      needsProviderRights = true,
+      summary = "Revokes an API key.")
+  KeyView revokeKey(long id);
+
+  @Operation(
+      name = "token.list",
+      role = TenantRole.ADMIN,
+      effect = Effect.READS,
+      needsProviderRights = true,
+      forAssistants = false,
+      summary = "Lists the tokens.")
+  List<TokenView> tokens();
+
+  @Operation(
+      name = "token.create",
+      role = TenantRole.ADMIN,
+      effect = Effect.WRITES,
+      needsProviderRights = true,
+      forTokens = false,
+      forAssistants = false,
+      summary = "Creates a token, and shows it once.")
+  TokenView createToken(@Omittable("A label.") String name, TenantRole role, long lifetimeSeconds);
+
+  @Operation(
+      name = "token.revoke",
+      role = TenantRole.ADMIN,
+      effect = Effect.DESTROYS,
+      needsProviderRights = true,
+      forAssistants = false,
+      summary = "Revokes a token at once.")
+  TokenView revokeToken(long id);
+}

@@ -1,0 +1,73 @@
+package network.mandala.tenant.api;
+
+import java.lang.reflect.Proxy;
+
+/** The operations on one project, typed. */
+public record ProjectApi(TenantApi api, String name) {
+  public Projects projects() {
+    return group(Projects.class);
+  }
+
+  public Agents agents() {
+    return group(Agents.class);
+  }
+
+  public Pushes pushes() {
+    return group(Pushes.class);
+  }
+
+  public Variables variables() {
+    return group(Variables.class);
+  }
+
+  public Logs logs() {
+    return group(Logs.class);
+  }
+
+  public OneOffs oneOffs() {
+    return group(OneOffs.class);
+  }
+
+  public Domains domains() {
+    return group(Domains.class);
+  }
+
+  public Databases databases() {
+    return group(Databases.class);
+  }
+
+  public Volumes volumes() {
+    return group(Volumes.class);
+  }
+
+  public Jobs jobs() {
+    return group(Jobs.class);
+  }
+
+  public Runners runners() {
+    return group(Runners.class);
+  }
+
+  public Spores spores() {
+    return group(Spores.class);
+  }
+
+  public Billing billing() {
+    return group(Billing.class);
+  }
+
+  public Credentials credentials() {
+    return group(Credentials.class);
+  }
+
+  private <T> T group(Class<T> type) {
+    return type.cast(
+        Proxy.newProxyInstance(
+            type.getClassLoader(),
+            new Class<?>[] {type},
+            (_, method, arguments) ->
+                method.getDeclaringClass() == type
+                    ? api.call(name, new Endpoint(method), arguments)
+                    : method.invoke(this, arguments)));
+  }
+}

@@ -1,0 +1,48 @@
+package network.mandala.tenant.api;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Map;
+import network.mandala.tenant.api.request.Blob;
+import network.mandala.tenant.api.request.ProgramChoice;
+import network.mandala.tenant.api.request.Push;
+import network.mandala.tenant.api.request.TenantRole;
+import network.mandala.tenant.api.view.AgentChange;
+
+/** The steps of a push. */
+public interface Pushes {
+  @Operation(
+      name = "push.prepare",
+      role = TenantRole.DEPLOYER,
+      effect = Effect.READS,
+      forAssistants = false,
+      summary =
+          "Checks that the project can take a push, and shows the options that earlier pushes gave.")
+  ProgramChoice prepare(String agent);
+
+  @Operation(
+      name = "artifact.register",
+      role = TenantRole.DEPLOYER,
+      effect = Effect.WRITES,
+      forAssistants = false,
+      summary =
+          "Returns the reference of an uploaded blob, or fails with 404 until it is uploaded.")
+  String register(
+      Blob blob, @Omittable("SBOM and provenance, by media type.") Map<String, byte[]> documents);
+
+  @Operation(
+      name = "push.apply",
+      role = TenantRole.DEPLOYER,
+      effect = Effect.WRITES,
+      forAssistants = false,
+      summary = "Creates or updates an agent.")
+  AgentChange apply(String agent, Push push);
+
+  @Operation(
+      name = "push.validate",
+      role = TenantRole.VIEWER,
+      effect = Effect.READS,
+      forAssistants = false,
+      summary = "Checks an Agent's spec without storing it. Returns what could not be checked.")
+  List<String> validate(String agent, JsonNode spec);
+}

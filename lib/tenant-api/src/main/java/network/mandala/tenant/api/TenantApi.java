@@ -1,0 +1,44 @@
+package network.mandala.tenant.api;
+
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import network.mandala.crds.project.Project;
+import network.mandala.tenant.api.exec.ExecSession;
+import network.mandala.tenant.api.request.Blob;
+
+/** A way to a provider: its cluster or its bridge. Failures are {@link TenantError}s. */
+public interface TenantApi {
+  /** Carries out an operation of the catalog. */
+  Object call(String project, Endpoint endpoint, Object[] arguments);
+
+  /** The projects that the caller can see. */
+  List<Project> listProjects();
+
+  /**
+   * Creates a project unless it exists.
+   *
+   * @param spec fields that only the provider may set
+   */
+  Project createProject(String name, Map<String, Object> spec);
+
+  /** Starts to delete a project. */
+  void deleteProject(String project);
+
+  /** Stores a file for {@code artifact.register}. The content may be opened more than once. */
+  void upload(String project, Blob blob, Supplier<InputStream> content);
+
+  /** Writes an output that {@code job.output} has no text for. */
+  void downloadOutput(String project, String job, OutputStream out);
+
+  /**
+   * Starts a command.
+   *
+   * @param pod null for the agent's newest ready one
+   * @param command empty for a shell
+   */
+  ExecSession exec(
+      String project, String agent, String pod, List<String> command, boolean terminal);
+}

@@ -1,0 +1,2 @@
+/** Errors that mean the same on every transport. */
+package network.mandala.tenant.api.error;

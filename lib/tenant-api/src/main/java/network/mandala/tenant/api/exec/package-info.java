@@ -1,0 +1,2 @@
+/** The streams of a command in a pod. */
+package network.mandala.tenant.api.exec;

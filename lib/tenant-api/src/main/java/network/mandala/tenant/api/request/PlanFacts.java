@@ -1,0 +1,34 @@
+package network.mandala.tenant.api.request;
+
+import java.util.List;
+import network.mandala.source.BuildPlan;
+import network.mandala.source.Found;
+import network.mandala.source.Language;
+import network.mandala.tenant.api.error.TenantError;
+
+/**
+ * The part of a build plan that goes into an Agent. The builder plans the rest again.
+ *
+ * @param ports null if the program listens where it is told to
+ * @param keepsSessions whether its packages keep visitors' sessions in memory
+ */
+public record PlanFacts(
+    Language language,
+    String version,
+    String healthCheck,
+    List<Integer> ports,
+    boolean keepsSessions) {
+  public PlanFacts {
+    TenantError.require(language != null, "a plan needs a language");
+  }
+
+  public static PlanFacts of(BuildPlan plan, boolean keepsSessions) {
+    boolean listens = plan.processes().isEmpty() || plan.processes().getFirst().listens();
+    return new PlanFacts(
+        plan.language(),
+        plan.version().map(Found::value).orElse(null),
+        plan.healthCheck().map(Found::value).orElse(null),
+        listens ? plan.port().map(port -> List.of(port.value())).orElse(null) : List.of(),
+        keepsSessions);
+  }
+}

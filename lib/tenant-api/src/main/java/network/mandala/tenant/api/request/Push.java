@@ -1,0 +1,22 @@
+package network.mandala.tenant.api.request;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import java.util.Map;
+import java.util.Objects;
+
+/** A new release of one agent. */
+public record Push(
+    @JsonPropertyDescription("Absent if the source has none.") ManifestFile manifest,
+    @JsonPropertyDescription("The manifest's service; default: its first.") String service,
+    @JsonPropertyDescription("Takes precedence over the manifest and earlier pushes.")
+        PushFlags flags,
+    @JsonPropertyDescription("Variables with the URLs of linked agents.") Map<String, String> links,
+    @JsonPropertyDescription("From artifact.register; absent for an image.") String artifact,
+    @JsonPropertyDescription("Absent for an image.") PlanFacts plan,
+    @JsonPropertyDescription("Build in the image that runs it.") boolean withoutCompilers,
+    @JsonPropertyDescription("Allow dropping a volume or database.") boolean deleteData) {
+  public Push {
+    flags = Objects.requireNonNullElse(flags, PushFlags.NONE);
+    links = Objects.requireNonNullElse(links, Map.of());
+  }
+}

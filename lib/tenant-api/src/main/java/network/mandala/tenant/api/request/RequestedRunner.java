@@ -1,0 +1,70 @@
+package network.mandala.tenant.api.request;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import network.mandala.crds.runner.Backend;
+import network.mandala.crds.runner.JobType;
+import network.mandala.tenant.api.error.TenantError;
+
+/**
+ * What a Runner is asked to be; what is null stays as the resource has it by itself.
+ *
+ * @param source {@code oci:///...}
+ * @param sha256 of the file
+ * @param inputMillisatoshis millisatoshis for each token read
+ * @param outputMillisatoshis millisatoshis for each token written
+ * @param jobType what it may be asked for, where that is not text
+ * @param contextWindow tokens of prompt and answer together
+ * @param callers that each pod answers at once
+ */
+public record RequestedRunner(
+    Backend backend,
+    String modelId,
+    String source,
+    String sha256,
+    String cpu,
+    String memory,
+    Integer gpu,
+    Long inputMillisatoshis,
+    Long outputMillisatoshis,
+    JobType jobType,
+    Integer contextWindow,
+    Integer callers) {
+
+  public RequestedRunner {
+    TenantError.require(
+        backend != null && modelId != null, "a runner needs a backend and a modelId");
+  }
+
+  /** The fields of the Runner that the command line writes. */
+  public Map<String, Object> spec() {
+    var model = new LinkedHashMap<String, Object>();
+    model.put("id", modelId);
+    put(model, "source", source);
+    put(model, "sha256", sha256);
+    put(model, "contextWindow", contextWindow);
+    var resources = new LinkedHashMap<String, Object>();
+    put(resources, "cpu", cpu);
+    put(resources, "memory", memory);
+    put(resources, "gpu", gpu);
+    var pricing = new LinkedHashMap<String, Object>();
+    put(pricing, "inputMillisatoshis", inputMillisatoshis);
+    put(pricing, "outputMillisatoshis", outputMillisatoshis);
+    var spec = new LinkedHashMap<String, Object>();
+    spec.put("backend", backend.name().toLowerCase(Locale.ROOT));
+    spec.put("model", model);
+    put(spec, "resources", resources);
+    put(spec, "pricing", pricing);
+    put(spec, "limits", callers == null ? null : Map.of("maxConcurrent", callers));
+    put(spec, "jobTypes", jobType == null ? null : List.of(jobType.name()));
+    return spec;
+  }
+
+  private static void put(Map<String, Object> fields, String name, Object value) {
+    if (value != null && !Map.of().equals(value)) {
+      fields.put(name, value);
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/** What operations take. */
+package network.mandala.tenant.api.request;

@@ -1,0 +1,40 @@
+package network.mandala.tenant.api.view;
+
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+
+/**
+ * A key, as it is shown.
+ *
+ * @param key how it begins
+ * @param calls in this month
+ * @param requestsPerMinute null: any number
+ * @param budgetSatoshis for a month; null: all that the project has
+ * @param dailyBudgetSatoshis null: all that the other one leaves
+ */
+@JsonPropertyOrder({
+  "id",
+  "key",
+  "name",
+  "state",
+  "calls",
+  "spentMsat",
+  "budgetSatoshis",
+  "dailyBudgetSatoshis",
+  "requestsPerMinute",
+  "createdAt",
+  "expiresAt",
+  "lastCallAt"
+})
+public record KeyView(
+    long id,
+    String key,
+    String name,
+    String state,
+    long calls,
+    long spentMsat,
+    Long budgetSatoshis,
+    Long dailyBudgetSatoshis,
+    Integer requestsPerMinute,
+    String createdAt,
+    String expiresAt,
+    String lastCallAt) {}

@@ -1,0 +1,8 @@
+package network.mandala.tenant.api.view;
+
+/**
+ * A key that was just made, as it is shown.
+ *
+ * @param key what programs send
+ */
+public record NewKeyView(long id, String key, String project, String name) {}

@@ -1,0 +1,21 @@
+package network.mandala.tenant.api.view;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import network.mandala.tenant.api.request.TenantRole;
+
+/**
+ * A token for one project.
+ *
+ * @param state active, expired or revoked
+ * @param token only in the answer to its creation
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record TokenView(
+    long id,
+    String name,
+    TenantRole role,
+    String state,
+    String createdBy,
+    String createdAt,
+    String expiresAt,
+    String token) {}

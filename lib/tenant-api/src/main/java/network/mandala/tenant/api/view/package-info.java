@@ -1,0 +1,2 @@
+/** What operations return. */
+package network.mandala.tenant.api.view;

@@ -1,0 +1,178 @@
+package network.mandala.tenant.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import network.mandala.crds.project.Balance;
+import network.mandala.crds.project.Network;
+import network.mandala.crds.project.Project;
+import network.mandala.crds.project.ProjectSpec;
+import network.mandala.crds.project.ProjectStatus;
+import network.mandala.http.Json;
+import network.mandala.identity.HexId;
+import network.mandala.tenant.api.Effect;
+import network.mandala.tenant.api.Endpoint;
+import network.mandala.tenant.api.TenantApi;
+import network.mandala.tenant.api.error.ErrorCode;
+import network.mandala.tenant.api.error.TenantError;
+import network.mandala.tenant.api.exec.ExecSession;
+import network.mandala.tenant.api.request.Blob;
+
+/**
+ * Sends operations to a bridge. A project's name is looked up among the caller's, once.
+ * Thread-safe.
+ */
+public final class TenantClient implements TenantApi {
+  private static final String PROJECTS = BridgeClient.path("projects");
+  private final BridgeClient bridge;
+  private final Map<String, String> ids = new ConcurrentHashMap<>();
+
+  public TenantClient(BridgeClient bridge) {
+    this.bridge = bridge;
+  }
+
+  @Override
+  public Object call(String project, Endpoint endpoint, Object[] arguments) {
+    var path = endpoint.path(id(project));
+    var request = endpoint.writeRequest(arguments);
+    return endpoint.readResult(
+        endpoint.operation().effect() == Effect.READS
+            ? bridge.post(path, request)
+            : bridge.postOnce(path, request));
+  }
+
+  @Override
+  public List<Project> listProjects() {
+    return bridge.all(PROJECTS).stream().map(TenantClient::project).toList();
+  }
+
+  @Override
+  public Project createProject(String name, Map<String, Object> spec) {
+    TenantError.require(
+        spec.isEmpty(),
+        "the provider sets a project's quota: leave --cpu, --memory, --storage, --pods and --display-name out");
+    var project = find(name).orElseGet(() -> project(bridge.post(PROJECTS, Map.of("name", name))));
+    ids.put(name, project.getMetadata().getName());
+    return project;
+  }
+
+  @Override
+  public void deleteProject(String project) {
+    bridge.delete(BridgeClient.path("projects", id(project)));
+  }
+
+  @Override
+  public void upload(String project, Blob blob, Supplier<InputStream> content) {
+    bridge.upload(
+        bridge
+            .post(BridgeClient.path("projects", id(project), "uploads"), Map.of("blob", blob))
+            .path("url")
+            .asText(),
+        blob.sizeBytes(),
+        content);
+  }
+
+  @Override
+  public void downloadOutput(String project, String job, OutputStream out) {
+    bridge.download(
+        bridge
+            .post(BridgeClient.path("projects", id(project), "downloads"), Map.of("job", job))
+            .path("url")
+            .asText(),
+        out);
+  }
+
+  @Override
+  public ExecSession exec(
+      String project, String agent, String pod, List<String> command, boolean terminal) {
+    var body = Json.object().put("pod", pod).removeNulls();
+    command.forEach(body.putArray("command")::add);
+    return BridgeSession.start(
+        bridge, BridgeClient.path("projects", id(project), "agents", agent), body, terminal);
+  }
+
+  private String id(String project) {
+    return HexId.isValid(project)
+        ? project
+        : ids.computeIfAbsent(
+            project,
+            name ->
+                find(name)
+                    .orElseThrow(
+                        () ->
+                            new TenantError(
+                                ErrorCode.NOT_FOUND,
+                                "there is no project %1$s of your key or token at %2$s: see 'mandala project list'"
+                                    .formatted(name, bridge.url())))
+                    .getMetadata()
+                    .getName());
+  }
+
+  private Optional<Project> find(String name) {
+    var found =
+        listProjects().stream()
+            .filter(
+                project ->
+                    name.equals(project.getSpec().displayName())
+                        || name.equals(project.getMetadata().getName()))
+            .toList();
+    TenantError.require(
+        found.size() <= 1,
+        "several projects are called %s; say which by id: %s"
+            .formatted(
+                name,
+                found.stream()
+                    .map(project -> project.getMetadata().getName())
+                    .collect(Collectors.joining(", "))));
+    return found.stream().findFirst();
+  }
+
+  /** The resource as far as the bridge shows it. */
+  private static Project project(JsonNode view) {
+    var project = new Project();
+    project.setMetadata(
+        new ObjectMetaBuilder()
+            .withName(view.path("id").asText())
+            .withCreationTimestamp(view.path("createdAt").textValue())
+            .build());
+    project.setSpec(
+        new ProjectSpec(
+            view.path("name").asText(),
+            Json.PLAIN.convertValue(view.path("network"), Network.class),
+            null,
+            null,
+            null,
+            null,
+            null));
+    project.setStatus(
+        new ProjectStatus(
+            null,
+            view.path("id").asText(),
+            null,
+            null,
+            view.has("balance")
+                ? Json.PLAIN.convertValue(view.path("balance"), Balance.class)
+                : null,
+            view.path("agents").asInt(),
+            List.of(ready(view))));
+    return project;
+  }
+
+  private static Condition ready(JsonNode view) {
+    return new ConditionBuilder()
+        .withType("Ready")
+        .withStatus(view.path("state").asText().equals("READY") ? "True" : "False")
+        .withReason(view.path("state").asText())
+        .withMessage(view.path("message").textValue())
+        .build();
+  }
+}

@@ -1,0 +1,153 @@
+package network.mandala.tenant.service;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import network.mandala.crds.agent.Agent;
+import network.mandala.crds.agent.PodLabels;
+import network.mandala.http.Json;
+import network.mandala.kubernetes.tenant.ReadRequests;
+import network.mandala.tenant.api.Agents;
+import network.mandala.tenant.api.error.ErrorCode;
+import network.mandala.tenant.api.error.TenantError;
+import network.mandala.tenant.api.view.AgentChange;
+import network.mandala.tenant.api.view.AgentMetrics;
+import network.mandala.tenant.api.view.PodView;
+import network.mandala.tenant.service.push.RollbackTarget;
+
+/** Reads Agents, and changes how they run. */
+record AgentService(Scope scope) implements Agents {
+  /** Requests within this time share one measurement. */
+  private static final int MEASUREMENT_SECONDS = 15;
+
+  @Override
+  public List<Agent> list() {
+    return scope.list(Agent.class);
+  }
+
+  @Override
+  public Agent get(String agent) {
+    return scope.agent(agent);
+  }
+
+  @Override
+  public List<PodView> pods(String agent) {
+    return scope.pods(agent).stream().map(AgentService::view).toList();
+  }
+
+  /** A kubeconfig that may only read gets the last measurement. */
+  @Override
+  public AgentMetrics metrics(String name) {
+    var agent = get(name);
+    var request = Long.toString(scope.clock().instant().getEpochSecond() / MEASUREMENT_SECONDS);
+    Supplier<Optional<Map<String, String>>> last =
+        () ->
+            Optional.ofNullable(
+                    scope.resource(ConfigMap.class, ReadRequests.metricsName(name)).get())
+                .map(ConfigMap::getData);
+    var measured =
+        Scope.unlessForbidden(() -> scope.annotate(agent, Map.of(ReadRequests.MEASURE, request)))
+            .flatMap(
+                _ ->
+                    Scope.poll(
+                        () -> last.get().filter(answer -> request.equals(answer.get("request")))))
+            .or(last)
+            .orElse(Map.of());
+    Function<String, Long> number =
+        key ->
+            Optional.ofNullable(measured.get(key))
+                .filter(text -> text.matches("[0-9]{1,18}"))
+                .map(Long::valueOf)
+                .orElse(null);
+    return new AgentMetrics(
+        measured.get("measuredAt"),
+        number.apply("cpuMillicores"),
+        number.apply("memoryBytes"),
+        number.apply("requestsLastHour"),
+        agent.getStatus() == null ? null : agent.getStatus().estimate());
+  }
+
+  @Override
+  public AgentChange restart(String name) {
+    var agent = get(name);
+    if (agent.getSpec().suspend()) {
+      throw new TenantError(
+          ErrorCode.CONFLICT,
+          "agent %s is suspended and has no pods: run 'mandala agent resume' first"
+              .formatted(name));
+    }
+    return change(agent, Map.of("restartedAt", scope.clock().instant().toString()), "/suspend");
+  }
+
+  @Override
+  public AgentChange rollback(String name, String release) {
+    var target = RollbackTarget.of(get(name), release);
+    boolean newest = target.equals(RollbackTarget.NEWEST);
+    return new AgentChange(
+        scope.writer().rollBack(name, newest ? null : target),
+        List.of("/release"),
+        List.of("rolling back to " + (newest ? "the newest" : target)));
+  }
+
+  @Override
+  public AgentChange scale(String name, Integer replicas, Integer min, Integer max) {
+    TenantError.require(
+        (replicas == null) != (min == null && max == null),
+        "give either replicas, or a range with min and max");
+    var scaling =
+        Json.object().put("min", min).put("max", max).removeNulls().put("replicas", replicas);
+    return change(
+        get(name),
+        Map.of("scaling", scaling),
+        scaling.propertyStream().map(field -> "/scaling/" + field.getKey()).toArray(String[]::new));
+  }
+
+  @Override
+  public AgentChange suspend(String name) {
+    return change(get(name), Map.of("suspend", true), "/suspend");
+  }
+
+  @Override
+  public AgentChange resume(String name) {
+    var agent = get(name);
+    var fields = Json.object().put("suspend", false);
+    if (Objects.equals(agent.getSpec().scaling().replicas(), 0)) {
+      fields.putObject("scaling").putNull("replicas");
+    }
+    return change(agent, fields, "/suspend");
+  }
+
+  @Override
+  public void delete(String agent) {
+    scope.client().resource(get(agent)).delete();
+  }
+
+  private AgentChange change(Agent agent, Object spec, String... fields) {
+    return new AgentChange(scope.mergeSpec(agent, spec), List.of(fields), List.of());
+  }
+
+  private static PodView view(Pod pod) {
+    var container = pod.getStatus().getContainerStatuses().stream().findFirst();
+    var exit =
+        container
+            .map(ContainerStatus::getState)
+            .map(ContainerState::getTerminated)
+            .or(
+                () ->
+                    container.map(ContainerStatus::getLastState).map(ContainerState::getTerminated))
+            .map(end -> new PodView.Exit(end.getExitCode(), end.getReason(), end.getFinishedAt()));
+    return new PodView(
+        pod.getMetadata().getName(),
+        pod.getMetadata().getLabels().get(PodLabels.COMPONENT),
+        !pod.isMarkedForDeletion() && container.map(ContainerStatus::getReady).orElse(false),
+        container.map(ContainerStatus::getRestartCount).orElse(0),
+        exit.orElse(null));
+  }
+}

@@ -1,0 +1,129 @@
+package network.mandala.tenant.service;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import network.mandala.ledger.apikey.ApiKeys;
+import network.mandala.ledger.apikey.KeyLimits;
+import network.mandala.ledger.money.Satoshis;
+import network.mandala.tenant.api.Credentials;
+import network.mandala.tenant.api.error.ErrorCode;
+import network.mandala.tenant.api.error.TenantError;
+import network.mandala.tenant.api.request.TenantRole;
+import network.mandala.tenant.api.view.KeyView;
+import network.mandala.tenant.api.view.NewKeyView;
+import network.mandala.tenant.api.view.TokenView;
+
+/** Issues and revokes a project's API keys and tokens. */
+record CredentialService(Scope scope) implements Credentials {
+  private static final int MAX_NAME = 100;
+  private static final int MAX_ACTIVE = 1000;
+  private static final Duration MAX_KEY_LIFETIME = Duration.ofDays(100_000);
+  private static final Duration MAX_TOKEN_LIFETIME = Duration.ofDays(3650);
+
+  @Override
+  public List<KeyView> keys() {
+    var now = scope.clock().instant();
+    return apiKeys()
+        .of(scope.account().projectId(), YearMonth.from(now.atOffset(ZoneOffset.UTC)))
+        .stream()
+        .map(use -> LedgerViews.key(use, now))
+        .toList();
+  }
+
+  @Override
+  public NewKeyView createKey(
+      String name, long budgetSatoshis, int requestsPerMinute, Long lifetimeSeconds) {
+    TenantError.require(
+        budgetSatoshis >= 0 && requestsPerMinute >= 0,
+        "a limit must be more than zero; omit the option for no limit");
+    requireRoom(keys().stream().map(KeyView::state), "keys");
+    return LedgerViews.newKey(
+        apiKeys()
+            .create(
+                scope.account().projectId(),
+                label(name),
+                new KeyLimits(requestsPerMinute, Satoshis.of(budgetSatoshis)),
+                lifetimeSeconds == null ? null : expiry(lifetimeSeconds, MAX_KEY_LIFETIME)));
+  }
+
+  @Override
+  public KeyView revokeKey(long id) {
+    apiKeys().revoke(key(id).id());
+    return key(id);
+  }
+
+  @Override
+  public List<TokenView> tokens() {
+    return store().list(scope.account().projectId());
+  }
+
+  @Override
+  public TokenView createToken(String name, TenantRole role, long lifetimeSeconds) {
+    TenantError.require(role != TenantRole.OWNER, "a token's role is viewer, deployer or admin");
+    requireRoom(tokens().stream().map(TokenView::state), "tokens");
+    return store()
+        .create(
+            scope.account(),
+            label(name),
+            role,
+            scope.caller(),
+            expiry(lifetimeSeconds, MAX_TOKEN_LIFETIME));
+  }
+
+  @Override
+  public TokenView revokeToken(long id) {
+    store().revoke(scope.account().projectId(), id);
+    return tokens().stream()
+        .filter(token -> token.id() == id)
+        .findFirst()
+        .orElseThrow(() -> missing("token", id));
+  }
+
+  private KeyView key(long id) {
+    return keys().stream()
+        .filter(key -> key.id() == id)
+        .findFirst()
+        .orElseThrow(() -> missing("key", id));
+  }
+
+  private TenantError missing(String what, long id) {
+    return new TenantError(
+        ErrorCode.NOT_FOUND,
+        "there is no %1$s %2$d: see 'mandala %1$s list --project %3$s'"
+            .formatted(what, id, scope.project()));
+  }
+
+  private static void requireRoom(Stream<String> states, String what) {
+    TenantError.require(
+        states.filter("active"::equals).count() < MAX_ACTIVE,
+        "a project has at most %d active %s: revoke one".formatted(MAX_ACTIVE, what));
+  }
+
+  private static String label(String given) {
+    var name = Objects.requireNonNullElse(given, "");
+    TenantError.require(
+        name.length() <= MAX_NAME && name.chars().noneMatch(Character::isISOControl),
+        "--name has at most %d characters, on one line".formatted(MAX_NAME));
+    return name;
+  }
+
+  private Instant expiry(long seconds, Duration longest) {
+    TenantError.require(
+        seconds > 0 && seconds <= longest.toSeconds(),
+        "the lifetime must be from 1 second to %d days".formatted(longest.toDays()));
+    return scope.clock().instant().plusSeconds(seconds);
+  }
+
+  private ApiKeys apiKeys() {
+    return scope.installation().ledger().apiKeys();
+  }
+
+  private JdbiTokens store() {
+    return new JdbiTokens(scope.installation().ledger().database(), scope.clock());
+  }
+}

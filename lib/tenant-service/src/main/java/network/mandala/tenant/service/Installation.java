@@ -1,0 +1,28 @@
+package network.mandala.tenant.service;
+
+import java.util.List;
+import java.util.Optional;
+import network.mandala.ledger.Ledger;
+import network.mandala.ledger.project.LedgerProject;
+
+/** What the service needs from the program around it. Methods throw if that lacks the rights. */
+public interface Installation {
+  Ledger ledger();
+
+  /** A project's account; empty until the operator has opened it. */
+  Optional<LedgerProject> account(String project);
+
+  /** The keys that sign receipts, the current one first. */
+  List<String> receiptKeys();
+
+  /** The current price list as JSON. */
+  String prices();
+
+  /** What the bridge keeps for the clients of its older routes. */
+  default OlderClients olderClients(String project) {
+    return OlderClients.NONE;
+  }
+
+  /** Refuses uploads and pushes that the project cannot pay for. */
+  default void requireFunds(String project) {}
+}

@@ -1,0 +1,113 @@
+package network.mandala.tenant.service;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import network.mandala.identity.Sha256;
+import network.mandala.ledger.database.LedgerDatabase;
+import network.mandala.ledger.project.LedgerProject;
+import network.mandala.tenant.api.BearerToken;
+import network.mandala.tenant.api.request.TenantRole;
+import network.mandala.tenant.api.view.TokenView;
+
+/** Tokens in the ledger's database, by their hashes. */
+public record JdbiTokens(LedgerDatabase database, Clock clock) {
+  /** How long an expired token is still listed, and told apart from a wrong one. */
+  private static final Duration KEPT = Duration.ofDays(400);
+
+  /** In any state; empty unless it is this account's. */
+  public Optional<TokenView> find(BearerToken token, String projectId) {
+    return database.read(
+        tx ->
+            tx.createQuery(
+                    "select * from bridge_token where hash = :hash and project_id = :project")
+                .bind("hash", hash(token))
+                .bind("project", projectId)
+                .map((row, _) -> read(row))
+                .findOne());
+  }
+
+  List<TokenView> list(String projectId) {
+    return database.read(
+        tx ->
+            tx.createQuery(
+                    "select * from bridge_token where project_id = :project order by id desc")
+                .bind("project", projectId)
+                .map((row, _) -> read(row))
+                .list());
+  }
+
+  TokenView create(
+      LedgerProject account, String name, TenantRole role, String creator, Instant expiry) {
+    var token = BearerToken.generate(BearerToken.ISSUED, account.name());
+    var now = clock.instant();
+    long id =
+        database.inTransaction(
+            tx -> {
+              tx.createUpdate(
+                      "delete from bridge_token where project_id = :project and expires_at < :old")
+                  .bind("project", account.projectId())
+                  .bind("old", column(now.minus(KEPT)))
+                  .execute();
+              return tx.createUpdate(
+                      "insert into bridge_token (hash, project_id, name, role, created_by, created_at, expires_at) values (:hash, :project, :name, :role, :creator, :now, :expiry)")
+                  .bind("hash", hash(token))
+                  .bind("project", account.projectId())
+                  .bind("name", name)
+                  .bind("role", role.name())
+                  .bind("creator", creator)
+                  .bind("now", column(now))
+                  .bind("expiry", column(expiry))
+                  .executeAndReturnGeneratedKeys()
+                  .mapTo(Long.class)
+                  .one();
+            });
+    return new TokenView(
+        id, name, role, "active", creator, text(column(now)), text(column(expiry)), token.reveal());
+  }
+
+  void revoke(String projectId, long id) {
+    database.inTransaction(
+        tx ->
+            tx.createUpdate(
+                    "update bridge_token set revoked = true where id = :id and project_id = :project")
+                .bind("id", id)
+                .bind("project", projectId)
+                .execute());
+  }
+
+  static byte[] hash(BearerToken token) {
+    return Sha256.of(token.reveal().getBytes(UTF_8));
+  }
+
+  private TokenView read(ResultSet row) throws SQLException {
+    var expiry = row.getObject("expires_at", LocalDateTime.class);
+    var state = expiry.isAfter(column(clock.instant())) ? "active" : "expired";
+    return new TokenView(
+        row.getLong("id"),
+        row.getString("name"),
+        TenantRole.valueOf(row.getString("role")),
+        row.getBoolean("revoked") ? "revoked" : state,
+        row.getString("created_by"),
+        text(row.getObject("created_at", LocalDateTime.class)),
+        text(expiry),
+        null);
+  }
+
+  private static LocalDateTime column(Instant time) {
+    return LocalDateTime.ofInstant(time.truncatedTo(ChronoUnit.SECONDS), ZoneOffset.UTC);
+  }
+
+  private static String text(LocalDateTime time) {
+    return time.toInstant(ZoneOffset.UTC).toString();
+  }
+}

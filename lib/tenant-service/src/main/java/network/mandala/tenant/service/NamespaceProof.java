@@ -1,0 +1,66 @@
+package network.mandala.tenant.service;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.Optional;
+import network.mandala.crds.project.Namespaces;
+import network.mandala.tenant.api.BearerToken;
+
+/**
+ * How a tenant with a kubeconfig signs in at the bridge: it creates a ConfigMap named after the
+ * hash of a random token. Only who may edit the project can, so RBAC decides, and the bridge never
+ * sees a cluster credential.
+ */
+public record NamespaceProof(KubernetesClient client, BearerToken token) implements AutoCloseable {
+  private static final Duration LIFE = Duration.ofMinutes(2);
+  private static final String LABEL = "mandala.network/sign-in";
+
+  public static NamespaceProof create(KubernetesClient client, String project, String user) {
+    var proof = new NamespaceProof(client, BearerToken.generate(BearerToken.KUBERNETES, project));
+    var maps = client.configMaps().inNamespace(Namespaces.ofProject(project));
+    var created =
+        maps.resource(
+                new ConfigMapBuilder()
+                    .withNewMetadata()
+                    .withName(proof.name())
+                    .addToLabels(LABEL, "true")
+                    .endMetadata()
+                    .addToData("user", user)
+                    .build())
+            .create();
+    // Left by commands that were killed.
+    maps.withLabel(LABEL).list().getItems().stream()
+        .filter(old -> !isValid(old, Instant.parse(created.getMetadata().getCreationTimestamp())))
+        .forEach(old -> maps.resource(old).delete());
+    return proof;
+  }
+
+  /** The name that its creator gave; empty if it is missing or too old. */
+  public Optional<String> verify(Instant now) {
+    return Optional.ofNullable(resource().get())
+        .filter(found -> isValid(found, now))
+        .map(found -> found.getData().getOrDefault("user", ""));
+  }
+
+  @Override
+  public void close() {
+    resource().delete();
+  }
+
+  private static boolean isValid(ConfigMap proof, Instant now) {
+    return now.isBefore(Instant.parse(proof.getMetadata().getCreationTimestamp()).plus(LIFE));
+  }
+
+  private Resource<ConfigMap> resource() {
+    return client.configMaps().inNamespace(Namespaces.ofProject(token.project())).withName(name());
+  }
+
+  private String name() {
+    return "mandala-sign-in-" + HexFormat.of().formatHex(JdbiTokens.hash(token));
+  }
+}

@@ -1,0 +1,166 @@
+package network.mandala.tenant.service;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.FieldValidateable.Validation;
+import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import network.mandala.crds.Api;
+import network.mandala.crds.agent.Agent;
+import network.mandala.crds.reference.SecretKey;
+import network.mandala.manifest.SecretVariable;
+import network.mandala.tenant.api.Pushes;
+import network.mandala.tenant.api.error.ErrorCode;
+import network.mandala.tenant.api.error.TenantError;
+import network.mandala.tenant.api.request.Blob;
+import network.mandala.tenant.api.request.ProgramChoice;
+import network.mandala.tenant.api.request.Push;
+import network.mandala.tenant.api.view.AgentChange;
+import network.mandala.tenant.service.data.DataGuard;
+import network.mandala.tenant.service.push.DesiredAgent;
+import network.mandala.tenant.service.push.ManagedFields;
+
+/** Applies pushes. */
+record PushService(Scope scope) implements Pushes {
+  private static final Pattern NOT_A_STRING = Pattern.compile("must be of type (integer,)?string");
+
+  @Override
+  public ProgramChoice prepare(String agent) {
+    scope.requireReady();
+    scope.installation().requireFunds(scope.project());
+    return ManagedFields.of(scope.resource(Agent.class, agent).get()).program();
+  }
+
+  @Override
+  public String register(Blob blob, Map<String, byte[]> documents) {
+    scope.installation().requireFunds(scope.project());
+    return new ArtifactRegistry(scope).register(blob, documents);
+  }
+
+  @Override
+  public AgentChange apply(String agent, Push push) {
+    scope.installation().requireFunds(scope.project());
+    var requested = DesiredAgent.requested(scope.project(), Scope.checked(agent), push);
+    if (scope.isBridged() && requested.manifest() != null) {
+      // Other Secrets of the namespace are the installation's, or those of other agents.
+      requested
+          .manifest()
+          .secretEnv()
+          .forEach(
+              (variable, key) ->
+                  TenantError.require(
+                      SecretVariable.isOf(agent, key.name()),
+                      "variable %1$s refers to a Secret that does not belong to agent %2$s: give its value with --secret %1$s"
+                          .formatted(variable, agent)));
+    }
+    var secrets = new VariableService(scope).store(agent, push.flags().secrets());
+    return Scope.retry(
+        "agent " + agent,
+        () -> write(new DesiredAgent(requested, push, scope.adopt(agent)), secrets));
+  }
+
+  private AgentChange write(DesiredAgent desired, Map<String, SecretKey> secrets) {
+    var name = desired.requested().name();
+    var older = scope.installation().olderClients(scope.project());
+    var spec = desired.spec(secrets, older.projectSecrets());
+    var notes = new ArrayList<>(desired.notes());
+    new DataGuard(scope.client(), scope.manager(), scope.namespace())
+        .admit(
+            name,
+            spec,
+            desired.push().deleteData() ? DataGuard.Intent.DELETE : DataGuard.Intent.KEEP)
+        .ifPresent(notes::add);
+    var applied =
+        older.deploy(
+            name,
+            spec,
+            deployment ->
+                scope
+                    .writer()
+                    .push(
+                        name,
+                        desired.before(),
+                        spec,
+                        generation -> {
+                          var annotations = desired.annotations(scope.caller(), generation);
+                          annotations.putAll(deployment);
+                          return annotations;
+                        }));
+    var flags = desired.push().flags();
+    var variables =
+        new VariableService(scope)
+            .removeOthers(
+                applied, flags.environment().keySet(), secrets.keySet(), flags.unset(), notes);
+    var fields =
+        Stream.of(
+            "/source",
+            "/release",
+            "/build",
+            "/command",
+            "/ports",
+            "/schedule",
+            "/resources",
+            "/models",
+            "/storage",
+            "/databases");
+    return new AgentChange(
+        variables.agent(), Stream.concat(fields, variables.fields().stream()).toList(), notes);
+  }
+
+  /** Without a project, the client's namespace stands in. */
+  @Override
+  public List<String> validate(String agent, JsonNode spec) {
+    var kind = ResourceDefinitionContext.fromResourceType(Agent.class);
+    var resource =
+        new GenericKubernetesResourceBuilder()
+            .withApiVersion(kind.getGroup() + "/" + kind.getVersion())
+            .withKind(kind.getKind())
+            .withNewMetadata()
+            .withName(agent)
+            // An agent can be priced before its project has the quota for it.
+            .addToAnnotations(Api.ADMISSION_ANNOTATION, Api.ADMISSION_WARN)
+            .endMetadata()
+            .addToAdditionalProperties("spec", spec)
+            .build();
+    var namespace =
+        scope.project().isEmpty()
+            ? Objects.requireNonNullElse(scope.client().getNamespace(), "default")
+            : scope.namespace();
+    try {
+      scope
+          .client()
+          .genericKubernetesResources(kind)
+          .inNamespace(namespace)
+          .resource(resource)
+          .dryRun()
+          .fieldValidation(Validation.STRICT)
+          .create();
+      return List.of();
+    } catch (KubernetesClientException e) {
+      var why = e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage();
+      return switch (e.getCode()) {
+        case 400, 422 ->
+            throw new TenantError(
+                ErrorCode.INVALID,
+                "the cluster would refuse agent %s: %s%s"
+                    .formatted(
+                        agent,
+                        why,
+                        NOT_A_STRING.matcher(why).find()
+                            ? "\nPut values that must be strings in quotes."
+                            : ""),
+                e);
+        case 403, 404 -> List.of("the cluster has not checked agent %s: %s".formatted(agent, why));
+        // It exists, which the server says only of a valid one.
+        case 409 -> List.of();
+        default -> throw e;
+      };
+    }
+  }
+}

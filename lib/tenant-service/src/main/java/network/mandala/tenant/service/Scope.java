@@ -1,0 +1,233 @@
+package network.mandala.tenant.service;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.net.HttpURLConnection;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import network.mandala.crds.agent.Agent;
+import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.condition.StatusConditions;
+import network.mandala.crds.project.Namespaces;
+import network.mandala.crds.project.Project;
+import network.mandala.crds.project.ProjectStatus;
+import network.mandala.kubernetes.FieldManager;
+import network.mandala.kubernetes.OptimisticUpdate;
+import network.mandala.kubernetes.tenant.ProjectCopy;
+import network.mandala.ledger.project.LedgerProject;
+import network.mandala.tenant.api.error.ErrorCode;
+import network.mandala.tenant.api.error.TenantError;
+import network.mandala.tenant.service.data.AgentWriter;
+import network.mandala.tenant.service.push.ManagedFields;
+
+/** One caller in one project. Every name that reaches the API server is checked here. */
+record Scope(
+    KubernetesClient client,
+    FieldManager manager,
+    String project,
+    String caller,
+    Installation installation,
+    Clock clock) {
+  private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9.-]{0,252}");
+  private static final Duration OPERATOR_WAIT = Duration.ofSeconds(20);
+  private static final Duration PAUSE = Duration.ofMillis(200);
+
+  /** The bridge has more rights than its callers, so they are checked here and not by RBAC. */
+  boolean isBridged() {
+    return manager.equals(FieldManager.BRIDGE);
+  }
+
+  String namespace() {
+    return Namespaces.ofProject(checked(project));
+  }
+
+  static String checked(String name) {
+    TenantError.require(
+        NAME.matcher(name).matches(),
+        "'%.60s' is not a valid name: use lowercase letters, digits and dashes".formatted(name));
+    return name;
+  }
+
+  Resource<Project> projectResource() {
+    return client.resources(Project.class).withName(checked(project));
+  }
+
+  /** The Project itself, which needs the provider's rights. */
+  Project original() {
+    return Optional.ofNullable(projectResource().get()).orElseThrow(this::noProject);
+  }
+
+  /** The Project, or the operator's copy of it for who may not read that. */
+  Project readProject() {
+    return unlessForbidden(this::original)
+        .orElseGet(
+            () ->
+                Serialization.unmarshal(
+                    ProjectCopy.find(client, project, ProjectCopy.PROJECT)
+                        .orElseThrow(this::notReady),
+                    Project.class));
+  }
+
+  String projectId() {
+    return Optional.ofNullable(readProject().getStatus())
+        .map(ProjectStatus::projectId)
+        .orElseThrow(this::notReady);
+  }
+
+  void requireReady() {
+    var status = readProject().getStatus();
+    if (status == null || !StatusConditions.isTrue(status.conditions(), "Ready")) {
+      throw notReady();
+    }
+  }
+
+  LedgerProject account() {
+    return installation
+        .account(project)
+        .orElseThrow(
+            () ->
+                new TenantError(
+                    ErrorCode.NOT_FOUND,
+                    "the ledger knows no project %s: see 'mandala project list'. A new one is known as soon as the operator has seen it"
+                        .formatted(project)));
+  }
+
+  TenantError notReady() {
+    return new TenantError(
+        ErrorCode.UNAVAILABLE,
+        "project %1$s is not ready: see 'mandala project get %1$s'".formatted(project));
+  }
+
+  private TenantError noProject() {
+    return new TenantError(
+        ErrorCode.NOT_FOUND,
+        "there is no project %1$s: see 'mandala project list', or create it: mandala project create %1$s"
+            .formatted(project));
+  }
+
+  <T extends HasMetadata> Resource<T> resource(Class<T> type, String name) {
+    return client.resources(type).inNamespace(namespace()).withName(checked(name));
+  }
+
+  <T extends HasMetadata> List<T> list(Class<T> type) {
+    return client.resources(type).inNamespace(namespace()).list().getItems();
+  }
+
+  /** Takes the word of its commands, such as agent. */
+  <T extends HasMetadata> T get(Class<T> type, String word, String name) {
+    return Optional.ofNullable(resource(type, name).get())
+        .orElseThrow(
+            () ->
+                new TenantError(
+                    ErrorCode.NOT_FOUND,
+                    "there is no %1$s %2$s in project %3$s: see 'mandala %1$s list --project %3$s'"
+                        .formatted(word, name, project)));
+  }
+
+  Agent agent(String name) {
+    return get(Agent.class, "agent", name);
+  }
+
+  /** Oldest first. */
+  List<Pod> pods(String agent) {
+    return client
+        .pods()
+        .inNamespace(namespace())
+        .withLabel(PodLabels.AGENT, checked(agent))
+        .list()
+        .getItems()
+        .stream()
+        .sorted(Comparator.comparing(pod -> pod.getMetadata().getCreationTimestamp()))
+        .toList();
+  }
+
+  /** Null removes a field. */
+  <T extends HasMetadata> T mergeSpec(T object, Object fields) {
+    return manager.merge(client.resource(object), Map.of("spec", fields));
+  }
+
+  /** Null removes one. */
+  <T extends HasMetadata> T annotate(T object, Map<String, String> annotations) {
+    return manager.merge(
+        client.resource(object), Map.of("metadata", Map.of("annotations", annotations)));
+  }
+
+  AgentWriter writer() {
+    return new AgentWriter(client, manager, namespace());
+  }
+
+  /**
+   * Reads an Agent, and takes over the fields of pushes that came the other way. Null if there is
+   * none.
+   */
+  Agent adopt(String name) {
+    var agent = resource(Agent.class, name).get();
+    if (agent == null) {
+      return null;
+    }
+    if (agent.isMarkedForDeletion()) {
+      throw new TenantError(
+          ErrorCode.CONFLICT,
+          "agent %s is being deleted: try again when it is gone".formatted(name));
+    }
+    return ManagedFields.adoptedBy(manager, agent)
+        .map(
+            entries ->
+                manager.merge(
+                    client.resource(agent),
+                    Map.of(
+                        "metadata",
+                        Map.of(
+                            "resourceVersion",
+                            agent.getMetadata().getResourceVersion(),
+                            "managedFields",
+                            entries))))
+        .orElse(agent);
+  }
+
+  /** Repeats a read and write that lost against another writer. */
+  static <T> T retry(String what, Supplier<T> attempt) {
+    return poll(() -> OptimisticUpdate.retry(() -> Optional.of(attempt.get())))
+        .orElseThrow(
+            () ->
+                new TenantError(
+                    ErrorCode.CONFLICT, what + " is being changed by others: try again"));
+  }
+
+  /** Empty if nothing comes within some seconds. */
+  static <T> Optional<T> poll(Supplier<Optional<T>> read) {
+    long end = System.nanoTime() + OPERATOR_WAIT.toNanos();
+    var found = read.get();
+    while (found.isEmpty() && System.nanoTime() - end < 0) {
+      try {
+        Thread.sleep(PAUSE);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        break;
+      }
+      found = read.get();
+    }
+    return found;
+  }
+
+  static <T> Optional<T> unlessForbidden(Supplier<T> request) {
+    try {
+      return Optional.of(request.get());
+    } catch (KubernetesClientException e) {
+      if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+        throw e;
+      }
+      return Optional.empty();
+    }
+  }
+}

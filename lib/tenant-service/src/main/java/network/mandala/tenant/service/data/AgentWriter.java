@@ -1,0 +1,158 @@
+package network.mandala.tenant.service.data;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import java.net.HttpURLConnection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
+import network.mandala.crds.agent.Agent;
+import network.mandala.crds.agent.AgentCondition;
+import network.mandala.crds.agent.AgentReason;
+import network.mandala.crds.condition.StatusConditions;
+import network.mandala.crds.reference.SecretKey;
+import network.mandala.kubernetes.FieldManager;
+import network.mandala.manifest.SecretVariable;
+import network.mandala.tenant.api.error.ErrorCode;
+import network.mandala.tenant.api.error.TenantError;
+
+/** Writes Agents and their secret variables, the same way for the CLI and the bridge. */
+public final class AgentWriter {
+  private static final String PUSH_SECRET = "mandala-registry-push";
+  private static final long VERDICT_SECONDS = 15;
+
+  private final KubernetesClient client;
+  private final FieldManager manager;
+  private final String namespace;
+
+  public AgentWriter(KubernetesClient client, FieldManager manager, String namespace) {
+    this.client = client;
+    this.manager = manager;
+    this.namespace = namespace;
+  }
+
+  /**
+   * Applies a new spec and removes any pin to an earlier release.
+   *
+   * @param before what the spec was made from; if that has changed, this fails with 409. Null for a
+   *     new agent.
+   * @param annotations given the generation that this push results in
+   */
+  public Agent push(
+      String name,
+      Agent before,
+      Map<String, Object> spec,
+      LongFunction<Map<String, String>> annotations) {
+    boolean pinned = before != null && before.getSpec().release() != null;
+    long expected = before == null ? 1 : before.getMetadata().getGeneration() + (pinned ? 2 : 1);
+    var read =
+        before == null
+            ? new ObjectMetaBuilder().withNamespace(namespace).withName(name).build()
+            : before.getMetadata();
+    var applied = manager.apply(client, Agent.class, read, annotations.apply(expected), spec);
+    if (before != null) {
+      applied =
+          new DataGuard(client, manager, namespace).dropRestored(before, spec).orElse(applied);
+    }
+    if (pinned) {
+      applied = pin(name, null);
+    }
+    long actual = applied.getMetadata().getGeneration();
+    if (actual != expected) {
+      // The spec did not change, or another writer came between: correct the annotations.
+      manager.merge(
+          agent(name), Map.of("metadata", Map.of("annotations", annotations.apply(actual))));
+    }
+    return applied;
+  }
+
+  /**
+   * Runs an earlier release until the next push; null runs the newest again.
+   *
+   * @throws TenantError if the release needs data that was removed; the spec is then as before
+   */
+  public Agent rollBack(String name, String release) {
+    var before = agent(name).require();
+    var pinned = pin(name, release);
+    var refusal =
+        release != null && isObserved(before) ? awaitRefusal(name) : Optional.<String>empty();
+    if (refusal.isPresent()) {
+      pin(name, before.getSpec().release());
+      throw new TenantError(
+          ErrorCode.CONFLICT, "the rollback is refused, and nothing has changed: " + refusal.get());
+    }
+    return pinned;
+  }
+
+  /** Only the operator knows what a release needs. A late refusal shows in the conditions. */
+  private Optional<String> awaitRefusal(String name) {
+    try {
+      return Optional.ofNullable(
+              agent(name)
+                  .waitUntilCondition(
+                      agent -> agent == null || isObserved(agent),
+                      VERDICT_SECONDS,
+                      TimeUnit.SECONDS))
+          .flatMap(
+              agent ->
+                  StatusConditions.find(
+                      agent.getStatus().conditions(), AgentCondition.BUILT.word()))
+          .filter(built -> AgentReason.INVALID_SPEC.word().equals(built.getReason()))
+          .map(Condition::getMessage);
+    } catch (KubernetesClientTimeoutException _) {
+      return Optional.empty();
+    }
+  }
+
+  private static boolean isObserved(Agent agent) {
+    return agent.getStatus() != null
+        && agent.getMetadata().getGeneration().equals(agent.getStatus().observedGeneration());
+  }
+
+  private Agent pin(String name, String release) {
+    return manager.merge(agent(name), Map.of("spec", Collections.singletonMap("release", release)));
+  }
+
+  /**
+   * Stores each variable in an immutable Secret, which the caller need not be allowed to read.
+   *
+   * @return the references for {@code spec.secretEnv}; empty if the project is not ready yet
+   */
+  public Optional<Map<String, SecretKey>> storeSecrets(
+      String project, List<SecretVariable> variables) {
+    var references = new TreeMap<String, SecretKey>();
+    if (variables.isEmpty()) {
+      return Optional.of(references);
+    }
+    var pushSecret = client.secrets().inNamespace(namespace).withName(PUSH_SECRET).get();
+    if (pushSecret == null) {
+      return Optional.empty();
+    }
+    // Random, stable, and visible only to users who may push.
+    var key = pushSecret.getMetadata().getUid();
+    for (var variable : variables) {
+      try {
+        client.resource(variable.secret(project, namespace, key)).create();
+      } catch (KubernetesClientException e) {
+        // The name is derived from the value, so an existing Secret already holds it.
+        if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+          throw e;
+        }
+      }
+      references.put(variable.name(), variable.reference(key));
+    }
+    return Optional.of(references);
+  }
+
+  private Resource<Agent> agent(String name) {
+    return client.resources(Agent.class).inNamespace(namespace).withName(name);
+  }
+}

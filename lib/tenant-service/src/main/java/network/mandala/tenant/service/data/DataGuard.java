@@ -1,0 +1,94 @@
+package network.mandala.tenant.service.data;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import network.mandala.crds.agent.Agent;
+import network.mandala.kubernetes.FieldManager;
+import network.mandala.kubernetes.agent.AgentClaim;
+import network.mandala.kubernetes.agent.DataPart;
+import network.mandala.tenant.api.error.ErrorCode;
+import network.mandala.tenant.api.error.TenantError;
+
+/** Keeps a push from dropping a volume or database by omission. */
+public record DataGuard(KubernetesClient client, FieldManager manager, String namespace) {
+
+  /** What the author of a push wants for data that its spec lacks. */
+  public enum Intent {
+    KEEP,
+    DELETE,
+    /** From a client that has no way to say it. */
+    UNSTATED
+  }
+
+  /**
+   * Call before the spec is applied.
+   *
+   * @return a note for the tenant, if the push drops something
+   * @throws TenantError if it would drop what is to be kept
+   */
+  public Optional<String> admit(String name, Map<String, Object> spec, Intent intent) {
+    var agent = client.resources(Agent.class).inNamespace(namespace).withName(name).get();
+    var dropped = agent == null ? List.<DataPart>of() : dropped(agent, spec);
+    if (dropped.isEmpty()) {
+      return Optional.empty();
+    }
+    var loss =
+        dropped.stream()
+            .map(part -> part.describe(agent.getSpec()))
+            .collect(Collectors.joining(" and "));
+    if (intent == Intent.KEEP) {
+      throw new TenantError(
+          ErrorCode.CONFLICT,
+          "this push is refused, because agent %s would lose %s. Declare what it needs in agent-manifest.json, or push with --delete-data"
+              .formatted(name, loss));
+    }
+    if (intent == Intent.DELETE) {
+      markDiscarded(agent, dropped);
+    }
+    return Optional.of(
+        "agent %s loses %s; 'mandala data list' shows until when that can be undone"
+            .formatted(name, loss));
+  }
+
+  /** Call after the spec is applied, which leaves the parts that a restore has added. */
+  Optional<Agent> dropRestored(Agent before, Map<String, Object> spec) {
+    Agent changed = null;
+    for (var part : DataPart.values()) {
+      if (part.isRestoredIn(before) && !part.isIn(spec)) {
+        changed = manager.merge(client.resource(before), Map.of("spec", part.spec(null)));
+      }
+    }
+    return Optional.ofNullable(changed);
+  }
+
+  /** The API server decides, because a part that another tool has set stays. */
+  private List<DataPart> dropped(Agent agent, Map<String, Object> spec) {
+    var omitted =
+        Stream.of(DataPart.values())
+            .filter(part -> part.in(agent.getSpec()).isPresent() && !part.isIn(spec))
+            .toList();
+    if (omitted.isEmpty()) {
+      return omitted;
+    }
+    var after = manager.dryRun(client, Agent.class, namespace, agent.getMetadata().getName(), spec);
+    return omitted.stream().filter(part -> !part.isIn(after) || part.isRestoredIn(agent)).toList();
+  }
+
+  private void markDiscarded(Agent agent, List<DataPart> parts) {
+    var uids =
+        AgentClaim.load(client, namespace).stream()
+            .filter(
+                claim ->
+                    claim.agent().equals(agent.getMetadata().getName())
+                        && parts.contains(claim.part()))
+            .map(claim -> claim.claim().getMetadata().getUid())
+            .collect(Collectors.joining(","));
+    manager.merge(
+        client.resource(agent),
+        Map.of("metadata", Map.of("annotations", Map.of(AgentClaim.DISCARDED, uids))));
+  }
+}

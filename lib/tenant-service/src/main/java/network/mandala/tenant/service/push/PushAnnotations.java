@@ -1,0 +1,70 @@
+package network.mandala.tenant.service.push;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import network.mandala.crds.agent.Agent;
+import network.mandala.crds.agent.AgentAnnotations;
+
+/** What a push notes about itself on the Agent. */
+public final class PushAnnotations {
+  /** The names of the variables that came from a manifest: the next one may drop them. */
+  private static final String VARIABLES = "mandala.network/manifest-variables";
+
+  /** Fields that were planned from the files of the source: the next push plans them again. */
+  private static final String PLANNED = "mandala.network/planned";
+
+  private PushAnnotations() {}
+
+  /**
+   * @param generation of the Agent after the push: what comes later is not by {@code who}
+   */
+  public static Map<String, String> of(
+      String who, long generation, Set<String> variablesOfManifest, Set<String> planned) {
+    var annotations =
+        new TreeMap<>(
+            Map.of(
+                AgentAnnotations.PUSHED_BY,
+                who,
+                AgentAnnotations.PUSHED_GENERATION,
+                String.valueOf(generation)));
+    if (!variablesOfManifest.isEmpty()) {
+      annotations.put(VARIABLES, String.join(",", new TreeSet<>(variablesOfManifest)));
+    }
+    if (!planned.isEmpty()) {
+      annotations.put(PLANNED, String.join(",", new TreeSet<>(planned)));
+    }
+    return annotations;
+  }
+
+  public static Set<String> variablesOfManifest(Agent agent) {
+    return names(agent, VARIABLES);
+  }
+
+  /** Records that these variables now take precedence over the manifest. */
+  public static void setByHand(ObjectNode annotations, Set<String> variables) {
+    if (annotations.has(VARIABLES)) {
+      annotations.put(
+          VARIABLES,
+          Arrays.stream(annotations.get(VARIABLES).asText().split(","))
+              .filter(name -> !variables.contains(name))
+              .collect(Collectors.joining(",")));
+    }
+  }
+
+  public static Set<String> planned(Agent agent) {
+    return names(agent, PLANNED);
+  }
+
+  private static Set<String> names(Agent agent, String annotation) {
+    var annotations = agent.getMetadata().getAnnotations();
+    return Arrays.stream(
+            (annotations == null ? "" : annotations.getOrDefault(annotation, "")).split(","))
+        .filter(name -> !name.isEmpty())
+        .collect(Collectors.toSet());
+  }
+}

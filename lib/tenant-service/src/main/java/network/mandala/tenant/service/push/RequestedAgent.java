@@ -1,0 +1,189 @@
+package network.mandala.tenant.service.push;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import network.mandala.crds.reference.SecretKey;
+import network.mandala.manifest.SecretVariable;
+import network.mandala.manifest.Service;
+import network.mandala.tenant.api.request.PlanFacts;
+import network.mandala.tenant.api.request.ProgramChoice;
+import network.mandala.tenant.api.request.PushFlags;
+import network.mandala.tenant.api.request.RunChoice;
+import network.mandala.tenant.api.request.SpecSection;
+
+/**
+ * What a push asks for.
+ *
+ * @param manifest null: the source has none, or it does not speak of this agent
+ * @param links variables with the URLs of other agents
+ */
+public record RequestedAgent(
+    String project, String name, Service manifest, PushFlags flags, Map<String, String> links) {
+  public RequestedAgent {
+    links = Map.copyOf(links);
+  }
+
+  public static RequestedAgent of(String project, String name, PushFlags flags) {
+    return new RequestedAgent(project, name, null, flags, Map.of());
+  }
+
+  public boolean needsSource() {
+    return manifest == null || manifest.needsSource();
+  }
+
+  public boolean isBuilt() {
+    return manifest == null || manifest.isBuilt();
+  }
+
+  /** What is said about the program: now, in the manifest, else by earlier pushes. */
+  public ProgramChoice program(ManagedFields earlier) {
+    return flags.program().or(manifest == null ? earlier.program() : ProgramChoice.of(manifest));
+  }
+
+  /**
+   * The fields of the Agent that the command line writes.
+   *
+   * <p>A manifest says everything again each time: what is no longer in it goes. Without one, what
+   * an earlier push said and this one does not mention is said again: with server-side apply it
+   * would be taken away otherwise. Variables that were given by hand stay in both cases, and win
+   * over those of the manifest, until they are unset by hand.
+   *
+   * @param artifact null when there is no source to build from
+   * @param plan of the source; null when an image is run as it is
+   */
+  public Map<String, Object> spec(String artifact, ManagedFields earlier, PlanFacts plan) {
+    var spec =
+        manifest == null
+            ? new LinkedHashMap<String, Object>(Map.of("source", Map.of("artifact", artifact)))
+            : manifest.fields(artifact);
+    if (plan != null) {
+      putProgram(spec, program(earlier), plan);
+    }
+    putModels(spec, earlier);
+    run(earlier).putInSpec(spec);
+    var variables = environment(earlier);
+    if (!variables.isEmpty()) {
+      spec.put("env", variables);
+    }
+    return spec;
+  }
+
+  public RunChoice run(ManagedFields earlier) {
+    return manifest == null ? flags.run().or(earlier.run()) : flags.run();
+  }
+
+  private void putModels(Map<String, Object> spec, ManagedFields earlier) {
+    var models = flags.models() == null && manifest == null ? earlier.models() : flags.models();
+    if (models != null && models.wanted()) {
+      spec.put("models", models.fields());
+    } else if (models != null) {
+      spec.remove("models");
+    }
+  }
+
+  private static void putProgram(Map<String, Object> spec, ProgramChoice program, PlanFacts plan) {
+    spec.put("runtime", plan.language().word());
+    var build = SpecSection.copyOf(spec, "build");
+    put(build, "directory", program.directory());
+    put(build, "entry", program.entry());
+    put(build, "command", program.buildCommand());
+    put(build, "builder", program.builder());
+    if (!"".equals(program.runtimeVersion())) {
+      put(build, "runtimeVersion", plan.version());
+    }
+    if (!build.isEmpty()) {
+      spec.put("build", build);
+    }
+    if (!spec.containsKey("healthCheck")) {
+      Optional.ofNullable(plan.healthCheck())
+          .ifPresent(path -> spec.put("healthCheck", Map.of("path", path)));
+    }
+    if (program.command() != null) {
+      spec.put("command", StartCommand.of(program.command(), plan.language()));
+    }
+    if (program.ports() != null) {
+      spec.put("ports", program.ports());
+    } else if (!spec.containsKey("ports")) {
+      Optional.ofNullable(plan.ports()).ifPresent(ports -> spec.put("ports", ports));
+    }
+  }
+
+  /** Fields that the next push plans again. */
+  public Set<String> planned(ManagedFields earlier) {
+    var planned = new TreeSet<String>();
+    if (program(earlier).runtimeVersion() == null) {
+      planned.add("runtimeVersion");
+    }
+    if (program(earlier).ports() == null) {
+      planned.add("ports");
+    }
+    return planned;
+  }
+
+  private static void put(Map<Object, Object> fields, String name, String value) {
+    if (value != null) {
+      fields.put(name, value);
+    }
+  }
+
+  /** The variables that the next push may take away without being told to. */
+  public Set<String> variablesOfManifest(ManagedFields earlier) {
+    if (manifest == null) {
+      return Set.of();
+    }
+    var names = new TreeSet<>(manifest.environment().keySet());
+    names.addAll(manifest.secretEnv().keySet());
+    names.addAll(links.keySet());
+    names.removeAll(flags.environment().keySet());
+    names.removeAll(flags.secrets().keySet());
+    names.removeAll(said(earlier).environment().keySet());
+    names.removeAll(said(earlier).secretEnv().keySet());
+    return names;
+  }
+
+  private Map<String, String> environment(ManagedFields earlier) {
+    var variables = new TreeMap<String, String>();
+    if (manifest != null) {
+      variables.putAll(manifest.environment());
+    }
+    variables.putAll(said(earlier).environment());
+    variables.putAll(links);
+    variables.putAll(flags.environment());
+    flags.unset().forEach(variables::remove);
+    variables.keySet().removeAll(secrets().names(said(earlier)));
+    return variables;
+  }
+
+  /** What counts of an earlier push: a manifest says its part again. */
+  private ManagedFields said(ManagedFields earlier) {
+    return manifest == null ? earlier : earlier.byHand();
+  }
+
+  private RequestedSecrets secrets() {
+    return new RequestedSecrets(name, manifest, flags);
+  }
+
+  /** What is to be kept in Secrets. */
+  public List<SecretVariable> givenSecrets() {
+    return secrets().given();
+  }
+
+  /**
+   * {@code spec.secretEnv}.
+   *
+   * @param written where {@link #givenSecrets} are
+   */
+  public Map<String, SecretKey> secretEnv(ManagedFields earlier, Map<String, SecretKey> written) {
+    return secrets().all(said(earlier), written);
+  }
+
+  /** Refuses what cannot work for want of a secret. */
+  public void requireSecrets(ManagedFields earlier) {
+    secrets().requireValues(said(earlier), environment(earlier).keySet());
+  }
+}

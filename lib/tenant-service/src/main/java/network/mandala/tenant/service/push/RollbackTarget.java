@@ -1,0 +1,53 @@
+package network.mandala.tenant.service.push;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import network.mandala.crds.agent.Agent;
+import network.mandala.crds.agent.Release;
+import network.mandala.crds.agent.ReleaseState;
+import network.mandala.crds.project.Namespaces;
+import network.mandala.tenant.api.error.ErrorCode;
+import network.mandala.tenant.api.error.TenantError;
+
+/** Which release a rollback means. Pure. */
+public final class RollbackTarget {
+  /** The word for "no longer held at an earlier one". */
+  public static final String NEWEST = "newest";
+
+  private RollbackTarget() {}
+
+  /**
+   * @param to null: the last one that served before the one that serves
+   */
+  public static String of(Agent agent, String to) {
+    List<Release> releases = agent.getStatus() == null ? List.of() : agent.getStatus().releases();
+    if (to != null) {
+      if (!to.equals(NEWEST) && releases.stream().noneMatch(release -> release.id().equals(to))) {
+        throw new TenantError(
+            ErrorCode.CONFLICT,
+            "there is no release %s of agent %s; there are: %s"
+                .formatted(to, agent.getMetadata().getName(), ids(releases)));
+      }
+      return to;
+    }
+    boolean older = false;
+    for (Release release : releases) {
+      if (older && release.state() == ReleaseState.SUPERSEDED) {
+        return release.id();
+      }
+      older |= release.id().equals(agent.getStatus().release());
+    }
+    throw new TenantError(
+        ErrorCode.CONFLICT,
+        "there is no release before the one that serves: see 'mandala agent releases %s --project %s', and name one with --to"
+            .formatted(
+                agent.getMetadata().getName(),
+                Namespaces.projectOf(agent.getMetadata().getNamespace()).orElse("")));
+  }
+
+  private static String ids(List<Release> releases) {
+    return releases.isEmpty()
+        ? "none"
+        : releases.stream().map(Release::id).collect(Collectors.joining(", "));
+  }
+}

@@ -1,0 +1,362 @@
+package network.mandala.tests.e2e;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static network.mandala.tests.e2e.CommandLine.mandala;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
+import network.mandala.cli.agent.AgentPush;
+import network.mandala.cli.agent.AgentWaiter;
+import network.mandala.cli.agent.ArtifactUpload;
+import network.mandala.cli.connection.Target;
+import network.mandala.cli.console.Console;
+import network.mandala.cli.console.OutputFormat;
+import network.mandala.cli.exec.HeldPod;
+import network.mandala.cli.exec.PodShell;
+import network.mandala.cli.runner.RunnerWaiter;
+import network.mandala.crds.agent.DatabaseRequestState;
+import network.mandala.crds.agent.DatabaseState;
+import network.mandala.crds.agent.DatabaseStatus;
+import network.mandala.crds.job.JobPhase;
+import network.mandala.crds.project.Admin;
+import network.mandala.crds.project.Contacts;
+import network.mandala.crds.project.Project;
+import network.mandala.crds.project.Role;
+import network.mandala.crds.project.TrustedSigner;
+import network.mandala.crds.runner.Backend;
+import network.mandala.http.Json;
+import network.mandala.identity.Sha256;
+import network.mandala.identity.bsv.WalletKey;
+import network.mandala.identity.fedai.Ed25519PrivateKey;
+import network.mandala.kubernetes.FieldManager;
+import network.mandala.ledger.price.PriceListJson;
+import network.mandala.tenant.api.Catalog;
+import network.mandala.tenant.api.Endpoint;
+import network.mandala.tenant.api.ProjectApi;
+import network.mandala.tenant.api.request.Blob;
+import network.mandala.tenant.api.request.Engine;
+import network.mandala.tenant.api.request.LogFilter;
+import network.mandala.tenant.api.request.PushFlags;
+import network.mandala.tenant.api.request.RequestedJob;
+import network.mandala.tenant.api.request.RequestedRunner;
+import network.mandala.tenant.api.request.RequestedSpore;
+import network.mandala.tenant.api.request.TenantRole;
+import network.mandala.tenant.api.view.Domain;
+import network.mandala.tenant.api.view.EntryView;
+import network.mandala.tenant.api.view.KeyView;
+import network.mandala.tenant.api.view.LogPage;
+import network.mandala.tenant.api.view.PodView;
+import network.mandala.tenant.api.view.RemovedVolume;
+import network.mandala.tenant.api.view.TokenView;
+import network.mandala.tenant.api.view.Variable;
+import network.mandala.tenant.client.BridgeClient;
+import network.mandala.tenant.client.BridgeUrl;
+import network.mandala.tenant.client.TokenConnection;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceAccessMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
+
+/** Every operation of the catalog gives a key holder and a tenant with the role the same. */
+@ResourceLock(value = TestCluster.BRIDGE, mode = ResourceAccessMode.READ)
+class TenantContractIT {
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
+  private static final Console CONSOLE =
+      new Console(
+          new PrintWriter(System.out),
+          new PrintWriter(System.out),
+          OutputFormat.TEXT,
+          Clock.systemUTC());
+
+  @TempDir private Path folder;
+
+  @Test
+  void everyOperationIsTheSameBothWaysAndRefusedToOthers() throws Exception {
+    Sources.till(
+        folder.resolve("till"),
+        "'storage': {'enabled': true, 'size': '1Gi'}, 'databases': {'redis': true}");
+    Sources.till(folder.resolve("side"), "");
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      var key = threads.submit(() -> answers(Tenant.Way.KEY));
+      var role = threads.submit(() -> answers(Tenant.Way.ROLE));
+
+      org.junit.jupiter.api.Assertions.assertAll(key::get, role::get);
+      assertThat(key.get())
+          .containsOnlyKeys(Catalog.endpoints().stream().map(Endpoint::name).toList())
+          .containsAllEntriesOf(role.get());
+    }
+  }
+
+  @Test
+  void theBridgeCannotChangeAQuota() throws IOException {
+    var config =
+        new ConfigBuilder(TestCluster.client().getConfiguration())
+            .withImpersonateUsername("system:serviceaccount:mandala-system:mandala-bridge")
+            .build();
+    try (var tenant = Tenant.create(Tenant.Way.KEY);
+        var bridge = new KubernetesClientBuilder().withConfig(config).build()) {
+      assertThatThrownBy(
+              () ->
+                  FieldManager.BRIDGE.merge(
+                      bridge.resources(Project.class).withName(tenant.project()),
+                      Map.of("spec", Map.of("quota", Map.of("cpu", "64")))))
+          .hasMessageContaining("only the provider");
+    }
+  }
+
+  private Map<String, String> answers(Tenant.Way way) throws IOException {
+    try (var tenant = Tenant.create(way);
+        var other = Tenant.create(way);
+        var own = tenant.open();
+        var viewer = tenant.viewer().open();
+        var stranger = other.open();
+        var unused =
+            new BridgeClient(BridgeUrl.parse(Tenant.BRIDGE), new TokenConnection(null, null))) {
+      if (way == Tenant.Way.ROLE) {
+        mandala("project", "admin", "add", tenant.project(), key("11"), "--role=owner").ok();
+        mandala("project", "admin", "add", tenant.project(), key("22"), "--role=viewer").ok();
+      }
+      var recorder =
+          new ContractRecorder(
+              way, own.api(), viewer.api(), stranger.api(), new ConcurrentHashMap<>());
+      var target = new Target.Remote(unused, recorder.api());
+      var project = target.project(tenant.project());
+      settings(project);
+      credentials(project);
+      spores(project);
+      jobs(project);
+      for (var name : List.of("till", "side")) {
+        new AgentPush(target, CONSOLE)
+            .push(project.name(), name, folder.resolve(name), PushFlags.NONE, TIMEOUT);
+      }
+      agent(project);
+      database(project);
+      removal(project);
+      billing(project);
+      return recorder.answers();
+    }
+  }
+
+  private static void settings(ProjectApi project) {
+    var settings = project.projects();
+    settings.putMember(new Admin(key("33"), Role.VIEWER));
+    TestCluster.await().until(() -> settings.members().size() == 3);
+    settings.removeMember(key("33"));
+    TestCluster.await().until(() -> settings.members().size() == 2);
+    var contacts = new Contacts(List.of("billing@example.test"), null);
+    settings.setContacts(contacts);
+    assertThat(settings.contacts()).isEqualTo(contacts);
+    for (var letter : List.of("Q", "g")) {
+      settings.trust(
+          new TrustedSigner(
+              "release",
+              Base64.getEncoder()
+                  .encodeToString(
+                      HexFormat.of()
+                          .parseHex(
+                              Ed25519PrivateKey.parse(
+                                      HexFormat.of().formatHex(letter.getBytes(UTF_8)).repeat(32))
+                                  .publicKey()
+                                  .hex())),
+              List.of(letter),
+              null,
+              null,
+              null));
+    }
+    TestCluster.await()
+        .untilAsserted(
+            () ->
+                assertThat(settings.get().getSpec().trustedSigners())
+                    .flatMap(TrustedSigner::apps)
+                    .containsExactly("g"));
+  }
+
+  private static void credentials(ProjectApi project) {
+    var credentials = project.credentials();
+    credentials.revokeKey(credentials.createKey("app", 500, 10, null).id());
+    assertThat(credentials.keys()).extracting(KeyView::state).containsExactly("revoked");
+    credentials.revokeToken(credentials.createToken("ci", TenantRole.DEPLOYER, 60).id());
+    assertThat(credentials.tokens()).extracting(TokenView::state).containsExactly("revoked");
+  }
+
+  private static void spores(ProjectApi project) {
+    var spores = project.spores();
+    var name = "s" + project.name();
+    spores.run(name, new RequestedSpore("a".repeat(64), 1, null, 0, 100, 64, "2s", false));
+    assertThat(spores.promote(name, "b".repeat(64), false).getSpec().bundle().digest())
+        .startsWith("b");
+    spores.stop(name);
+    assertThat(spores.get(name).getSpec().suspend()).isTrue();
+    // No bundle has served. SporeRolloutIT rolls back one that has.
+    assertThatThrownBy(() -> spores.rollback(name, null)).hasMessageContaining("has served before");
+    spores.delete(name);
+    TestCluster.await().until(() -> spores.list().isEmpty());
+  }
+
+  private static void jobs(ProjectApi project) {
+    var model = new byte[3 << 20];
+    var blob =
+        new Blob(
+            Blob.Kind.MODEL, "zeros", HexFormat.of().formatHex(Sha256.of(model)), model.length);
+    assertThat(
+            new ArtifactUpload(project, CONSOLE)
+                .store(blob, () -> new ByteArrayInputStream(model), Map.of()))
+        .contains("/models/zeros@");
+    var jobs = project.jobs();
+    var request = new RequestedJob("echo", null, "hello", true, 8, null, null, null);
+    jobs.submit("dropped", request);
+    jobs.cancel("dropped");
+    var runners = project.runners();
+    new RunnerWaiter(runners, CONSOLE)
+        .awaitReady(
+            runners.apply(
+                "echo",
+                new RequestedRunner(
+                    Backend.MOCK,
+                    "echo",
+                    null,
+                    null,
+                    "100m",
+                    "256Mi",
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null)),
+            TIMEOUT);
+    jobs.submit("kept", request);
+    TestCluster.await()
+        .ignoreException(NullPointerException.class)
+        .until(() -> jobs.get("kept").getStatus().phase() == JobPhase.COMPLETED);
+    assertThat(jobs.output("kept").text()).isNotBlank();
+    assertThat(jobs.receipt("kept")).contains("signature");
+    assertThat(jobs.list())
+        .extracting(job -> job.getStatus().phase())
+        .containsExactly(JobPhase.CANCELLED, JobPhase.COMPLETED);
+    assertThat(runners.list()).hasSize(1);
+    runners.delete("echo");
+  }
+
+  private static void agent(ProjectApi project) {
+    var agents = project.agents();
+    var waiter = new AgentWaiter(project, CONSOLE);
+    assertThat(project.logs().read("side", null).lines())
+        .extracting(LogPage.Line::line)
+        .contains("opened side")
+        .doesNotContain("opened till");
+    assertThat(
+            project.logs().read("side", new LogFilter(false, null, null, "OPENED", null)).lines())
+        .hasSize(1);
+    assertThat(project.logs().build("side")).isNotBlank();
+    assertThat(agents.pods("side")).filteredOn(PodView::ready).hasSize(1);
+    assertThat(
+            project
+                .pushes()
+                .validate("new", Json.PLAIN.valueToTree(Map.of("source", Map.of("image", "a")))))
+        .isEmpty();
+    var url =
+        waiter
+            .await(
+                project
+                    .variables()
+                    .set("side", Map.of("TILL_A", "1", "TILL_B", "2"), Map.of("TILL_C", "3")),
+                TIMEOUT)
+            .getStatus()
+            .url();
+    waiter.await(project.variables().unset("side", Set.of("TILL_B")), TIMEOUT);
+    Web.awaitWords(url, "[TILL_A=1,TILL_C=3]");
+    assertThat(project.variables().list("side"))
+        .extracting(Variable::value)
+        .containsExactly(null, null);
+    assertThat(project.variables().values("side"))
+        .extracting(Variable::value)
+        .containsExactly("1", null);
+    waiter.await(agents.rollback("side", null), TIMEOUT);
+    Web.awaitWords(url, "TILL_B=2");
+    waiter.await(agents.restart("side"), TIMEOUT);
+    assertThat(waiter.await(agents.suspend("side"), TIMEOUT).getStatus().replicas()).isZero();
+    agents.resume("side");
+    assertThat(
+            waiter.await(agents.scale("side", 2, null, null), TIMEOUT).getStatus().readyReplicas())
+        .isEqualTo(2);
+    var host = project.name() + ".example.test";
+    project.domains().add(host, "till", false);
+    assertThat(project.domains().list()).extracting(Domain::agent).containsExactly("till");
+    project.domains().remove(host);
+    assertThat(project.domains().list()).isEmpty();
+    TestCluster.await()
+        .pollInterval(Duration.ofSeconds(5))
+        .untilAsserted(() -> assertThat(agents.metrics("till")).hasNoNullFieldsOrProperties());
+  }
+
+  private static void database(ProjectApi project) throws IOException {
+    var databases = project.databases();
+    var soon = TestCluster.await().ignoreException(NullPointerException.class);
+    Supplier<DatabaseStatus> redis = () -> databases.list("till").getFirst();
+    databases.backup("till", Engine.REDIS);
+    soon.until(() -> redis.get().backup().state() == DatabaseRequestState.DONE);
+    databases.restore("till", Engine.REDIS, redis.get().backup().message());
+    soon.until(() -> redis.get().restore().state() == DatabaseRequestState.DONE);
+    try (var pod = new HeldPod(project, "till", Engine.REDIS)) {
+      var out = new ByteArrayOutputStream();
+      pod.await(CONSOLE, TIMEOUT)
+          .pipe(List.of("printenv", "DATABASE_HOST"), PodShell.Input.NONE, out);
+      assertThat(out).hasToString("till-redis\n");
+    }
+    var id = databases.rotate("till", Engine.REDIS);
+    soon.until(
+        redis::get,
+        status -> id.equals(status.rotation()) && status.state() == DatabaseState.READY);
+  }
+
+  private static void removal(ProjectApi project) {
+    var volumes = project.volumes();
+    project.agents().delete("till");
+    TestCluster.await()
+        .until(() -> project.agents().list().size() == 1 && volumes.list().size() == 3);
+    volumes.restore("till", Set.of("till-data"));
+    volumes.purge("till", Set.of());
+    TestCluster.await()
+        .untilAsserted(
+            () ->
+                assertThat(volumes.list())
+                    .extracting(RemovedVolume::name)
+                    .containsExactly("till-data"));
+  }
+
+  private static void billing(ProjectApi project) {
+    var billing = project.billing();
+    mandala("ledger", "credit", project.name(), "77", "--reason", "contract").ok();
+    assertThat(billing.balance().balanceSatoshis()).isPositive();
+    assertThat(billing.entries(null, null, Set.of("top-up"), null, null))
+        .extracting(EntryView::satoshis)
+        .containsExactly(77L);
+    assertThat(billing.priceHistory()).isNotEmpty();
+    assertThat(PriceListJson.read(billing.prices()).prices()).isNotEmpty();
+    TestCluster.await()
+        .pollInterval(Duration.ofSeconds(3))
+        .until(() -> !billing.receipts(0).receipts().isEmpty());
+  }
+
+  private static String key(String digits) {
+    return WalletKey.parse(digits.repeat(32)).publicKey().hex();
+  }
+}

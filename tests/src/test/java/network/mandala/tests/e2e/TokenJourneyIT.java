@@ -1,0 +1,129 @@
+package network.mandala.tests.e2e;
+
+import static network.mandala.tests.e2e.CommandLine.mandala;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.modelcontextprotocol.client.McpClient;
+import io.modelcontextprotocol.client.McpSyncClient;
+import io.modelcontextprotocol.client.transport.ServerParameters;
+import io.modelcontextprotocol.client.transport.StdioClientTransport;
+import io.modelcontextprotocol.json.jackson2.JacksonMcpJsonMapper;
+import io.modelcontextprotocol.spec.McpSchema;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import network.mandala.http.Json;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceAccessMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** CI and a coding assistant, with nothing but a token. */
+@ResourceLock(value = TestCluster.BRIDGE, mode = ResourceAccessMode.READ)
+class TokenJourneyIT {
+  private static final String REMOTE = "--remote=" + Tenant.BRIDGE;
+
+  @TempDir private Path folder;
+  @TempDir private Path home;
+
+  @ParameterizedTest
+  @EnumSource
+  void aTokenDeploysUntilItIsRevoked(Tenant.Way way) throws IOException {
+    try (var tenant = Tenant.create(way)) {
+      var token =
+          Json.PLAIN.readTree(
+              tenant.run("token create --role deployer --expires 30d -o json").ok());
+      var only = environment(token.path("token").asText());
+
+      var url =
+          mandala(only, "agent", "push", Sources.till(folder, "").toString(), "-n", "till", REMOTE)
+              .ok();
+      mandala(only, "agent", "env", "set", "till", "TILL_BY=ci", REMOTE).ok();
+      Web.awaitWords(url, "TILL_BY=ci");
+      assertThat(mandala(only, "agent", "logs", "till", REMOTE).ok()).contains("opened till");
+      assertThat(mandala(only, "agent", "exec", "till", REMOTE, "--", "echo", "in").ok())
+          .isEqualTo("in");
+
+      tenant.run("token revoke", token.path("id")).ok();
+      assertThat(mandala(only, "agent", "logs", "till", REMOTE).failed())
+          .contains("401", "revoked");
+    }
+  }
+
+  @Test
+  void anAssistantDeploysReadsWhyItFailedAndSeesTheCost() throws IOException {
+    try (var tenant = Tenant.create(Tenant.Way.KEY)) {
+      var token = tenant.run("token create --role admin").ok();
+      Map<String, Object> deploy =
+          Map.of(
+              "folder",
+              folder.toString(),
+              "name",
+              "till",
+              "options",
+              Map.of("secrets", Map.of("A", "hunter2"), "environment", Map.of("B", "hunter3")));
+      Map<String, Object> till = Map.of("agent", "till");
+      try (var client = connect(token, "mcp", REMOTE)) {
+        assertThat(client.listTools().tools())
+            .extracting(McpSchema.Tool::name)
+            .contains("deploy")
+            .doesNotContain("agent_delete", "token_create", "key_create", "variable_values");
+        Sources.write(
+            folder.resolve("index.js"),
+            "require('http').createServer().listen(process.env.PORT); throw new Error('no change');");
+        assertThat(call(client, "deploy", deploy, true)).contains("no change");
+        assertThat(call(client, "log_read", till, false)).contains("no change");
+        Sources.till(folder, "");
+        assertThat(call(client, "deploy", deploy, false))
+            .contains("http://till.", "satoshisPerHourMin");
+        assertThat(call(client, "variable_list", till, false)).contains("\"A\"");
+        assertThat(call(client, "billing_balance", Map.of(), false)).contains("balanceSatoshis");
+      }
+      try (var client = connect(token, "mcp", REMOTE, "--allow-destroy")) {
+        call(client, "agent_delete", till, false);
+      }
+      TestCluster.await().until(() -> tenant.run("agent list").ok().contains("no agents"));
+    }
+  }
+
+  private McpSyncClient connect(String token, String... arguments) {
+    var server =
+        ServerParameters.builder(CommandLine.CHECKOUT.resolve("mandala").toString())
+            .args(arguments)
+            .env(environment(token))
+            .build();
+    var client =
+        McpClient.sync(
+                new StdioClientTransport(server, new JacksonMcpJsonMapper(new ObjectMapper())))
+            .initializationTimeout(Duration.ofMinutes(2))
+            .requestTimeout(Duration.ofMinutes(5))
+            .build();
+    client.initialize();
+    return client;
+  }
+
+  private static String call(
+      McpSyncClient client, String tool, Map<String, Object> arguments, boolean fails) {
+    var result = client.callTool(new McpSchema.CallToolRequest(tool, arguments, null));
+    var text = result.content().toString();
+    assertThat(result.isError()).as(text).isEqualTo(fails);
+    assertThat(text).doesNotContain("hunter");
+    return text;
+  }
+
+  private Map<String, String> environment(String token) {
+    return Map.of(
+        "MANDALA_TOKEN",
+        token,
+        "XDG_CONFIG_HOME",
+        home.toString(),
+        "KUBECONFIG",
+        "/nowhere",
+        "MANDALA_STATE",
+        "/nowhere");
+  }
+}
