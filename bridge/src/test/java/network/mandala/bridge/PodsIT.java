@@ -12,6 +12,7 @@ import network.mandala.bridge.testing.RunningBridge;
 import network.mandala.bridge.testing.RunningBridge.Person;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.ledger.testing.MySqlServer;
 import org.junit.jupiter.api.AfterAll;
@@ -67,22 +68,24 @@ class PodsIT {
 
   @Test
   void restartsWithoutANewRelease() {
-    var id = projectWithNamespace("restarts");
-    agent("restarts", "agent", false);
-    agent("restarts", "asleep", true);
+    var id = owner.createProject();
+    var namespace = Namespaces.ofProject(id);
+    node.give(id, namespace);
+    agent(namespace, "agent", false);
+    agent(namespace, "asleep", true);
     var before = Instant.now();
 
     assertThat(owner.call("/project/" + id + "/admin/restart", "{}", 200).toString())
         .isEqualTo("{\"message\":\"Agent restart initiated\"}");
 
-    var restarted = get("restarts", "agent");
+    var restarted = get(namespace, "agent");
     assertThat(Instant.parse(restarted.getSpec().restartedAt())).isAfterOrEqualTo(before);
     assertThat(restarted.getMetadata().getManagedFields())
         .anyMatch(
             field ->
                 field.getManager().equals("mandala-bridge")
                     && field.getFieldsV1().toString().contains("restartedAt"));
-    assertThat(get("restarts", "asleep").getSpec().restartedAt()).isNull();
+    assertThat(get(namespace, "asleep").getSpec().restartedAt()).isNull();
     assertThat(owner.call("/project/" + id + "/logs/project", "{}", 200).path("logs").textValue())
         .endsWith("] Agent restart initiated");
   }

@@ -11,8 +11,8 @@ import network.mandala.cli.connection.LedgerFailure;
 import network.mandala.cli.connection.Target;
 import network.mandala.cli.console.Console;
 import network.mandala.cli.console.Failure;
+import network.mandala.cli.follow.Polling;
 import network.mandala.cli.follow.Progress;
-import network.mandala.cli.follow.ResourceWaiter;
 import network.mandala.cli.model.Models;
 import network.mandala.cli.process.Checkout;
 import network.mandala.cli.project.ProjectWaiter;
@@ -85,9 +85,9 @@ final class Demo {
   }
 
   private void awaitFunded(KubernetesClient client) {
-    new ResourceWaiter(console)
+    new Polling(console)
         .follow(
-            client.resources(Project.class).withName(PROJECT),
+            client.resources(Project.class).withName(PROJECT)::get,
             project ->
                 project != null
                         && project.getStatus().balance() != null

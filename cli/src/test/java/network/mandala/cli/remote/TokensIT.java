@@ -148,7 +148,7 @@ class TokensIT {
     assertThatThrownBy(() -> other.revokeKey(key.id())).hasMessageContaining("there is no key");
     assertThat(as(token.token()).credentials().keys())
         .extracting(KeyView::state)
-        .containsExactly("active");
+        .containsExactly("usable");
   }
 
   @Test

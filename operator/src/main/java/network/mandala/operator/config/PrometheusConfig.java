@@ -39,7 +39,7 @@ public record PrometheusConfig(
             "label matchers for the edge proxy's scrapes"),
         in.text(
             "prometheus.requests",
-            "traefik_service_requests_total{namespace=\"kube-system\",service=~\"NAMESPACE-AGENT(-activator)?-http@kubernetes\"}",
+            "traefik_service_requests_total{namespace=\"kube-system\",service=~\"NAMESPACE-AGENT(-door)?-http@kubernetes\"}",
             "counter of an agent's requests; NAMESPACE and AGENT are replaced"));
   }
 }

@@ -115,7 +115,7 @@ class RemoteCliIT {
     var url = json(pushed).at("/status/url").textValue();
     assertThat(url).contains("://agent." + id + ".");
     Web.awaitWords(url, "Hello from hello-node!");
-    assertThat(pushed.err()).contains("the source is uploaded");
+    assertThat(pushed.err()).contains("packed");
   }
 
   @Test

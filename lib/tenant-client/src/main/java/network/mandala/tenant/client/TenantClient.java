@@ -44,10 +44,16 @@ public final class TenantClient implements TenantApi {
   public Object call(String project, Endpoint endpoint, Object[] arguments) {
     var path = endpoint.path(id(project));
     var request = endpoint.writeRequest(arguments);
-    return endpoint.readResult(
-        endpoint.operation().effect() == Effect.READS
-            ? bridge.post(path, request)
-            : bridge.postOnce(path, request));
+    try {
+      return endpoint.readResult(
+          endpoint.operation().effect() == Effect.READS
+              ? bridge.post(path, request)
+              : bridge.postOnce(path, request));
+    } catch (TenantError e) {
+      // The bridge knows a project by its ID, and the caller by its name.
+      throw new TenantError(
+          e.code(), e.getMessage().replace("project " + id(project), "project " + project), e);
+    }
   }
 
   @Override

@@ -6,6 +6,7 @@ import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import network.mandala.ledger.apikey.ApiKeys;
 import network.mandala.ledger.apikey.KeyLimits;
@@ -100,7 +101,7 @@ record CredentialService(Scope scope) implements Credentials {
 
   private static void requireRoom(Stream<String> states, String what) {
     TenantError.require(
-        states.filter("active"::equals).count() < MAX_ACTIVE,
+        states.filter(Set.of("active", "usable")::contains).count() < MAX_ACTIVE,
         "a project has at most %d active %s: revoke one".formatted(MAX_ACTIVE, what));
   }
 
