@@ -11,13 +11,21 @@ spec:
     resourceRules:
       - apiGroups: [mandala.network]
         apiVersions: ["*"]
-        operations: [UPDATE]
+        operations: [CREATE, UPDATE]
         resources: [projects]
   matchConditions:
     - name: by-the-bridge
       expression: request.userInfo.username == 'system:serviceaccount:{{ .Release.Namespace }}:mandala-bridge'
   validations:
     - expression: >-
+        oldObject != null ||
+        [string(object.spec.quota.cpu), string(object.spec.quota.memory), string(object.spec.quota.storage), string(object.spec.quota.gpu),
+        string(object.spec.quota.pods)] == ['4', '8Gi', '20Gi', '0', '20'] &&
+        object.spec.isolation.podSecurity == 'restricted' && !has(object.spec.isolation.runtimeClassName)
+      reason: Forbidden
+      message: only the provider creates a project without the default quota and isolation
+    - expression: >-
+        oldObject == null ||
         object.spec.quota == oldObject.spec.quota && object.spec.isolation == oldObject.spec.isolation &&
         object.spec.funding.?suspendBelowSatoshis == oldObject.spec.funding.?suspendBelowSatoshis &&
         object.spec.funding.?reclaimAfter == oldObject.spec.funding.?reclaimAfter

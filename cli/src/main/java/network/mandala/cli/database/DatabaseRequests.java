@@ -10,6 +10,7 @@ import network.mandala.cli.follow.Polling;
 import network.mandala.cli.follow.Progress;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.DatabaseRequest;
+import network.mandala.crds.agent.DatabaseRequestState;
 import network.mandala.crds.agent.DatabaseState;
 import network.mandala.crds.agent.DatabaseStatus;
 import network.mandala.tenant.api.ProjectApi;
@@ -36,6 +37,16 @@ record DatabaseRequests(ProjectApi project, DatabaseReference reference, Console
         database ->
             whenReady(
                 database, progress(database.restore(), id, "going back"), "restoring the backup"));
+  }
+
+  /** False while it may still succeed. */
+  boolean hasFailedToRestore(String backup) {
+    return find(project.agents().get(reference.agent()))
+        .map(DatabaseStatus::restore)
+        .filter(
+            request ->
+                request.id().startsWith(backup) && request.state() == DatabaseRequestState.FAILED)
+        .isPresent();
   }
 
   DatabaseStatus rotate() {

@@ -57,7 +57,16 @@ final class ImportCommand implements Runnable {
         requests.backup();
       }
       var staged = stage(requests, piped, console);
-      requests.restore(staged.getLast());
+      try {
+        requests.restore(staged.getLast());
+      } catch (Failure e) {
+        if (!requests.hasFailedToRestore(staged.getLast())) {
+          throw e;
+        }
+        console.progress("the server did not take the dump; bringing its data back");
+        requests.restore(staged.getFirst());
+        throw notImported(e.getMessage(), e);
+      }
       console.answer(
           () ->
               "%s of %s is imported; backup %s has what it held before"
@@ -84,10 +93,12 @@ final class ImportCommand implements Runnable {
                   names.getFirst()));
       return names;
     } catch (IOException e) {
-      throw new Failure(
-          "%s was not imported, and the database is as it was: %s"
-              .formatted(file, e instanceof EOFException ? "the file is cut off" : e.getMessage()),
-          e);
+      throw notImported(e instanceof EOFException ? "the file is cut off" : e.getMessage(), e);
     }
+  }
+
+  private Failure notImported(String why, Exception cause) {
+    return new Failure(
+        "%s was not imported, and the database is as it was: %s".formatted(file, why), cause);
   }
 }

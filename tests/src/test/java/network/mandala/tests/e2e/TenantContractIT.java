@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static network.mandala.tests.e2e.CommandLine.mandala;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -97,7 +98,7 @@ class TenantContractIT {
       var key = threads.submit(() -> answers(Tenant.Way.KEY));
       var role = threads.submit(() -> answers(Tenant.Way.ROLE));
 
-      org.junit.jupiter.api.Assertions.assertAll(key::get, role::get);
+      assertAll(key::get, role::get);
       assertThat(key.get())
           .containsOnlyKeys(Catalog.endpoints().stream().map(Endpoint::name).toList())
           .containsAllEntriesOf(role.get());
@@ -105,7 +106,7 @@ class TenantContractIT {
   }
 
   @Test
-  void theBridgeCannotChangeAQuota() throws IOException {
+  void theBridgeCannotSetAQuota() throws IOException {
     var config =
         new ConfigBuilder(TestCluster.client().getConfiguration())
             .withImpersonateUsername("system:serviceaccount:mandala-system:mandala-bridge")
@@ -117,6 +118,11 @@ class TenantContractIT {
                   FieldManager.BRIDGE.merge(
                       bridge.resources(Project.class).withName(tenant.project()),
                       Map.of("spec", Map.of("quota", Map.of("cpu", "64")))))
+          .hasMessageContaining("only the provider");
+      assertThatThrownBy(
+              () ->
+                  FieldManager.BRIDGE.dryRun(
+                      bridge, Project.class, null, "large", Map.of("quota", Map.of("cpu", "64"))))
           .hasMessageContaining("only the provider");
     }
   }
@@ -221,26 +227,32 @@ class TenantContractIT {
         .contains("/models/zeros@");
     var jobs = project.jobs();
     var request = new RequestedJob("echo", null, "hello", true, 8, null, null, null);
+    var runners = project.runners();
+    var runner =
+        runners.apply(
+            "echo",
+            new RequestedRunner(
+                Backend.MOCK,
+                "echo",
+                null,
+                null,
+                "100m",
+                "256Mi",
+                null,
+                null,
+                null,
+                null,
+                null,
+                null));
+    // A suspended runner makes the first job wait.
+    FieldManager.CLI.merge(
+        TestCluster.client().resource(runner), Map.of("spec", Map.of("suspend", true)));
     jobs.submit("dropped", request);
     jobs.cancel("dropped");
-    var runners = project.runners();
     new RunnerWaiter(runners, CONSOLE)
         .awaitReady(
-            runners.apply(
-                "echo",
-                new RequestedRunner(
-                    Backend.MOCK,
-                    "echo",
-                    null,
-                    null,
-                    "100m",
-                    "256Mi",
-                    null,
-                    null,
-                    null,
-                    null,
-                    null,
-                    null)),
+            FieldManager.CLI.merge(
+                TestCluster.client().resource(runner), Map.of("spec", Map.of("suspend", false))),
             TIMEOUT);
     jobs.submit("kept", request);
     TestCluster.await()
