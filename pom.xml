@@ -80,7 +80,7 @@
     <helidon.version>4.5.0</helidon.version>
     <httpclient5.version>5.5.1</httpclient5.version>
     <jsonschema-generator.version>4.38.0</jsonschema-generator.version>
-    <mcp.version>2.0.1</mcp.version>
+    <mcp.version>2.2.0</mcp.version>
     <jackson.version>2.22.4</jackson.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jdbi.version>3.55.0</jdbi.version>

@@ -12,7 +12,7 @@ fi
 case ${LC_ALL:-${LC_CTYPE:-${LANG:-}}} in *[Uu][Tt][Ff]*8) ;; *) export LC_ALL=C.UTF-8 ;; esac
 # Short commands start faster without the optimizing compiler, but only its code uses the processor's AES and SHA instructions.
 case "${1:-} ${2:-}" in
-  "demo "* | "model push" | "runner create" | "image push" | "agent push" | "agent exec" | "backup "* | "install "* | "spore build" | "spore publish" | "node "*)
+  "demo "* | "model push" | "runner create" | "image push" | "agent push" | "agent exec" | "agent cp" | "database "??port | "backup "* | "install "* | "spore build" | "spore publish" | "node "*)
     level=4 scaling=5 ;; # they start sooner if code that runs only at the start is not compiled
   *) level=1 scaling=1 ;;
 esac

@@ -10,6 +10,7 @@ import java.security.DigestOutputStream;
 import java.time.Duration;
 import java.util.Map;
 import java.util.OptionalLong;
+import network.mandala.registry.CountedStream;
 import network.mandala.registry.Digest;
 import network.mandala.registry.artifact.SourceArchive;
 import network.mandala.runtime.http.Refusal;
@@ -126,6 +127,19 @@ final class UploadFolder {
 
   private static void write(OutputStream out, byte[] chunk, int length) throws IOException {
     out.write(chunk, 0, length);
+  }
+
+  /** Gives a body that is only passed on the same time as one that is stored. */
+  InputStream timed(InputStream body) {
+    long end = System.nanoTime() + time.toNanos();
+    return new CountedStream(
+        body,
+        0,
+        (_, _) -> {
+          if (System.nanoTime() - end > 0) {
+            throw new UncheckedIOException(new IOException("the upload timed out"));
+          }
+        });
   }
 
   long mostBytes() {

@@ -202,7 +202,7 @@ public final class Uploads {
     acquire();
     try {
       if (blob.kind() != Blob.Kind.SOURCE) {
-        store.accept(() -> body);
+        store.accept(() -> folder.timed(body));
         return;
       }
       try (var file = folder.receive(body, OptionalLong.of(blob.sizeBytes()));

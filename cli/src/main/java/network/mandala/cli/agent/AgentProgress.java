@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import network.mandala.cli.follow.Progress;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentCondition;
@@ -50,12 +48,21 @@ final class AgentProgress {
                 .formatted(replaced.get().replace('/', '.')));
       }
     }
-    return ofChange(
-        agent, written.getMetadata().getGeneration(), change.fields().contains("/release"));
+    var progress = ofChange(agent, written.getMetadata().getGeneration());
+    var earlier =
+        whyNotReady(written)
+            .filter(
+                why -> why.contains("is still serving") && !change.fields().contains("/source"));
+    return progress instanceof Progress.Stuck stuck && earlier.isPresent()
+        ? new Progress.Stuck(
+            "%s\nThe change is saved, but the last push had failed. Push again, or keep what serves: mandala agent rollback %s --to %s"
+                .formatted(
+                    stuck.message(), agent.getMetadata().getName(), written.getStatus().release()))
+        : progress;
   }
 
   /** After a change of settings, which may stop the agent and does not depend on its domains. */
-  private static Progress ofChange(Agent agent, long generation, boolean needsRelease) {
+  private static Progress ofChange(Agent agent, long generation) {
     if (agent == null || !isObserved(agent, generation)) {
       return of(agent, generation);
     }
@@ -64,12 +71,11 @@ final class AgentProgress {
     if (agent.getSpec().suspend() || Objects.equals(fixed, 0)) {
       return pods == 0 ? new Progress.Arrived() : new Progress.Underway("stopping the pods");
     }
-    // Restarting or scaling what serves does not depend on a later build that failed.
-    var ignored =
-        Stream.of(AgentCondition.DOMAINS_VERIFIED, AgentCondition.CERTIFIED, AgentCondition.BUILT)
-            .filter(type -> type != AgentCondition.BUILT || !needsRelease)
-            .map(AgentCondition::word);
-    var progress = of(agent, generation, ignored.collect(Collectors.toSet()));
+    var progress =
+        of(
+            agent,
+            generation,
+            Set.of(AgentCondition.DOMAINS_VERIFIED.word(), AgentCondition.CERTIFIED.word()));
     boolean scaling =
         fixed != null
             && agent.getSpec().schedule() == null

@@ -38,6 +38,11 @@ class RollbackTargetTest {
   }
 
   @Test
+  void afterAFailedSecondReleaseItIsTheFirst() {
+    assertThat(RollbackTarget.of(agent("r1", "r2 Failed", "r1 Active"), null)).isEqualTo("r1");
+  }
+
+  @Test
   void theFirstOneHasNoneBefore() {
     assertThatThrownBy(() -> RollbackTarget.of(agent("r1", "r1 Active"), null))
         .isInstanceOf(TenantError.class)

@@ -2,7 +2,6 @@ package network.mandala.gateway.openai;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
-import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 import network.mandala.crds.runner.Payment;
@@ -59,10 +58,6 @@ final class Models {
         .put("object", "model")
         .put("created", 0)
         .put("owned_by", model.owner().orElse("mandala"))
-        .put("context_window", model.contextWindow())
-        // For Anthropic's clients, whose API gives the epoch for an unknown date.
-        .put("type", "model")
-        .put("display_name", model.id())
-        .put("created_at", Instant.EPOCH.toString());
+        .put("context_window", model.contextWindow());
   }
 }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,11 +52,24 @@ final class LogArchiver implements AutoCloseable {
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final Semaphore reads = new Semaphore(MAX_READS);
 
-  /** The IDs of containers that were taken up. */
-  private final Set<String> seen = ConcurrentHashMap.newKeySet();
+  /**
+   * A container is read again in each state, because a restart can come between an event and its
+   * read.
+   */
+  private final Set<Ending> seen = ConcurrentHashMap.newKeySet();
 
   /** A container that has ended, or is about to. */
-  private record Ending(String containerId, int attempt, String query, String finishedAt) {}
+  private record Ending(String containerId, int attempt, String query, String finishedAt) {
+    /** False for a line of its successor, and for a message of the kubelet. */
+    boolean wrote(String line) {
+      try {
+        var at = Instant.parse(line.split(" ", 2)[0]);
+        return finishedAt == null || at.isBefore(Instant.parse(finishedAt).plusSeconds(2));
+      } catch (DateTimeParseException _) {
+        return false;
+      }
+    }
+  }
 
   LogArchiver(KubernetesClient client, OperatorConfig.Logs settings, Clock clock) {
     this.client = client;
@@ -65,9 +79,7 @@ final class LogArchiver implements AutoCloseable {
 
   void observe(Pod pod) {
     for (var ending : endings(pod)) {
-      if (settings.kibibytesPerProject() > 0
-          && !threads.isShutdown()
-          && seen.add(ending.containerId())) {
+      if (settings.kibibytesPerProject() > 0 && !threads.isShutdown() && seen.add(ending)) {
         threads.execute(() -> archive(pod, ending));
       }
     }
@@ -75,11 +87,8 @@ final class LogArchiver implements AutoCloseable {
 
   /** Takes up what ended while no operator ran, and forgets containers that are gone. */
   void catchUp(List<Pod> pods) {
-    seen.retainAll(
-        pods.stream()
-            .flatMap(pod -> endings(pod).stream())
-            .map(Ending::containerId)
-            .collect(Collectors.toSet()));
+    seen.retainAll(pods.stream().flatMap(pod -> endings(pod).stream()).collect(Collectors.toSet()));
+
     pods.forEach(this::observe);
   }
 
@@ -169,6 +178,9 @@ final class LogArchiver implements AutoCloseable {
               ending.query() + "&tailLines=" + MAX_LINES,
               NODE_TIMEOUT,
               line -> {
+                if (!ending.wrote(line)) {
+                  return;
+                }
                 lines.add(line);
                 characters.addAndGet(line.length());
                 while (characters.get() > MAX_CHARACTERS) {

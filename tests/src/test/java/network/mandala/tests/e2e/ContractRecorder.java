@@ -113,6 +113,7 @@ record ContractRecorder(
     return text.replace(project, "ID")
         .replaceAll("[0-9a-f]{16,}", "ID")
         .replaceAll("\\d{4}-?\\d\\d-?\\d\\dT[\\d:.]+Z|\\d{13}", "TIME")
+        .replaceAll("\\br[0-9a-f]{8}\\b", "RELEASE")
         .replaceAll("mk_\\w+", "KEY")
         .replaceAll("-\\w{7,10}-\\w{5}\\b", "-POD");
   }

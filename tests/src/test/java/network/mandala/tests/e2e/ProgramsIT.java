@@ -6,12 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceAccessMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Jobs that bring a program. */
+@ResourceLock(value = TestCluster.BRIDGE, mode = ResourceAccessMode.READ)
 class ProgramsIT {
   @RegisterExtension static final TestProject PROJECT = new TestProject("programs");
 
@@ -63,6 +67,20 @@ class ProgramsIT {
 
     assertThat(Files.size(file)).isEqualTo(256 * 40_000);
     assertThat(Files.readAllBytes(file)).startsWith(0, 1, 2).endsWith(254, 255);
+
+    var token = mandala("token", "create", "-p", PROJECT.name()).ok();
+    var bridged = folder.resolve("bridged");
+    mandala(
+            Map.of("MANDALA_TOKEN", token),
+            "job",
+            "output",
+            "bytes",
+            "--remote",
+            Tenant.BRIDGE,
+            "--out",
+            bridged.toString())
+        .ok();
+    assertThat(bridged).hasSameBinaryContentAs(file);
   }
 
   @Test

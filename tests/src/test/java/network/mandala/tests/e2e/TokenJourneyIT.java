@@ -14,6 +14,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import network.mandala.http.Json;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,6 +84,15 @@ class TokenJourneyIT {
             .contains("http://till.", "satoshisPerHourMin");
         assertThat(call(client, "variable_list", till, false)).contains("\"A\"");
         assertThat(call(client, "billing_balance", Map.of(), false)).contains("balanceSatoshis");
+        var atOnce =
+            Stream.generate(
+                    () ->
+                        CompletableFuture.supplyAsync(
+                            () -> call(client, "data_list", Map.of(), false),
+                            Thread::startVirtualThread))
+                .limit(16)
+                .toList();
+        assertThat(atOnce).allMatch(answer -> answer.join().contains("[]"));
       }
       try (var client = connect(token, "mcp", REMOTE, "--allow-destroy")) {
         call(client, "agent_delete", till, false);

@@ -52,13 +52,11 @@ public record LogArchive(Map<String, String> entries) {
   }
 
   /**
-   * Adds the end of a run's log, in at most a quarter of the limit. Past the limit, the agent that
-   * takes the most loses its oldest run.
+   * Adds the end of a run's log, in at most a quarter of the limit; of two readings the longer
+   * stays. Past the limit, the agent that takes the most loses its oldest run.
    */
   public LogArchive with(Run run, List<String> lines, Instant expiry, long maxBytes) {
-    if (entries.keySet().stream().anyMatch(key -> key.endsWith(run.suffix()))) {
-      return this;
-    }
+
     var newest = lines;
     var packed = pack(newest);
     while (packed.length > maxBytes / 4 && !newest.isEmpty()) {
@@ -66,9 +64,16 @@ public record LogArchive(Map<String, String> entries) {
       packed = pack(newest);
     }
     var kept = new TreeMap<>(entries);
-    kept.put(
-        "%011d%s".formatted(expiry.getEpochSecond(), run.suffix()),
-        Base64.getEncoder().encodeToString(packed));
+    var encoded = Base64.getEncoder().encodeToString(packed);
+    if (kept.entrySet().stream()
+        .anyMatch(
+            entry ->
+                entry.getKey().endsWith(run.suffix())
+                    && entry.getValue().length() >= encoded.length())) {
+      return this;
+    }
+    kept.keySet().removeIf(key -> key.endsWith(run.suffix()));
+    kept.put("%011d%s".formatted(expiry.getEpochSecond(), run.suffix()), encoded);
     var bytes = new TreeMap<String, Long>();
     kept.forEach((key, value) -> bytes.merge(part(key, 1), size(key, value), Long::sum));
     while (bytes.values().stream().mapToLong(Long::longValue).sum() > maxBytes) {

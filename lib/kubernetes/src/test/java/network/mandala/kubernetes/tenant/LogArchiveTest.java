@@ -51,6 +51,19 @@ class LogArchiveTest {
     assertThat(QUIET.withoutExpired(NOW).entries()).isEmpty();
   }
 
+  @Test
+  void aLongerReadingOfARunReplacesTheFirst() throws IOException {
+    assertThat(
+            lines(
+                QUIET.with(
+                    new LogArchive.Run("quiet", "p", 0),
+                    List.of("once", "and its end"),
+                    NOW.plusSeconds(1),
+                    LIMIT),
+                "quiet"))
+        .containsExactly("once", "and its end");
+  }
+
   private static List<String> lines(LogArchive archive, String agent) throws IOException {
     var lines = new ArrayList<String>();
     archive.read(agent, (_, line) -> lines.add(line));

@@ -32,8 +32,8 @@ record PushService(Scope scope) implements Pushes {
 
   @Override
   public ProgramChoice prepare(String agent) {
-    scope.requireReady();
     scope.installation().requireFunds(scope.project());
+    scope.requireReady();
     return ManagedFields.of(scope.resource(Agent.class, agent).get()).program();
   }
 

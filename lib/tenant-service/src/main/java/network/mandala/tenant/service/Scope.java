@@ -85,9 +85,14 @@ record Scope(
   }
 
   void requireReady() {
-    var status = readProject().getStatus();
-    if (status == null || !StatusConditions.isTrue(status.conditions(), "Ready")) {
-      throw notReady();
+    var ready =
+        Optional.ofNullable(readProject().getStatus())
+            .flatMap(status -> StatusConditions.find(status.conditions(), "Ready"))
+            .orElseThrow(this::notReady);
+    if (!"True".equals(ready.getStatus())) {
+      throw new TenantError(
+          ErrorCode.CONFLICT,
+          "project %s is not ready: %s".formatted(project, StatusConditions.describe(ready)));
     }
   }
 

@@ -37,6 +37,12 @@ public final class RollbackTarget {
       }
       older |= release.id().equals(agent.getStatus().release());
     }
+    if (older
+        && agent.getSpec().release() == null
+        && !releases.getFirst().id().equals(agent.getStatus().release())) {
+      // The second release has failed, and the first still serves.
+      return agent.getStatus().release();
+    }
     throw new TenantError(
         ErrorCode.CONFLICT,
         "there is no release before the one that serves: see 'mandala agent releases %s --project %s', and name one with --to"
