@@ -115,6 +115,6 @@ record ContractRecorder(
         .replaceAll("\\d{4}-?\\d\\d-?\\d\\dT[\\d:.]+Z|\\d{13}", "TIME")
         .replaceAll("\\br[0-9a-f]{8}\\b", "RELEASE")
         .replaceAll("mk_\\w+", "KEY")
-        .replaceAll("-\\w{7,10}-\\w{5}\\b", "-POD");
+        .replaceAll("-\\w{5,12}-\\w{5}\\b", "-POD");
   }
 }
