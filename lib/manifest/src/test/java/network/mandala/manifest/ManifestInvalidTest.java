@@ -52,7 +52,7 @@ class ManifestInvalidTest {
           agent: {runtime: 'docker', buildContext: 'web'} | $.agent.runtime         | there is no file web/Dockerfile
           agent: {}, env: []                             | $.env                    | must be an object
           agent: {}, env: {A: 1}                         | $.env.A                  | must be text
-          agent: {}, env: {A: [a]}                       | $.env.A                  | must be text
+          agent: {}, env: {A: [1]}                       | $.env.A                  | must be text
           agent: {}, env: {'1A': ''}                     | $.env['1A']              | does not begin with a digit
           agent: {}, env: {'A-B': ''}                    | $.env['A-B']             | letters, digits and _
           agent: {}, env: {'A=B': ''}                    | $.env['A=B']             | letters, digits and _
