@@ -38,7 +38,9 @@ PYTHON
   measure "$megabytes MB, import" "$ROOT/mandala" database import shop mysql "$work/in.sql" $REMOTE --yes
   measure "$megabytes MB, export" "$ROOT/mandala" database export shop mysql "$work/out.sql" $REMOTE
   wc -c "$work/in.sql" "$work/out.sql"
-  echo "bridge: $(kubectl -n mandala-system exec deployment/mandala-bridge -- grep VmHWM /proc/1/status)"
+  for pod in $(kubectl -n mandala-system get pods -l app.kubernetes.io/component=bridge -o name); do
+    echo "$pod: $(kubectl -n mandala-system exec "$pod" -- grep VmHWM /proc/1/status)"
+  done
   measure "$megabytes MB, mysql" "${server[@]}" mysql --defaults-file=/tmp/client.cnf agent <"$work/in.sql"
   measure "$megabytes MB, mysqldump" "${server[@]}" mysqldump --defaults-file=/tmp/client.cnf --no-tablespaces --set-gtid-purged=OFF agent </dev/null
 done

@@ -44,8 +44,9 @@ record Inventory(String project, List<HasMetadata> objects) {
   }
 
   /**
-   * Each object as YAML without what the API server adds, and grants, which differ by time; the
-   * name of the project is {@code PROJECT}, so that projects can be compared.
+   * Each object as YAML without what the API server adds, and without grants and the Project's
+   * copy, which differ by time; the name of the project is {@code PROJECT}, so that projects can be
+   * compared.
    */
   Map<String, String> specs() {
     var serialization = new KubernetesSerialization();
@@ -54,7 +55,7 @@ record Inventory(String project, List<HasMetadata> objects) {
       @SuppressWarnings("unchecked")
       Map<String, Object> map = serialization.convertValue(object, TreeMap.class);
       map.remove("status");
-      if (object.getKind().equals("Secret")) {
+      if (object.getKind().equals("Secret") || name(object).equals("ConfigMap/mandala-project")) {
         map.remove("data");
       }
       map.put("metadata", new TreeMap<>(object.getMetadata().getLabels()));

@@ -65,10 +65,10 @@ class ProjectCrashesIT {
     create(wholeName);
     operate(Writes.unlimited(), () -> isReady(wholeName));
     var whole = Inventory.of(client, wholeName).specs();
-    assertThat(whole).hasSize(13);
+    assertThat(whole).hasSize(14);
 
-    // Finalizer, ten children, status, event: the last round dies of nothing.
-    for (int most = 0; most <= 14; most++) {
+    // Finalizer, children, status, event: the last round dies of nothing.
+    for (int most = 0; most <= 17; most++) {
       var name = "crash-" + tries + "-" + most;
       create(name);
       operate(Writes.dyingAfter(most), () -> isReady(name));

@@ -76,6 +76,7 @@ class ProjectsOnTheApiServerIT {
 
     assertThat(Inventory.of(client, "makes").names())
         .containsExactlyInAnyOrder(
+            "ConfigMap/mandala-project",
             "LimitRange/mandala",
             "Namespace/mandala-project-makes",
             "NetworkPolicy/agents",
