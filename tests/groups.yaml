@@ -72,7 +72,7 @@ groups:
 
   - name: day-two
     about: Logs, one-off pods, copies, dumps and tunnels, with a key and with the role
-    minutes: 10
+    minutes: 8
     sources: [lib/tenant-service, lib/kubernetes, cli, operator]
     classes: ["tests.e2e.{DayTwo,DatabaseDumps}IT"]
     cluster: installed

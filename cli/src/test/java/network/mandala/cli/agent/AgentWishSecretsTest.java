@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.Map;
 import java.util.Set;
 import network.mandala.crds.reference.SecretKey;
-import network.mandala.manifest.SecretVariable;
 import network.mandala.manifest.Service;
 import network.mandala.tenant.api.request.ProgramChoice;
 import network.mandala.tenant.api.request.PushFlags;
@@ -40,8 +39,6 @@ class AgentWishSecretsTest {
   void onlyTheNamedOnesChange() {
     var requested = requested(Map.of(), Map.of("TOKEN", "hunter2"));
 
-    assertThat(requested.givenSecrets())
-        .containsExactly(new SecretVariable("bot", "TOKEN", "hunter2"));
     assertThat(requested.secretEnv(EARLIER, Map.of("TOKEN", NEW)))
         .isEqualTo(Map.of("TOKEN", NEW, "OTHER", OTHER));
   }

@@ -1,14 +1,12 @@
 package network.mandala.tenant.service.push;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import network.mandala.crds.reference.SecretKey;
-import network.mandala.manifest.SecretVariable;
 import network.mandala.manifest.Service;
 import network.mandala.tenant.api.request.PlanFacts;
 import network.mandala.tenant.api.request.ProgramChoice;
@@ -168,15 +166,10 @@ public record RequestedAgent(
     return new RequestedSecrets(name, manifest, flags);
   }
 
-  /** What is to be kept in Secrets. */
-  public List<SecretVariable> givenSecrets() {
-    return secrets().given();
-  }
-
   /**
    * {@code spec.secretEnv}.
    *
-   * @param written where {@link #givenSecrets} are
+   * @param written where the secrets of this push are
    */
   public Map<String, SecretKey> secretEnv(ManagedFields earlier, Map<String, SecretKey> written) {
     return secrets().all(said(earlier), written);

@@ -1,12 +1,10 @@
 package network.mandala.tenant.service.push;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import network.mandala.crds.reference.SecretKey;
-import network.mandala.manifest.SecretVariable;
 import network.mandala.manifest.Service;
 import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
@@ -20,18 +18,11 @@ import network.mandala.tenant.api.request.PushFlags;
  */
 public record RequestedSecrets(String agent, Service manifest, PushFlags flags) {
 
-  /** What this push gives. */
-  public List<SecretVariable> given() {
-    return flags.secrets().entrySet().stream()
-        .map(secret -> new SecretVariable(agent, secret.getKey(), secret.getValue()))
-        .toList();
-  }
-
   /**
    * All of them, by name.
    *
    * @param earlier without what a manifest is to say again
-   * @param written where {@link #given} are
+   * @param written where those of this push are
    */
   public Map<String, SecretKey> all(ManagedFields earlier, Map<String, SecretKey> written) {
     var variables = new TreeMap<String, SecretKey>();
