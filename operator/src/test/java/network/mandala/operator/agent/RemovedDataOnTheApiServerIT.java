@@ -22,6 +22,7 @@ import network.mandala.crds.project.ProjectSpec;
 import network.mandala.crds.project.Quota;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.kubernetes.FieldManager;
+import network.mandala.kubernetes.OptimisticUpdate;
 import network.mandala.kubernetes.agent.AgentClaim;
 import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.testing.AgentControllers;
@@ -123,7 +124,7 @@ class RemovedDataOnTheApiServerIT {
         .hasMessageContainingAll("its volume at /notes", "--delete-data");
 
     assertThat(guard().admit("pushed", spec, DataGuard.Intent.DELETE)).isPresent();
-    assertThat(writer().push("pushed", tenant.get("pushed"), spec, _ -> Map.of())).isNotNull();
+    push("pushed", spec);
     until("pushed", () -> assertThat(removed("pushed")).containsExactly("pushed-data"));
     run("pushed", STORED);
     assertThat(mounted("pushed")).containsExactly("pushed-data.2");
@@ -223,14 +224,7 @@ class RemovedDataOnTheApiServerIT {
     data.restore("rows", Set.of());
     awaitRunning("rows");
 
-    assertThat(
-            writer()
-                .push(
-                    "rows",
-                    tenant.get("rows"),
-                    Map.of("source", Map.of("image", "a"), "databases", Map.of("redis", Map.of())),
-                    _ -> Map.of()))
-        .isNotNull();
+    push("rows", Map.of("source", Map.of("image", "a"), "databases", Map.of("redis", Map.of())));
     assertThat(tenant.get("rows").getSpec().databases().redis().memory()).isEqualTo("300Mi");
     assertThat(database("rows").backups()).containsExactly(new DatabaseCopy(copy, 42L));
     assertThat(tenant.children("rows")).noneMatch(child -> child.startsWith("Job/"));
@@ -358,5 +352,13 @@ class RemovedDataOnTheApiServerIT {
 
     assertThatThrownBy(() -> data.purge("waits", Set.of()))
         .hasMessageContaining("waits to be restored");
+  }
+
+  /** Retries as the bridge does, because the operator writes the Agent's status meanwhile. */
+  private void push(String name, Map<String, Object> spec) {
+    assertThat(
+            OptimisticUpdate.succeeds(
+                () -> writer().push(name, tenant.get(name), spec, _ -> Map.of()) != null))
+        .isTrue();
   }
 }
