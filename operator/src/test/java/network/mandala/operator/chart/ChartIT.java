@@ -33,6 +33,8 @@ class ChartIT {
         "--set",
         "backup.s3Secret=bucket,bridge.payments.testPayers={*}",
         "--set",
+        "billing.prometheus.requests=requests_total",
+        "--set",
         "metrics.serviceMonitor.enabled=true,metrics.serviceMonitor.labels.release=prometheus",
         "--set",
         "ingress.annotations.a=b,build.environment.HTTPS_PROXY=http://proxy:3128",
