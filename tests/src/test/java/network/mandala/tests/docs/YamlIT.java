@@ -77,7 +77,7 @@ class YamlIT {
   void theChartAcceptsValuesSetOnTheCommandLine() throws IOException, InterruptedException {
     for (var setting :
         Manual.pages()
-            .flatMap(page -> page.find("(--set(?:-string|-file)?[ =][^\\s`]+)"))
+            .flatMap(page -> page.find("(--set(?:-string|-file)?[ =](?!KEY=VALUE)[^\\s`]+)"))
             .toList()) {
       render(setting, setting.text().replace(' ', '=').replaceAll("[\"']", ""));
     }
