@@ -597,6 +597,8 @@ bridge:
   enabled: true
   # Public URL, also for uploads, without a trailing slash. Empty: from the Ingress.
   url: ""
+  # Identity keys that may credit and block projects and see all earnings, in the console and at /v2/provider.
+  providerKeys: []
   replicas: 2
   session:
     # Session lifetime and replay window.

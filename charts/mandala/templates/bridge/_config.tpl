@@ -19,6 +19,7 @@
 {{/* The bridge's configuration file; its keys are those that its BridgeConfig reads. */}}
 {{- define "mandala.bridge.config" -}}
 url: {{ include "mandala.bridge.url" . | quote }}
+providerKeys: {{ toJson (.Values.bridge.providerKeys | default list) }}
 domain: {{ include "mandala.domain" . | quote }}
 domains:
   dns:

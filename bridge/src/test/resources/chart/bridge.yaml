@@ -1,4 +1,5 @@
 url: "https://node.example.com"
+providerKeys: []
 domain: "localhost"
 domains:
   dns:

@@ -46,7 +46,7 @@ final class ApiV2Routes {
     var store = services.projects;
     var tokens = services.tokens;
     var clock = services.clock;
-    var access = new V2Access(store);
+    var access = new V2Access(store, services.providerKeys);
     var root = new RootResource(services.users);
     var projects =
         new ProjectResource(store, services.creation, services.removal, services.users, tokens);

@@ -7,6 +7,7 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import network.mandala.bridge.audit.AuditLog;
 import network.mandala.bridge.config.BridgeConfig;
@@ -61,6 +62,7 @@ final class Services implements AutoCloseable {
 
   final KubernetesClient client;
   final Clock clock;
+  final Set<String> providerKeys;
   final Ledger ledger;
   final SignedTokens tokens;
   final Users users;
@@ -94,6 +96,7 @@ final class Services implements AutoCloseable {
       Clock clock) {
     this.client = client;
     this.clock = clock;
+    providerKeys = config.providerKeys();
     var random = new SecureRandom();
     ledger = Ledger.on(database, clock);
     tokens = new SignedTokens(secrets.sessions());

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import network.mandala.bridge.exec.ExecSettings;
 import network.mandala.bridge.info.PublicFacts;
 import network.mandala.bridge.limit.LimitSettings;
@@ -33,6 +34,7 @@ import network.mandala.runtime.http.HttpSettings;
  */
 public record BridgeConfig(
     URI url,
+    Set<String> providerKeys,
     HttpSettings http,
     Duration sessionLength,
     Duration uploadUrlLife,
@@ -90,6 +92,7 @@ public record BridgeConfig(
             "url",
             "http://localhost:7777",
             "public URL of the bridge, without a trailing slash; upload URLs start with it"),
+        Set.copyOf(in.texts("providerKeys", "identity keys that may call /v2/provider")),
         readHttp(in),
         in.duration(
             "session.length",

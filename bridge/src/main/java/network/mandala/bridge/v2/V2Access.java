@@ -2,6 +2,7 @@ package network.mandala.bridge.v2;
 
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.Set;
 import network.mandala.bridge.project.ProjectHandler;
 import network.mandala.bridge.project.ProjectStore;
 import network.mandala.bridge.route.Call;
@@ -12,8 +13,25 @@ import network.mandala.identity.HexId;
 import network.mandala.tenant.api.Catalog;
 import network.mandala.tenant.api.request.TenantRole;
 
-/** Who may do what in a project. Nobody has to register: a role is enough. */
-public record V2Access(ProjectStore projects) {
+/**
+ * Who may do what in a project. Nobody has to register: a role is enough.
+ *
+ * @param providerKeys from the configuration, so that no tenant can grant that role
+ */
+public record V2Access(ProjectStore projects, Set<String> providerKeys) {
+  /** For the provider's own routes. A project's token never passes. */
+  public Handler provider(Handler handler) {
+    return call -> {
+      if (!providerKeys.contains(call.identity().hex())) {
+        throw Problem.of(
+            ProblemType.FORBIDDEN,
+            "The key %s is not the provider's: the provider can add it to bridge.providerKeys"
+                .formatted(call.actor()));
+      }
+      return handler.answer(call);
+    };
+  }
+
   /** With the role that the catalog asks for an operation. */
   public Handler like(String operation, ProjectHandler handler) {
     return from(Catalog.get(operation).operation().role(), handler);
