@@ -85,6 +85,7 @@
     <httpclient5.version>5.5.1</httpclient5.version>
     <jsonschema-generator.version>4.38.0</jsonschema-generator.version>
     <mcp.version>2.2.0</mcp.version>
+    <webauthn4j.version>0.32.0.RELEASE</webauthn4j.version>
     <jackson.version>2.22.4</jackson.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jdbi.version>3.55.0</jdbi.version>
@@ -389,6 +390,11 @@
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
         <version>${logback.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.webauthn4j</groupId>
+        <artifactId>webauthn4j-core</artifactId>
+        <version>${webauthn4j.version}</version>
       </dependency>
       <dependency>
         <groupId>com.github.ben-manes.caffeine</groupId>

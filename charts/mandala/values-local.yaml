@@ -126,6 +126,9 @@ bridge:
     clusterIP: 10.43.0.22
   ingress:
     enabled: false
+console:
+  host: console.localhost
+  overrideFolder: /tmp/console
 inference:
   sharedProjects: [models]
   allowMock: true

@@ -648,6 +648,8 @@ bridge:
     identity: {perSecond: 100, burst: 500}
     address: {perSecond: 500, burst: 2000}
     handshake: {perSecond: 20, burst: 100}
+    # All signed-in browsers of one identity.
+    session: {perSecond: 200, burst: 1000}
   exec:
     # Time limit of `mandala agent exec`.
     time: 1h
@@ -717,6 +719,16 @@ bridge:
   nodeSelector: {}
   tolerations: []
   affinity: {}
+
+# The web console, served by the bridge. Its Ingress has the class and annotations of bridge.ingress.
+console:
+  enabled: true
+  # Passkeys are bound to it. Empty: `console.<domain>`, or no console without bridge.ingress.enabled.
+  host: ""
+  # Empty: mandala-console-tls.
+  tlsSecretName: ""
+  # For development: a folder in the bridge's pod that is served instead while it has an index.html.
+  overrideFolder: ""
 
 # Serves inference requests. Requires the ledger. Lists given as strings are comma-separated.
 gateway:

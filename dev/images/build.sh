@@ -60,10 +60,11 @@ module_of() { case $1 in runner*) echo runner-image ;; backup) echo cli ;; *) ec
 
 hash_file_of() { if [ "$1" = backup ]; then echo "$(cli_folder)/cli.hash"; else echo "$processes/$(module_of "$1").hash"; fi; }
 
-child_of() { [ "$1" != market ] || "$REPOSITORY/p2p/build.sh"; } # the program that a process starts; its path changes with its sources
+# What an image has beside its jars: a program that the process starts, or the console's files. Its path changes with its sources.
+addition_of() { case $1 in market) "$REPOSITORY/p2p/build.sh" ;; bridge) "$HERE/console.sh" ;; esac; }
 
 # A change of one process leaves the images of the others as they are.
-tag_of() { # name of an image, program that it starts
+tag_of() { # name of an image, its addition
   { echo "$1"; cat "$(hash_file_of "$1")" "$processes/images.hash" "$JDK/release"
     base_identity "$(base_of "$1")"; echo "$PREFIX"; uname -m; printf %s "${2#"$CACHE"}"; } | sha256sum | cut -c1-12
 }
@@ -103,14 +104,14 @@ exec 9>"$IMAGES/.mandala.lock"
 flock -n 9 || { say "waiting for another build of images"; flock 9; }
 lines=() layouts=() missing=() orders=()
 for name in "${names[@]}"; do
-  child=$(child_of "$name")
-  tag=$(tag_of "$name" "$child"); layout=$IMAGES/mandala-$name-$tag
+  addition=$(addition_of "$name")
+  tag=$(tag_of "$name" "$addition"); layout=$IMAGES/mandala-$name-$tag
   lines+=("$name $PREFIX$name:$tag $layout$suffix"); layouts+=("$layout")
   if [ -d "$layout" ]; then touch "$layout"; continue; fi
   classpath=$processes/$(module_of "$name").classpath
   if [ "$name" = runner-cuda ]; then classpath=$IMAGES/runner-cuda.classpath; write_cuda_classpath "$classpath"; fi
   if [ "$name" = backup ]; then classpath=$IMAGES/backup.classpath; sed 's|^[^:]*/mandala-suite-[^:]*:||' "$(cli_folder)/cli.classpath" >"$classpath"; fi
-  missing+=("$name"); orders+=("$name" "$classpath" "$(base_of "$name")" "$PREFIX$name:$tag" "$layout" "$child")
+  missing+=("$name"); orders+=("$name" "$classpath" "$(base_of "$name")" "$PREFIX$name:$tag" "$layout" "$addition")
 done
 if [ "${#missing[@]}" -gt 0 ]; then
   rm -rf "$IMAGES"/.images-* # of a build that was killed

@@ -35,6 +35,14 @@ public:
   gpuType: {{ .gpuType | quote }}
   gpuTotal: {{ int .gpuTotal }}
   {{- end }}
+console:
+  {{- with include "mandala.console.url" . }}
+  url: {{ quote . }}
+  {{- end }}
+  folder: /opt/mandala/console
+  {{- with (.Values.console).overrideFolder }}
+  overrideFolder: {{ quote . }}
+  {{- end }}
 nodeKeyFile: /etc/mandala-node-key/key
 ledger:
   folder: /etc/mandala-ledger

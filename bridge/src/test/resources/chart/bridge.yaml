@@ -12,6 +12,10 @@ public:
   maxMemoryGi: 8
   gpuType: ""
   gpuTotal: 0
+console:
+  url: "http://console.localhost:8080"
+  folder: /opt/mandala/console
+  overrideFolder: "/tmp/console"
 nodeKeyFile: /etc/mandala-node-key/key
 ledger:
   folder: /etc/mandala-ledger
@@ -53,6 +57,9 @@ limit:
   identity:
     perSecond: 100
     burst: 500
+  session:
+    perSecond: 200
+    burst: 1000
 audit:
   keep: "400d"
 project:

@@ -128,7 +128,8 @@ public final class BridgeProcess implements Running {
     var replayCache = new JdbiReplayCache(database, ReplayTable.BRIDGE);
     var replays = GroupCommit.start("replays", replayCache::areFirst, metrics::remembered);
     var sessions = new Sessions(secrets.sessions(), config.sessionLength(), clock, random);
-    var routes = routes(services, payments);
+    var console = new ConsoleRoutes(config, services, database);
+    var routes = console.addTo(routes(services, payments));
     var pipeline =
         new RequestPipeline(
             new Handshake(secrets.node(), sessions),
@@ -143,8 +144,14 @@ public final class BridgeProcess implements Running {
             services.audit,
             metrics);
     var tasks = startTasks(services, payments, replayCache);
+    var server = HttpServer.start(config.http(), console.around(pipeline));
     serving =
-        new Serving(services, routes, replays, tasks, HttpServer.start(config.http(), pipeline));
+        new Serving(
+            services,
+            routes,
+            replays,
+            tasks.every(HOUSEKEEPING, "sessions", console::forgetExpired),
+            server);
     return serving;
   }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import network.mandala.cli.agent.AgentCommand;
+import network.mandala.cli.browser.ConsoleCommand;
 import network.mandala.cli.connection.DefaultProject;
 import network.mandala.cli.connection.FolderLinks;
 import network.mandala.cli.connection.WhoamiCommand;
@@ -54,6 +55,7 @@ public final class Main {
           LoginCommand.class,
           LogoutCommand.class,
           WhoamiCommand.class,
+          ConsoleCommand.class,
           ProjectCommand.class,
           AgentCommand.class,
           DomainsCommand.class,

@@ -112,6 +112,9 @@ public final class Installation {
     var caller = Map.of(OwnKey.npub(console), Demo.PROJECT);
     var helm = new HelmRelease(checkout, runner);
     try (var release = helm.values(cluster, parts, List.of(own), caller, values)) {
+      if (parts != InstallScope.FIRST_AGENT) {
+        release.add("provider.yaml", ConsoleValues.providerOf(ChartValues.load(values), console));
+      }
       if (!helm.isCurrent(client, release)) {
         deliver(cluster, client, parts, own, release);
         new Demo(checkout, console)
@@ -132,6 +135,7 @@ public final class Installation {
     var own = serverImages(values);
     try (var client = client(cluster);
         var release = serverValues(values, own)) {
+      release.add("provider.yaml", ConsoleValues.providerOf(values, console));
       deliver(cluster, client, InstallScope.SERVER, own, release);
     } catch (ClusterException e) {
       throw new Failure(e.getMessage(), e);

@@ -78,10 +78,10 @@ public final class UpCommand implements Runnable {
       installation.finish(cluster);
     } else if (withoutDemo || !cluster.facts().importsImages()) {
       installation.install(cluster, values);
-      tellNextStep(console, cluster);
+      tellNextStep(console, cluster, consoleUrl(cluster, values));
     } else {
-      tellReady(
-          console, cluster, installWithDemo(checkout, console, installation, cluster, values));
+      var result = installWithDemo(checkout, console, installation, cluster, values);
+      tellReady(console, cluster, result, consoleUrl(cluster, values));
     }
   }
 
@@ -117,21 +117,46 @@ public final class UpCommand implements Runnable {
         .toList();
   }
 
-  private static void tellNextStep(Console console, Cluster cluster) {
-    console.answer(
-        () ->
-            "Mandala is installed. Next: mandala project create NAME; mandala agent push DIR"
-                + " --project NAME --name AGENT",
-        Map.of("kubeconfig", cluster.kubeconfig().toString()));
+  /** Empty also on a cluster whose addresses only the chart knows. */
+  private static String consoleUrl(Cluster cluster, List<Path> values) {
+    var facts = cluster.facts();
+    return facts.domain().isEmpty() || facts.ingressScheme().isEmpty()
+        ? ""
+        : ConsoleValues.url(
+                ChartValues.load(values),
+                facts.ingressScheme(),
+                facts.domain(),
+                facts.ingressPort())
+            .orElse("");
   }
 
-  private static void tellReady(Console console, Cluster cluster, Result result) {
+  private static String consoleLine(Cluster cluster, String url) {
+    if (url.isEmpty()) {
+      return "";
+    }
+    try (var client = Installation.client(cluster)) {
+      return "Console:           %s%n"
+          .formatted(ConsoleValues.describe(url, cluster.facts().domain(), client, "./mandala"));
+    }
+  }
+
+  private static void tellNextStep(Console console, Cluster cluster, String web) {
+    console.answer(
+        () ->
+            consoleLine(cluster, web)
+                + "Mandala is installed. Next: mandala project create NAME; mandala agent push DIR"
+                + " --project NAME --name AGENT",
+        Map.of("kubeconfig", cluster.kubeconfig().toString(), "console", web));
+  }
+
+  private static void tellReady(Console console, Cluster cluster, Result result, String web) {
     boolean isComplete = !result.completion().isRunning();
     var facts = new LinkedHashMap<String, Object>();
     facts.put("url", result.url());
     if (cluster.facts().bridgePort() != 0) {
       facts.put("bridge", HelmRelease.bridgeUrl(cluster.facts()));
     }
+    facts.put("console", web);
     facts.put("model", Demo.MODEL);
     facts.put("kubeconfig", cluster.kubeconfig().toString());
     facts.put("complete", isComplete);
@@ -141,13 +166,14 @@ public final class UpCommand implements Runnable {
             : "Still being made:  " + result.completion().stage().left() + "; see ./mandala status";
     console.answer(
         () ->
-            String.join(
-                System.lineSeparator(),
-                "Run your own:      ./mandala agent push FOLDER --name NAME --project "
-                    + Demo.PROJECT,
-                "Run an AI agent:   ./mandala demo",
-                rest,
-                "READY " + result.url()),
+            consoleLine(cluster, web)
+                + String.join(
+                    System.lineSeparator(),
+                    "Run your own:      ./mandala agent push FOLDER --name NAME --project "
+                        + Demo.PROJECT,
+                    "Run an AI agent:   ./mandala demo",
+                    rest,
+                    "READY " + result.url()),
         facts);
   }
 

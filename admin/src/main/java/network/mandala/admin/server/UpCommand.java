@@ -8,6 +8,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import network.mandala.admin.install.ConsoleValues;
 import network.mandala.admin.install.DomainChoice;
 import network.mandala.admin.install.Installation;
 import network.mandala.admin.preflight.ChartValues;
@@ -75,13 +76,23 @@ final class UpCommand implements Runnable {
     var cluster = server.start(settings);
     installation.installOnServer(cluster, values);
     console.progress("waiting for certificates");
+    var web = ConsoleValues.url(values, "https", settings.domain(), 0);
+    String consoleLine;
     try (var client = Installation.client(cluster)) {
       new Certificates(client, InstantSource.system()).await();
+      consoleLine =
+          web.map(
+                  url ->
+                      "\nConsole: "
+                          + ConsoleValues.describe(url, settings.domain(), client, "sudo mandala"))
+              .orElse("");
     }
     var bridge = "https://bridge." + settings.domain();
     console.answer(
-        () -> summary(bridge, values),
+        () -> summary(bridge, values) + consoleLine,
         Map.of(
+            "console",
+            web.orElse(""),
             "bridge",
             bridge,
             "values",

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import network.mandala.bridge.console.ConsoleSettings;
 import network.mandala.bridge.exec.ExecSettings;
 import network.mandala.bridge.info.PublicFacts;
 import network.mandala.bridge.limit.LimitSettings;
@@ -46,6 +47,7 @@ public record BridgeConfig(
     int mostFreeProjects,
     long freeBalance,
     PublicFacts facts,
+    ConsoleSettings console,
     Dns dns,
     PaymentSettings payments,
     WalletSettings wallet,
@@ -121,6 +123,7 @@ public record BridgeConfig(
             "balance in satoshis up to which a project counts as unfunded; set it to the "
                 + "welcome credit"),
         PublicFacts.read(in),
+        ConsoleSettings.read(in, rate(in, "session", 200, 1000, "console calls per identity")),
         new Dns(
             in.nameServers("domains.dns.servers", "name servers for domain verification"),
             in.duration("domains.dns.timeout", Duration.ofSeconds(3), "DNS query timeout")),

@@ -48,7 +48,7 @@ public final class ProjectStore implements AutoCloseable {
         Map.of(
             BY_KEY,
             project ->
-                project.getSpec() == null || !HexId.isValid(project.getMetadata().getName())
+                project.getSpec() == null
                     ? List.of()
                     : project.getSpec().admins().stream().map(Admin::identityKey).toList()));
     informer.run();
@@ -62,7 +62,7 @@ public final class ProjectStore implements AutoCloseable {
     return HexId.isValid(id) ? findNamed(id) : Optional.empty();
   }
 
-  /** Also finds the projects that the provider has named, which only tokens reach. */
+  /** Also finds the projects that the provider has named. */
   public Optional<Project> findNamed(String id) {
     var known = projects.getStore().getByKey(id);
     return known != null
@@ -70,8 +70,20 @@ public final class ProjectStore implements AutoCloseable {
         : Optional.ofNullable(client.resources(Project.class).withName(id).get());
   }
 
-  /** The projects in which this key has a role, oldest first. */
+  /** Whether there is such a project, without asking the API server. */
+  public boolean isCached(String name) {
+    return projects.getStore().getByKey(name) != null;
+  }
+
+  /** The projects that were created here and in which this key has a role, oldest first. */
   public List<Project> of(PublicKey identity) {
+    return allOf(identity).stream()
+        .filter(project -> HexId.isValid(project.getMetadata().getName()))
+        .toList();
+  }
+
+  /** The same, with those that the provider has named. */
+  public List<Project> allOf(PublicKey identity) {
     return projects.getIndexer().byIndex(BY_KEY, identity.hex()).stream()
         .sorted(
             Comparator.comparing((Project p) -> p.getMetadata().getCreationTimestamp())

@@ -12,7 +12,8 @@ import network.mandala.runtime.http.Refusal;
  * @param search with its question mark, percent-encoded; empty if there is none
  * @param headers by lowercase name
  * @param body an empty object if there was none
- * @param token null if the request is signed
+ * @param token null unless a project's token stands for the signature
+ * @param session null unless a browser's session does
  */
 public record Call(
     PublicKey identity,
@@ -21,8 +22,9 @@ public record Call(
     Map<String, String> headers,
     ObjectNode body,
     String remoteAddress,
-    TokenCaller token) {
-  /** The key that signed it. Refuses a request that has a token instead. */
+    TokenCaller token,
+    SessionCaller session) {
+  /** The key that signed it, or signed the browser in. Refuses a project's token. */
   @Override
   public PublicKey identity() {
     if (identity == null) {

@@ -76,6 +76,10 @@ public final class RequestPipeline implements Function<IncomingRequest, Reply> {
     if (open.isPresent()) {
       return form.apply(catchingErrors(() -> answerUnsigned(open.get(), request)));
     }
+    var session = routes.sessionOf(request);
+    if (session.isPresent()) {
+      return form.apply(catchingErrors(() -> answerSession(session.get(), request)));
+    }
     var token = routes.tokenOf(request);
     if (token.isPresent()) {
       return form.apply(catchingErrors(() -> answerToken(token.get(), request)));
@@ -88,11 +92,17 @@ public final class RequestPipeline implements Function<IncomingRequest, Reply> {
     }
   }
 
+  private Reply answerSession(Supplier<SessionCaller> verify, IncomingRequest request) {
+    limited(() -> limits.call(request.remoteAddress()));
+    var session = verify.get();
+    return route(session.identity(), null, session, request, request.body().bytes(mostBytes));
+  }
+
   private Reply answerToken(Supplier<TokenCaller> verify, IncomingRequest request) {
     limited(() -> limits.call(request.remoteAddress()));
     var token = verify.get();
     limited(() -> limits.token(token.project()));
-    return route(null, token, request, request.body().bytes(mostBytes));
+    return route(null, token, null, request, request.body().bytes(mostBytes));
   }
 
   private Reply answerUnsigned(Routes.Found<OpenHandler> found, IncomingRequest request) {
@@ -136,10 +146,16 @@ public final class RequestPipeline implements Function<IncomingRequest, Reply> {
       return auth.sign(caller, form.apply(unavailable(e)));
     }
     return auth.sign(
-        caller, form.apply(catchingErrors(() -> route(caller.identity(), null, request, body))));
+        caller,
+        form.apply(catchingErrors(() -> route(caller.identity(), null, null, request, body))));
   }
 
-  private Reply route(PublicKey key, TokenCaller token, IncomingRequest request, byte[] body) {
+  private Reply route(
+      PublicKey key,
+      TokenCaller token,
+      SessionCaller session,
+      IncomingRequest request,
+      byte[] body) {
     Routes.Found<Handler> found;
     try {
       found = routes.getSigned(request.method(), request.path());
@@ -147,22 +163,24 @@ public final class RequestPipeline implements Function<IncomingRequest, Reply> {
       metrics.refused(RejectionReason.NO_ROUTE);
       return noRoute.reply();
     }
-    Supplier<Reply> work =
-        () ->
-            counted(
-                found.path(),
-                () ->
-                    found
-                        .handler()
-                        .answer(
-                            new Call(
-                                key,
-                                found.variables(),
-                                request.search(),
-                                request.headers(),
-                                json(request, body),
-                                request.remoteAddress(),
-                                token)));
+    Supplier<Reply> answer =
+        () -> {
+          if (session != null) {
+            routes.sessionGuard().requireAllowed(session, request.method() + " " + found.path());
+          }
+          var call =
+              new Call(
+                  key,
+                  found.variables(),
+                  request.search(),
+                  request.headers(),
+                  json(request, body),
+                  request.remoteAddress(),
+                  token,
+                  session);
+          return found.handler().answer(call);
+        };
+    Supplier<Reply> work = () -> counted(found.path(), answer);
     return routes.changes(request.method(), found.path())
         ? audit.recorded(
             token == null ? key.hex() : token.actor(),

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -26,7 +27,10 @@ public final class Routes {
   private final Map<String, UnaryOperator<Reply>> forms = new HashMap<>();
   private final Set<String> reading = new HashSet<>();
 
-  private Function<IncomingRequest, Optional<Supplier<TokenCaller>>> tokens = _ -> Optional.empty();
+  private Predicate<String> bearerPaths = _ -> false;
+  private Function<String, TokenCaller> tokens;
+  private Function<String, SessionCaller> sessions;
+  private SessionGuard sessionGuard;
 
   private record Entry<H>(String method, PathTemplate path, H handler) {}
 
@@ -50,22 +54,43 @@ public final class Routes {
    * Lets a bearer token stand for the signature below a path. {@code verify} refuses a wrong one.
    */
   public Routes tokens(String prefix, Function<String, TokenCaller> verify) {
-    tokens =
-        request ->
-            request
-                .header("authorization")
-                .filter(header -> header.regionMatches(true, 0, BEARER, 0, BEARER.length()))
-                .filter(
-                    _ ->
-                        request.path().startsWith(prefix)
-                            && request.header("x-bsv-auth-request-id").isEmpty())
-                .map(header -> () -> verify.apply(header.substring(BEARER.length())));
+    bearerPaths = path -> path.startsWith(prefix);
+    tokens = verify;
+    return this;
+  }
+
+  /** Also accepts the tokens of signed-in browsers, wherever {@link #tokens} count. */
+  public Routes sessions(Function<String, SessionCaller> verify, SessionGuard guard) {
+    sessions = verify;
+    sessionGuard = guard;
     return this;
   }
 
   /** The check of a request's token; empty if it has none that counts. */
   Optional<Supplier<TokenCaller>> tokenOf(IncomingRequest request) {
-    return tokens.apply(request);
+    return bearerOf(request).map(token -> () -> tokens.apply(token));
+  }
+
+  /** The same for a browser's token. */
+  Optional<Supplier<SessionCaller>> sessionOf(IncomingRequest request) {
+    return bearerOf(request)
+        .filter(token -> sessions != null && token.startsWith(SessionCaller.TOKEN_PREFIX))
+        .map(token -> () -> sessions.apply(token));
+  }
+
+  SessionGuard sessionGuard() {
+    return sessionGuard;
+  }
+
+  private Optional<String> bearerOf(IncomingRequest request) {
+    return request
+        .header("authorization")
+        .filter(header -> header.regionMatches(true, 0, BEARER, 0, BEARER.length()))
+        .filter(
+            _ ->
+                bearerPaths.test(request.path())
+                    && request.header("x-bsv-auth-request-id").isEmpty())
+        .map(header -> header.substring(BEARER.length()));
   }
 
   /** Adds a public route. */

@@ -8,6 +8,7 @@ enum ProblemType {
   UNAUTHENTICATED(401, "unauthenticated", "The caller is not authenticated"),
   PAYMENT_REQUIRED(402, "payment-required", "Payment is required"),
   FORBIDDEN(403, "forbidden", "The key lacks permission"),
+  SIGN_IN_TOO_OLD(403, "sign-in-too-old", "A more recent sign-in is required"),
   NOT_FOUND(404, "not-found", "The resource was not found"),
   METHOD_NOT_ALLOWED(405, "method-not-allowed", "The method is not allowed"),
   TIMEOUT(408, "timeout", "The request timed out"),

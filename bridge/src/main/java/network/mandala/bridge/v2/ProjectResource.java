@@ -70,7 +70,7 @@ public final class ProjectResource {
     var after = wanted.after().map(Place::parse).orElse(Place.FIRST);
     var found =
         (call.token() == null
-                ? projects.of(call.identity()).stream()
+                ? projects.allOf(call.identity()).stream()
                 : projects.findNamed(call.token().project()).stream())
             .filter(project -> Place.of(project).compareTo(after) > 0)
             .limit(wanted.limit() + 1L)

@@ -46,7 +46,7 @@ public record V2Access(ProjectStore projects, Set<String> providerKeys) {
             ProblemType.FORBIDDEN, "The token is for project " + token.project() + " only");
       }
       var project =
-          (token == null ? projects.find(id) : projects.findNamed(id))
+          (token == null ? findFor(call, id) : projects.findNamed(id))
               .orElseThrow(
                   () ->
                       Problem.of(
@@ -62,6 +62,17 @@ public record V2Access(ProjectStore projects, Set<String> providerKeys) {
       }
       return handler.answer(call, project);
     };
+  }
+
+  /** Only its members learn of a project that the provider has named. */
+  private Optional<Project> findFor(Call call, String id) {
+    return projects
+        .find(id)
+        .or(
+            () ->
+                projects.allOf(call.identity()).stream()
+                    .filter(project -> project.getMetadata().getName().equals(id))
+                    .findFirst());
   }
 
   /** For routes whose state exists only for projects that were created here. */

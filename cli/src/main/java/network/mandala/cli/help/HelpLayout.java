@@ -21,7 +21,7 @@ public final class HelpLayout {
               "Applications", List.of("project", "agent", "domains", "database", "data", "quote")),
           new Group("Models", List.of("infer", "runner", "model", "job", "key")),
           new Group("Open network", List.of("offer", "providers", "payer-key")),
-          new Group("Account", List.of("login", "logout", "whoami", "token", "mcp")),
+          new Group("Account", List.of("login", "logout", "whoami", "console", "token", "mcp")),
           new Group(
               "Provider",
               List.of(

@@ -82,7 +82,7 @@ public final class ProviderLogin {
         .normalize();
   }
 
-  private static WalletKey key(Path path, Console console) {
+  static WalletKey key(Path path, Console console) {
     var file = new KeyFile(path);
     if (file.exists()) {
       return file.read();

@@ -24,12 +24,13 @@ public final class Main {
   /**
    * @param args the folder for what is kept between runs and meanwhile; then for each image its
    *     name, the file with its class path, its base ({@code LAYOUT!REFERENCE} or a reference), its
-   *     own reference, the folder to write, and a program that its process starts (or nothing)
+   *     own reference, the folder to write, and a program that its process starts, the console's
+   *     folder, or nothing
    */
   public static void main(String[] args) throws Exception {
     if (args.length <= WORDS || args.length % WORDS != 1) {
       System.err.println(
-          "usage: Main FOLDER (NAME CLASS_PATH_FILE BASE REFERENCE LAYOUT PROGRAM)...");
+          "usage: Main FOLDER (NAME CLASS_PATH_FILE BASE REFERENCE LAYOUT ADDITION)...");
       System.exit(2);
     }
     try {
@@ -61,7 +62,7 @@ public final class Main {
       String base,
       String reference,
       Path layout,
-      List<Path> executables) {
+      List<Path> additions) {
     static Order of(List<String> words) throws IOException {
       var jars = Files.readString(Path.of(words.get(1))).strip().split(":");
       return new Order(
@@ -93,8 +94,12 @@ public final class Main {
       var program = order.image().program(order.jars());
       var own = Files.createDirectory(work.resolve(program.name()));
       var stage = Stage.create(own.resolve("opt"), runtime, program);
-      for (var executable : order.executables()) {
-        stage.addExecutable(executable);
+      for (var addition : order.additions()) {
+        if (order.image() == OwnImage.BRIDGE) {
+          stage.addConsole(addition);
+        } else {
+          stage.addExecutable(addition);
+        }
       }
       train(order.image(), program, stage, own);
       var unfinished = own.resolve("image");

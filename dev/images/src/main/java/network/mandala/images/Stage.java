@@ -49,6 +49,15 @@ final class Stage {
     Files.copy(file, folder.resolve(file.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
   }
 
+  /** Puts the console's files where the bridge serves them from. */
+  void addConsole(Path folder) throws IOException {
+    try (var files = Files.walk(folder)) {
+      for (var file : (Iterable<Path>) files::iterator) {
+        Files.copy(file, local(Program.HOME + "/console").resolve(folder.relativize(file)));
+      }
+    }
+  }
+
   /** The folder that stands for {@code /opt}. */
   Path opt() {
     return opt;

@@ -299,7 +299,7 @@ class ChartInstallIT {
     assertThat(output)
         .contains(
             "mandala ledger credit demo",
-            "need a certificate: mandala-bridge-tls, mandala-edge-tls, mandala-registry-tls.");
+            "need a certificate: mandala-bridge-tls, mandala-edge-tls, mandala-registry-tls, mandala-console-tls.");
   }
 
   @Test

@@ -28,7 +28,7 @@ class GatewayValuesIT {
     var parents = Helm.yaml("[{name: public, namespace: edge, sectionName: tls}]");
     assertThat(Helm.ofKind(objects, "Ingress")).isEmpty();
     assertThat(Helm.ofKind(objects, "HTTPRoute"))
-        .hasSize(4)
+        .hasSize(5)
         .allSatisfy(route -> assertThat(route.at("/spec/parentRefs")).isEqualTo(parents));
     assertThat(Helm.named(objects, "ReferenceGrant", "mandala-wildcard").at("/spec/to"))
         .isEqualTo(Helm.yaml("[{group: '', kind: Secret, name: agents}]"));

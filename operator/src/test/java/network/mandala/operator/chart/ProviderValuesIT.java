@@ -29,6 +29,7 @@ class ProviderValuesIT {
             "mandala-registry shared 1m ca",
             "mandala-gateway shared 1m ca",
             "mandala-bridge own 9m ca",
+            "mandala-console own 9m ca",
             "mandala-edge shared 1m");
   }
 
@@ -37,7 +38,11 @@ class ProviderValuesIT {
     assertThat(Helm.ofKind(render(INGRESS), "Ingress"))
         .extracting(ProviderValuesIT::describe)
         .containsExactlyInAnyOrder(
-            "mandala-registry", "mandala-gateway", "mandala-bridge", "mandala-edge shared");
+            "mandala-registry",
+            "mandala-gateway",
+            "mandala-bridge",
+            "mandala-console",
+            "mandala-edge shared");
   }
 
   @Test

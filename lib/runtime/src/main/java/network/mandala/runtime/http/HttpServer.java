@@ -39,6 +39,10 @@ public final class HttpServer implements AutoCloseable {
           .map(name -> HeaderValues.create("access-control-" + name, "*"))
           .toList();
 
+  /** A reply with this header gets none of {@link #CORS}. */
+  private static final Header SAME_ORIGIN_ONLY =
+      HeaderValues.create("cross-origin-resource-policy", "same-origin");
+
   /** Held here, because java.util.logging forgets the level of an unreferenced logger. */
   private static final java.util.logging.Logger HELIDON_LOG =
       java.util.logging.Logger.getLogger("io.helidon");
@@ -131,6 +135,9 @@ public final class HttpServer implements AutoCloseable {
         () -> {
           if (drain.hasBegun() || request.headers().containsToken(HeaderValues.CONNECTION_CLOSE)) {
             exchange.closeAfterReply();
+          }
+          if (response.headers().contains(SAME_ORIGIN_ONLY)) {
+            CORS.forEach(header -> response.headers().remove(header.headerName()));
           }
         });
     try {

@@ -1,0 +1,70 @@
+package network.mandala.bridge;
+
+import network.mandala.bridge.config.BridgeConfig;
+import network.mandala.bridge.console.BrowserSessions;
+import network.mandala.bridge.console.ConsoleAddress;
+import network.mandala.bridge.console.ConsoleFiles;
+import network.mandala.bridge.console.ConsoleHost;
+import network.mandala.bridge.console.ConsoleSettings;
+import network.mandala.bridge.console.JdbiSignInLinks;
+import network.mandala.bridge.console.Passkeys;
+import network.mandala.bridge.route.RequestPipeline;
+import network.mandala.bridge.route.Routes;
+import network.mandala.bridge.v2.PasskeyResource;
+import network.mandala.bridge.v2.Problem;
+import network.mandala.bridge.v2.RecentSignIn;
+import network.mandala.bridge.v2.SessionResource;
+import network.mandala.ledger.database.LedgerDatabase;
+
+/** Wires the console: its host, and the routes by which browsers sign in. */
+final class ConsoleRoutes {
+  private final ConsoleSettings settings;
+  private final ConsoleAddress address;
+  private final BrowserSessions sessions;
+  private final JdbiSignInLinks links;
+  private final Services services;
+  private final LedgerDatabase database;
+
+  ConsoleRoutes(BridgeConfig config, Services services, LedgerDatabase database) {
+    this.services = services;
+    this.database = database;
+    settings = config.console();
+    address =
+        new ConsoleAddress(settings.url(), config.facts().domain(), services.projects::isCached);
+    sessions = new BrowserSessions(database, settings.rate(), services.clock);
+    links = new JdbiSignInLinks(database, services.clock);
+  }
+
+  Routes addTo(Routes routes) {
+    var session = new SessionResource(address, sessions, links, services.providerKeys);
+    var passkeys =
+        new PasskeyResource(
+            address, new Passkeys(database, services.tokens, address, services.clock), session);
+    return routes
+        .sessions(sessions::verify, new RecentSignIn(services.clock))
+        .signed("POST", "/v2/sign-in/links", session::createLink)
+        .open("POST", "/v2/sign-in/link-identity", session::inspectLink)
+        .open("POST", "/v2/sign-in/link", session::redeemLink)
+        .open("POST", "/v2/sign-in/challenges", passkeys::challengeToSignIn)
+        .open("POST", "/v2/sign-in/passkey", passkeys::authenticate)
+        .signed("GET", "/v2/session", session::get)
+        .signed("DELETE", "/v2/session", session::signOut)
+        .signed("POST", "/v2/sessions", session::create)
+        .signed("GET", "/v2/sessions", session::list)
+        .signed("DELETE", "/v2/sessions/:session", session::delete)
+        .signed("POST", "/v2/passkeys/challenges", passkeys::challengeToAdd)
+        .reading("/v2/passkeys/challenges")
+        .signed("POST", "/v2/passkeys", passkeys::add)
+        .signed("GET", "/v2/passkeys", passkeys::list)
+        .signed("DELETE", "/v2/passkeys/:passkey", passkeys::delete);
+  }
+
+  ConsoleHost around(RequestPipeline api) {
+    return new ConsoleHost(address, new ConsoleFiles(settings), api, Problem::form);
+  }
+
+  void forgetExpired() {
+    sessions.forgetExpired();
+    links.forgetExpired();
+  }
+}

@@ -1,0 +1,62 @@
+package network.mandala.bridge.console;
+
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import network.mandala.bridge.auth.Handshake;
+import network.mandala.runtime.http.IncomingRequest;
+import network.mandala.runtime.http.Refusal;
+import network.mandala.runtime.http.Reply;
+
+/**
+ * Answers at the console's host with its files and the API; other hosts get the API alone.
+ *
+ * <p>Agents are same-site with this host, so nothing here trusts a cookie or {@code SameSite}.
+ *
+ * @param problems gives an error the form of the API
+ */
+public record ConsoleHost(
+    ConsoleAddress address,
+    ConsoleFiles files,
+    Function<IncomingRequest, Reply> api,
+    UnaryOperator<Reply> problems)
+    implements Function<IncomingRequest, Reply> {
+
+  @Override
+  public Reply apply(IncomingRequest request) {
+    if (!address.isHostOf(request)) {
+      return api.apply(request);
+    }
+    boolean isApi = request.path().startsWith("/v2/") || request.path().equals(Handshake.PATH);
+    try {
+      address.requireOn();
+      return isApi ? callApi(request) : serveFile(request);
+    } catch (Refusal refusal) {
+      return ConsoleHeaders.ofData(
+          isApi
+              ? problems.apply(refusal.reply())
+              : Reply.text(refusal.reply().status(), refusal.error() + ".\n"));
+    }
+  }
+
+  private Reply callApi(IncomingRequest request) {
+    // Browsers send no Origin with a read of their own origin.
+    if (!request.header("origin").map(address.origin()::equals).orElse(isRead(request))) {
+      throw Refusal.of(
+          403,
+          "Only the console at %s may call this host. Other clients use the bridge's URL"
+              .formatted(address.origin()));
+    }
+    return ConsoleHeaders.ofData(api.apply(request));
+  }
+
+  private Reply serveFile(IncomingRequest request) {
+    if (!isRead(request)) {
+      throw Refusal.of(405, "This is the console. Other clients use the bridge's URL");
+    }
+    return files.serve(request.path(), request.header("accept-encoding").orElse(""));
+  }
+
+  private static boolean isRead(IncomingRequest request) {
+    return request.method().equals("GET") || request.method().equals("HEAD");
+  }
+}

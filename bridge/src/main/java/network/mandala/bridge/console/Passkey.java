@@ -1,0 +1,25 @@
+package network.mandala.bridge.console;
+
+import java.time.Instant;
+
+/**
+ * A passkey that signs in as an identity key.
+ *
+ * @param lastUsedAt null: never
+ */
+public record Passkey(
+    long id,
+    String identityKey,
+    String name,
+    Credential credential,
+    Instant createdAt,
+    Instant lastUsedAt) {
+
+  /**
+   * What the authenticator told us.
+   *
+   * @param data WebAuthn's attested credential data, which holds the public key
+   * @param signCount stays 0 with authenticators that do not count
+   */
+  public record Credential(byte[] id, byte[] data, long signCount) {}
+}
