@@ -174,6 +174,13 @@
           <artifactId>mandala-bucket</artifactId>
           <type>test-jar</type>
         </dependency>
+        <dependency>
+          <groupId>network.mandala</groupId>
+          <artifactId>mandala-registry</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
     </profile>
   </profiles>

@@ -637,6 +637,8 @@ bridge:
     mostUnpackedMebibytes: 512
     mostFiles: 50000
   public:
+    # Your name on the console's public page. Empty: the domain.
+    name: ""
     # Largest agent, as advertised at /api/v1/public.
     maxCpuMilli: 4000
     maxMemoryGi: 8

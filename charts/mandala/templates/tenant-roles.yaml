@@ -17,7 +17,7 @@
     resources: [pods, events, services, configmaps, persistentvolumeclaims, resourcequotas, limitranges]
     verbs: [get, list, watch]
   - apiGroups: [apps]
-    resources: [deployments, replicasets, statefulsets]
+    resources: [deployments, replicasets, statefulsets, controllerrevisions]
     verbs: [get, list, watch]
   - apiGroups: [batch]
     resources: [jobs, cronjobs]

@@ -29,7 +29,9 @@ domains:
     timeout: {{ .Values.domains.dns.timeout | quote }}
 public:
   version: {{ .Chart.AppVersion | quote }}
+  topUpUrl: {{ .Values.funding.topUpUrl | quote }}
   {{- with .Values.bridge.public }}
+  name: {{ .name | default "" | quote }}
   maxCpuMilli: {{ int .maxCpuMilli }}
   maxMemoryGi: {{ int .maxMemoryGi }}
   gpuType: {{ .gpuType | quote }}
@@ -42,6 +44,11 @@ console:
   folder: /opt/mandala/console
   {{- with (.Values.console).overrideFolder }}
   overrideFolder: {{ quote . }}
+  {{- end }}
+inference:
+  sharedProjects: {{ toJson (.Values.inference.sharedProjects | default list) }}
+  {{- if .Values.gateway.enabled }}
+  gatewayUrl: http://mandala-gateway.{{ .Release.Namespace }}.svc:{{ .Values.gateway.service.port }}/v1
   {{- end }}
 nodeKeyFile: /etc/mandala-node-key/key
 ledger:

@@ -9,7 +9,7 @@ metadata:
   {{- end }}
 automountServiceAccountToken: false
 ---
-# Cluster-wide it knows Projects and nothing else.
+# Cluster-wide it knows Projects, and for the provider's overview what nodes have and pods request.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -19,6 +19,15 @@ rules:
   - apiGroups: [mandala.network]
     resources: [projects]
     verbs: [get, list, watch, create, patch, delete]
+  {{- if .Values.bridge.providerKeys }}
+  - apiGroups: [""]
+    resources: [nodes, pods]
+    verbs: [list]
+  - apiGroups: [batch]
+    resources: [cronjobs]
+    resourceNames: [mandala-backup, mandala-backup-ledger]
+    verbs: [get]
+  {{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -49,6 +58,10 @@ rules:
   - apiGroups: [""]
     resources: [pods/log]
     verbs: [get]
+  # What each release changed.
+  - apiGroups: [apps]
+    resources: [controllerrevisions]
+    verbs: [list]
   # In the pods of agents alone: see the policy beside the roles of tenants.
   - apiGroups: [""]
     resources: [pods/exec]

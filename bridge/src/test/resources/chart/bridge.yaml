@@ -8,6 +8,8 @@ domains:
     timeout: "3s"
 public:
   version: "0.1.0"
+  topUpUrl: ""
+  name: ""
   maxCpuMilli: 4000
   maxMemoryGi: 8
   gpuType: ""
@@ -16,6 +18,9 @@ console:
   url: "http://console.localhost:8080"
   folder: /opt/mandala/console
   overrideFolder: "/tmp/console"
+inference:
+  sharedProjects: ["models"]
+  gatewayUrl: http://mandala-gateway.mandala-system.svc:8088/v1
 nodeKeyFile: /etc/mandala-node-key/key
 ledger:
   folder: /etc/mandala-ledger

@@ -2,6 +2,7 @@ package network.mandala.bridge;
 
 import network.mandala.bridge.environment.AgentSecrets;
 import network.mandala.bridge.pods.ResourceLogs;
+import network.mandala.bridge.provider.ProviderReports;
 import network.mandala.bridge.route.Routes;
 import network.mandala.bridge.v2.AdminResource;
 import network.mandala.bridge.v2.AgentResource;
@@ -15,6 +16,7 @@ import network.mandala.bridge.v2.LogResource;
 import network.mandala.bridge.v2.OperationResource;
 import network.mandala.bridge.v2.Problem;
 import network.mandala.bridge.v2.ProjectResource;
+import network.mandala.bridge.v2.ProviderResource;
 import network.mandala.bridge.v2.RemovedDataResource;
 import network.mandala.bridge.v2.RootResource;
 import network.mandala.bridge.v2.TransferResource;
@@ -67,6 +69,9 @@ final class ApiV2Routes {
     var billing = new BillingResource(services.ledger, tokens);
 
     var transfers = new TransferResource(tenants, store, services.uploads, tokens, clock);
+    var provider =
+        new ProviderResource(
+            new ProviderReports(client, services.ledger, clock), store, services.ledger);
     for (var endpoint : Catalog.endpoints()) {
       routes.signed(
           "POST",
@@ -87,6 +92,10 @@ final class ApiV2Routes {
         .open("GET", API + "/downloads/:ticket", transfers::download)
         .open("GET", API + "/openapi.json", RootResource::document)
         .open("GET", API + "/problems/:type", RootResource::problem)
+        .open("GET", API + "/offer", services.offers::get)
+        .signed("GET", API + "/provider/overview", access.provider(provider::overview))
+        .signed("GET", API + "/provider/projects", access.provider(provider::projects))
+        .signed("POST", API + "/provider/projects/:id/credit", access.provider(provider::credit))
         .signed("PUT", API + "/registration", root::register)
         .signed("POST", PROJECTS, projects::create)
         .signed("GET", PROJECTS, projects::list)

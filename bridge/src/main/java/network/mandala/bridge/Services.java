@@ -24,7 +24,9 @@ import network.mandala.bridge.environment.Environments;
 import network.mandala.bridge.environment.ProjectKeys;
 import network.mandala.bridge.exec.Commands;
 import network.mandala.bridge.exec.ReplicaForwarder;
+import network.mandala.bridge.info.Offers;
 import network.mandala.bridge.log.JdbiProjectLogs;
+import network.mandala.bridge.model.GatewayModels;
 import network.mandala.bridge.project.JdbiNewProjects;
 import network.mandala.bridge.project.JdbiServiceLinks;
 import network.mandala.bridge.project.ProjectCreation;
@@ -82,6 +84,8 @@ final class Services implements AutoCloseable {
   final Deployments deployments;
   final DeploymentApplier applier;
   final Uploads uploads;
+  final GatewayModels models;
+  final Offers offers;
   final Commands commands;
   final Tenants tenants;
   final TokenVerifier tokenVerifier;
@@ -127,6 +131,8 @@ final class Services implements AutoCloseable {
     applier = new DeploymentApplier(deploymentStore, projects, agents, agentDomains::write);
     uploads = uploads(config, addresses);
 
+    models = new GatewayModels(client, config.models(), ledger.apiKeys(), clock);
+    offers = new Offers(config.offer(), config.facts(), ledger, models, clock);
     commands = new Commands(config.exec(), command -> PodSession.start(client, command), logs);
     replicas = new ReplicaForwarder(tokens, clock, config.http().port());
     var receiptKeys =
@@ -142,7 +148,7 @@ final class Services implements AutoCloseable {
               client,
               FieldManager.BRIDGE,
               actor,
-              new BridgeInstallation(ledger, receiptKeys, project, older, clock),
+              new BridgeInstallation(ledger, receiptKeys, project, older, models, uploads, clock),
               clock);
         };
     tokenVerifier = new TokenVerifier(projects, new JdbiTokens(database, clock), client, clock);
@@ -177,6 +183,7 @@ final class Services implements AutoCloseable {
 
   @Override
   public void close() {
+    models.close();
     replicas.close();
     projects.close();
   }

@@ -11,9 +11,11 @@ import java.util.Map;
 import java.util.Set;
 import network.mandala.bridge.console.ConsoleSettings;
 import network.mandala.bridge.exec.ExecSettings;
+import network.mandala.bridge.info.OfferSettings;
 import network.mandala.bridge.info.PublicFacts;
 import network.mandala.bridge.limit.LimitSettings;
 import network.mandala.bridge.limit.Rate;
+import network.mandala.bridge.model.ModelSettings;
 import network.mandala.bridge.payment.PaymentSettings;
 import network.mandala.bridge.upload.UploadSettings;
 import network.mandala.bridge.wallet.WalletSettings;
@@ -48,6 +50,8 @@ public record BridgeConfig(
     long freeBalance,
     PublicFacts facts,
     ConsoleSettings console,
+    OfferSettings offer,
+    ModelSettings models,
     Dns dns,
     PaymentSettings payments,
     WalletSettings wallet,
@@ -124,6 +128,8 @@ public record BridgeConfig(
                 + "welcome credit"),
         PublicFacts.read(in),
         ConsoleSettings.read(in, rate(in, "session", 200, 1000, "console calls per identity")),
+        OfferSettings.read(in),
+        ModelSettings.read(in),
         new Dns(
             in.nameServers("domains.dns.servers", "name servers for domain verification"),
             in.duration("domains.dns.timeout", Duration.ofSeconds(3), "DNS query timeout")),

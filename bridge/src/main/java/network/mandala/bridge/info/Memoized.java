@@ -9,20 +9,20 @@ import java.util.function.Supplier;
  * Caches one value briefly, so public routes cannot overload other servers. Thread-safe; callers
  * wait while it loads.
  */
-final class Memoized<T> {
+public final class Memoized<T> {
   private final Supplier<T> look;
   private final Duration length;
   private final Clock clock;
   private T value;
   private Instant until = Instant.MIN;
 
-  Memoized(Supplier<T> look, Duration length, Clock clock) {
+  public Memoized(Supplier<T> look, Duration length, Clock clock) {
     this.look = look;
     this.length = length;
     this.clock = clock;
   }
 
-  synchronized T get() {
+  public synchronized T get() {
     if (!clock.instant().isBefore(until)) {
       value = look.get();
       until = clock.instant().plus(length);

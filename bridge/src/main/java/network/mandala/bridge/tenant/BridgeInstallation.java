@@ -3,6 +3,7 @@ package network.mandala.bridge.tenant;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import network.mandala.bridge.model.GatewayModels;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectStatus;
 import network.mandala.identity.HexId;
@@ -10,14 +11,22 @@ import network.mandala.ledger.Ledger;
 import network.mandala.ledger.price.NoPriceList;
 import network.mandala.ledger.price.PriceListJson;
 import network.mandala.ledger.project.LedgerProject;
+import network.mandala.tenant.api.Models;
 import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.service.Installation;
 import network.mandala.tenant.service.OlderClients;
+import network.mandala.tenant.service.Scratch;
 
 /** The bridge's ledger, as one project sees it. */
 public record BridgeInstallation(
-    Ledger ledger, List<String> receiptKeys, Project project, OlderClients older, Clock clock)
+    Ledger ledger,
+    List<String> receiptKeys,
+    Project project,
+    OlderClients older,
+    GatewayModels gateway,
+    Scratch scratch,
+    Clock clock)
     implements Installation {
   @Override
   public Optional<LedgerProject> account(String name) {
@@ -43,6 +52,21 @@ public record BridgeInstallation(
   @Override
   public OlderClients olderClients(String name) {
     return HexId.isValid(name) ? older : OlderClients.NONE;
+  }
+
+  @Override
+  public Optional<Models> models(String name) {
+    return Optional.of(
+        gateway.of(
+            name,
+            () ->
+                account(name)
+                    .map(LedgerProject::projectId)
+                    .orElseThrow(
+                        () ->
+                            new TenantError(
+                                ErrorCode.UNAVAILABLE,
+                                "project %s has no account yet: try again".formatted(name)))));
   }
 
   @Override

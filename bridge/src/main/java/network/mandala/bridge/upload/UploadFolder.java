@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import network.mandala.registry.CountedStream;
 import network.mandala.registry.Digest;
+import network.mandala.registry.artifact.Folders;
 import network.mandala.registry.artifact.SourceArchive;
 import network.mandala.runtime.http.Refusal;
 import network.mandala.runtime.http.Reply;
@@ -38,7 +39,7 @@ final class UploadFolder {
     Files.createDirectories(folder);
     try (var left = Files.newDirectoryStream(folder, "upload-*")) {
       for (var file : left) {
-        Files.delete(file);
+        Folders.delete(file);
       }
     }
   }
@@ -140,6 +141,10 @@ final class UploadFolder {
             throw new UncheckedIOException(new IOException("the upload timed out"));
           }
         });
+  }
+
+  Path newFolder() throws IOException {
+    return Files.createTempDirectory(folder, "upload-");
   }
 
   long mostBytes() {

@@ -24,15 +24,17 @@ import network.mandala.bridge.project.CustomHosts;
 import network.mandala.bridge.project.ProjectStore;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.project.Project;
+import network.mandala.registry.artifact.Limits;
 import network.mandala.runtime.http.Refusal;
 import network.mandala.runtime.http.Reply;
 import network.mandala.tenant.api.request.Blob;
+import network.mandala.tenant.service.Scratch;
 import network.mandala.tenant.service.data.DataGuard;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Accepts uploads. They are stored in the registry and database, so any replica can apply them. */
-public final class Uploads {
+public final class Uploads implements Scratch {
   private static final Logger log = LoggerFactory.getLogger(Uploads.class);
 
   private final UploadAuthorizer authorizer;
@@ -45,6 +47,7 @@ public final class Uploads {
   private final JdbiProjectLogs logs;
   private final Hosts hosts;
   private final Semaphore permits;
+  private final Limits sourceLimits;
 
   /**
    * The inputs for predicting a deployment's host names.
@@ -75,6 +78,7 @@ public final class Uploads {
     this.applier = applier;
     this.logs = logs;
     this.hosts = hosts;
+    this.sourceLimits = settings.limits();
     this.permits = new Semaphore(settings.atOnce());
     folder.prepare();
   }
@@ -214,6 +218,17 @@ public final class Uploads {
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    } finally {
+      permits.release();
+    }
+  }
+
+  /** Lends a folder for a source. It counts as an upload, which bounds the disk space. */
+  @Override
+  public <T> T use(Scratch.Work<T> work) throws IOException {
+    acquire();
+    try {
+      return Scratch.in(folder.newFolder(), sourceLimits, work);
     } finally {
       permits.release();
     }

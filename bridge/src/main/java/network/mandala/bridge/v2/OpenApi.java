@@ -3,6 +3,8 @@ package network.mandala.bridge.v2;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Locale;
 import network.mandala.http.Json;
 import network.mandala.tenant.api.Catalog;
@@ -17,6 +19,11 @@ final class OpenApi {
   private static final byte[] DOCUMENT = build();
 
   private OpenApi() {}
+
+  /** Writes it to the file that is named, for generators of clients. */
+  public static void main(String[] arguments) throws IOException {
+    Files.write(Path.of(arguments[0]), DOCUMENT);
+  }
 
   static byte[] document() {
     return DOCUMENT.clone();
@@ -36,6 +43,7 @@ final class OpenApi {
       document
           .withObject("/components/schemas/NewUpload/properties")
           .set("blob", schemas.request(Catalog.get("artifact.register")).at("/properties/blob"));
+      document.withObject("/components/schemas").setAll(schemas.resources());
       return Json.bytes(document);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -4,10 +4,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestOutputStream;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -15,15 +13,12 @@ import network.mandala.cli.console.Console;
 import network.mandala.cli.console.Failure;
 import network.mandala.cli.file.TemporaryFile;
 import network.mandala.registry.CountedStream;
-import network.mandala.registry.Digest;
 import network.mandala.registry.artifact.Limits;
-import network.mandala.registry.artifact.Packed;
-import network.mandala.registry.artifact.SourceArchive;
-import network.mandala.registry.artifact.SourceRefused;
 import network.mandala.tenant.api.ProjectApi;
 import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.request.Blob;
+import network.mandala.tenant.service.folder.SourceFolder;
 
 /** Brings sources, models and spores to a project's registry. What is there already is not sent. */
 public record ArtifactUpload(ProjectApi project, Console console) {
@@ -78,21 +73,9 @@ public record ArtifactUpload(ProjectApi project, Console console) {
   String source(SourceFolder source, String agent) {
     console.progress("packing " + source.folder());
     try (var archive = TemporaryFile.create()) {
-      var hash = Digest.sha256();
-      Packed packed;
-      try (var out = new DigestOutputStream(Files.newOutputStream(archive.path()), hash)) {
-        packed =
-            SourceArchive.pack(source.folder(), Map.of(), source.without(), out, Limits.DEFAULT);
-      }
-      var artifact =
-          store(
-              new Blob(
-                  Blob.Kind.SOURCE,
-                  agent,
-                  HexFormat.of().formatHex(hash.digest()),
-                  Files.size(archive.path())),
-              archive.path(),
-              Map.of());
+      var written = source.pack(agent, Files.newOutputStream(archive.path()), Limits.DEFAULT);
+      var packed = written.packed();
+      var artifact = store(written.blob(), archive.path(), Map.of());
       console.progress(
           "pushed %d files, %s packed%s"
               .formatted(
@@ -112,8 +95,7 @@ public record ArtifactUpload(ProjectApi project, Console console) {
                       "%s is left out. If it holds secrets, give it with --secret-file; if defaults, add the line !.env to .mandalaignore"
                           .formatted(path)));
       return artifact;
-    } catch (SourceRefused refused) {
-      throw new Failure(refused.getMessage(), refused);
+
     } catch (IOException e) {
       throw new Failure("cannot pack " + source.folder() + ": " + e.getMessage(), e);
     }

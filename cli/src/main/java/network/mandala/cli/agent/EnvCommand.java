@@ -58,7 +58,16 @@ final class EnvCommand {
               index = "1..*",
               paramLabel = "KEY=VALUE",
               description = "Variables that readers of the agent may see.")
-          List<String> assignments) {
+          List<String> assignments,
+      @Option(
+              names = "--unset",
+              paramLabel = "KEY",
+              description = "Remove this one in the same release; may be repeated.")
+          Set<String> unset,
+      @Option(
+              names = "--unpin",
+              description = "End a rollback, and run the newest source with these variables.")
+          boolean unpin) {
     var variables = new TreeMap<String, String>();
     for (var assignment : Objects.requireNonNullElse(assignments, List.<String>of())) {
       var parts = assignment.split("=", 2);
@@ -73,7 +82,12 @@ final class EnvCommand {
     if (change.agent().contains("=") || (variables.isEmpty() && secrets.isEmpty())) {
       throw usage("set", "Name the agent, then KEY=VALUE or --secret NAME");
     }
-    change.run((project, agent) -> project.variables().set(agent, variables, secrets), "updated");
+    requireNames("set", Objects.requireNonNullElse(unset, Set.of()));
+    // What is not given stays null, and is not sent: an older bridge would refuse it.
+    change.run(
+        (project, agent) ->
+            project.variables().set(agent, variables, secrets, unset, null, unpin ? true : null),
+        "updated");
   }
 
   @Command(
@@ -88,10 +102,14 @@ final class EnvCommand {
               paramLabel = "KEY",
               description = "Names of variables or secrets.")
           Set<String> names) {
-    if (!names.stream().allMatch(name -> name.matches("[A-Za-z_][\\w-]*"))) {
-      throw usage("unset", "Give only names, which have letters, digits and _");
-    }
+    requireNames("unset", names);
     change.run((project, agent) -> project.variables().unset(agent, names), "updated");
+  }
+
+  private void requireNames(String subcommand, Set<String> names) {
+    if (!names.stream().allMatch(name -> name.matches("[A-Za-z_][\\w-]*"))) {
+      throw usage(subcommand, "Give only names, which have letters, digits and _");
+    }
   }
 
   private ParameterException usage(String subcommand, String message) {

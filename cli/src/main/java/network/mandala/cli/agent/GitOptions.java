@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import network.mandala.cli.console.Failure;
 import network.mandala.crds.agent.Previews;
 import network.mandala.tenant.api.request.GitChoice;
+import network.mandala.tenant.service.folder.AgentName;
 import picocli.CommandLine.Option;
 
 /** Options for a repository that the cluster follows. */

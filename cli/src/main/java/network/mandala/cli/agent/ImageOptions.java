@@ -6,6 +6,8 @@ import network.mandala.cli.console.Failure;
 import network.mandala.crds.agent.Agent;
 import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.request.ProgramChoice;
+import network.mandala.tenant.service.folder.NamedImage;
+import network.mandala.tenant.service.folder.PushSource;
 import picocli.CommandLine.Option;
 
 /** Options for an image that is run in place of a folder. */
@@ -51,7 +53,7 @@ final class ImageOptions {
             .orElse(null);
 
     console.progress("reading the image " + image);
-    var settings = named.load(at, project);
+    var settings = named.load(() -> at.imageAccess(project));
     console.progress(
         "it names user %d, ports %s and volumes %s"
             .formatted(settings.user(), settings.ports(), settings.volumes()));

@@ -14,6 +14,7 @@ import network.mandala.cluster.ClusterChoice;
 import network.mandala.cluster.ClusterException;
 import network.mandala.cluster.ClusterSelection;
 import network.mandala.source.BuildPlan;
+import network.mandala.tenant.service.folder.SourceFolder;
 
 /**
  * The images of this machine's local cluster, which are made when they are first wanted. Other

@@ -20,6 +20,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Shows what an Agent's pods, or its builds, have written. */
@@ -60,6 +61,13 @@ final class LogsCommand implements Runnable {
   private Instant since;
 
   @Option(
+      names = "--before",
+      paramLabel = "TIME",
+      converter = SinceConverter.class,
+      description = "Only lines before this time, written as for --since.")
+  private Instant before;
+
+  @Option(
       names = "--search",
       paramLabel = "TEXT",
       description = "Only lines with this text, in any case.")
@@ -70,6 +78,9 @@ final class LogsCommand implements Runnable {
 
   @Override
   public void run() {
+    if (follow && before != null) {
+      throw new ParameterException(command.commandLine(), "Give either --follow or --before");
+    }
     var console = output.console();
     try (var at = place.open()) {
       var logs = at.project(reference.project()).logs();
@@ -81,7 +92,8 @@ final class LogsCommand implements Runnable {
                   : -1,
               since,
               search,
-              null);
+              null,
+              before);
       var page = logs.read(reference.name(), filter);
       print(page, console);
       if (page.lines().isEmpty() && page.notes().isEmpty() && !follow) {

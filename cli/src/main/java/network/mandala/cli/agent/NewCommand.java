@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.OutputOption;
+import network.mandala.tenant.service.folder.Template;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -16,7 +17,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "new",
     description =
-        "Creates a starter program in a new folder. Templates: chat-agent, openclaw, "
+        "Creates a starter program in a new folder. Templates: chat, chat-agent, openclaw, "
             + "agidentity, n8n, mcp-node, mcp-python.",
     mixinStandardHelpOptions = true)
 final class NewCommand implements Runnable {

@@ -1,40 +1,17 @@
 package network.mandala.cli.agent;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import network.mandala.cli.console.Table;
 import network.mandala.source.BuildPlan;
 import network.mandala.source.application.ApplicationPlan;
-import network.mandala.source.application.ServicePlan;
+import network.mandala.tenant.service.folder.ServiceAdditions;
 
 /** The whole plan of a folder as text for a person. */
 final class PlanReport {
-  private static final List<Map.Entry<String, String>> ADDITIONS =
-      List.of(
-          Map.entry("image", "/source/image"),
-          Map.entry("folder", "/build/directory"),
-          Map.entry("dockerfile", "/build/dockerfile"),
-          Map.entry("command", "/command"),
-          Map.entry("arguments", "/args"),
-          Map.entry("ports", "/ports"),
-          Map.entry("visibility", "/visibility"),
-          Map.entry("schedule", "/schedule/cron"),
-          Map.entry("release", "/releaseCommand"),
-          Map.entry("after", "/dependsOn"),
-          Map.entry("databases", "/databases"),
-          Map.entry("volume", "/storage/size"),
-          Map.entry("kept folders", "/storage/folders"),
-          Map.entry("generated secrets", "/generatedSecrets"),
-          Map.entry("build variables", "/build/variables"));
-
   private PlanReport() {}
 
   static String of(ApplicationPlan plan) {
@@ -46,7 +23,7 @@ final class PlanReport {
       var table = new Table("WHAT", "HOW", "FROM");
       var build = Optional.ofNullable(service.build());
       build.ifPresent(found -> addRows(table, found));
-      additions(service).forEach((what, how) -> table.row(what, how, ""));
+      ServiceAdditions.of(service).forEach((what, how) -> table.row(what, how, ""));
       service
           .spec()
           .path("env")
@@ -63,31 +40,6 @@ final class PlanReport {
           "Each agent, database and volume is billed. 'mandala quote --file DIR' shows the price of each.");
     }
     return String.join("\n", lines);
-  }
-
-  /** What the service has beyond its build plan. */
-  static Map<String, String> additions(ServicePlan service) {
-    var rows = new LinkedHashMap<String, String>();
-    for (var row : ADDITIONS) {
-      var value = service.spec().at(row.getValue());
-      var text =
-          value.isObject()
-              ? value.propertyStream().map(Map.Entry::getKey)
-              : value.isArray()
-                  ? value.valueStream().map(JsonNode::asText)
-                  : Stream.of(value.asText());
-      rows.put(row.getKey(), text.collect(Collectors.joining(" ")));
-    }
-    if (service.build() != null
-        && service
-            .build()
-            .port()
-            .filter(port -> port.value().toString().equals(rows.get("ports")))
-            .isPresent()) {
-      rows.remove("ports");
-    }
-    rows.values().removeIf(String::isEmpty);
-    return rows;
   }
 
   static String of(BuildPlan plan) {

@@ -6,6 +6,7 @@ import network.mandala.cli.console.Table;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.agent.Release;
+import network.mandala.tenant.api.view.ReleaseView;
 
 /** Releases as text for a person. */
 final class ReleaseText {
@@ -30,6 +31,19 @@ final class ReleaseText {
           shortened(release.configHash()),
           (release.commit() == null ? "" : "commit " + shortened(release.commit()) + " ")
               + mark(agent, status, release));
+    }
+    return table.toString();
+  }
+
+  static String changes(List<ReleaseView> releases) {
+    var table = new Table("RELEASE", "WHEN", "WHO", "CHANGED");
+    for (var view : releases) {
+      var release = view.release();
+      table.row(
+          release.id(),
+          release.createdAt(),
+          release.createdBy(),
+          view.changes().isEmpty() ? null : String.join(", ", view.changes()));
     }
     return table.toString();
   }

@@ -5,6 +5,7 @@ import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** Shows what an Agent has run. */
 @Command(
@@ -16,10 +17,18 @@ final class ReleasesCommand implements Runnable {
   @Mixin private TargetOption place;
   @Mixin private AgentReference reference;
 
+  @Option(names = "--changes", description = "Show what each release changed instead.")
+  private boolean changes;
+
   @Override
   public void run() {
     var console = output.console();
     try (var at = place.open()) {
+      if (changes) {
+        var releases = at.project(reference.project()).history().releases(reference.name());
+        console.answer(() -> ReleaseText.changes(releases), releases);
+        return;
+      }
       var agent = at.project(reference.project()).agents().get(reference.name());
       console.answer(
           () -> ReleaseText.table(agent),

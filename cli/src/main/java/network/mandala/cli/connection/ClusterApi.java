@@ -31,6 +31,9 @@ record ClusterApi(TenantService service) implements TenantApi {
   public Object call(String project, Endpoint endpoint, Object[] arguments) {
     return explained(
         () -> {
+          if (endpoint.operation().needsBridge()) {
+            return throughBridge(project, endpoint, arguments);
+          }
           try {
             return service.call(project, endpoint, arguments);
           } catch (KubernetesClientException e) {

@@ -3,11 +3,12 @@ package network.mandala.cli.connection;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 import java.util.Optional;
-import network.mandala.cli.console.Failure;
 import network.mandala.identity.PublicKey;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.price.PriceListJson;
 import network.mandala.ledger.project.LedgerProject;
+import network.mandala.tenant.api.error.ErrorCode;
+import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.service.Installation;
 
 /** The ledger with the provider's Secrets, opened at first use. Thread-safe. */
@@ -44,7 +45,8 @@ public final class ClusterInstallation implements Installation, AutoCloseable {
         .map(map -> map.getData().get(PriceListJson.KEY))
         .orElseThrow(
             () ->
-                new Failure(
+                new TenantError(
+                    ErrorCode.UNAVAILABLE,
                     "there is no price list (ConfigMap %s in namespace %s): billing has not started yet, this installation has no ledger, or it is in another namespace (--namespace)"
                         .formatted(PriceListJson.CONFIG_MAP, namespace)));
   }

@@ -7,5 +7,5 @@ import picocli.CommandLine.Command;
     name = "model",
     description = "Stores models, which runners serve.",
     mixinStandardHelpOptions = true,
-    subcommands = PushCommand.class)
+    subcommands = {PushCommand.class, ListCommand.class})
 public final class ModelCommand {}

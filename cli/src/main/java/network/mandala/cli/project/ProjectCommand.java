@@ -13,6 +13,7 @@ import picocli.CommandLine.Command;
       ListCommand.class,
       AdminCommand.class,
       ContactsCommand.class,
+      ChangesCommand.class,
       DeleteCommand.class
     })
 public final class ProjectCommand {}

@@ -7,15 +7,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import network.mandala.cli.agent.AgentName;
-import network.mandala.cli.agent.SourceFolder;
 import network.mandala.cli.console.Failure;
 import network.mandala.http.Json;
 import network.mandala.manifest.Deployment;
 import network.mandala.manifest.Manifest;
 import network.mandala.source.application.Deployed;
 import network.mandala.source.application.ServicePlan;
+import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.request.ProgramChoice;
+import network.mandala.tenant.service.folder.AgentName;
+import network.mandala.tenant.service.folder.SourceFolder;
 
 /** Where the agents of a quote are read: a file with resources, or a source folder. */
 final class QuoteSource {
@@ -65,7 +66,7 @@ final class QuoteSource {
               ProgramChoice.NONE,
               Deployed.NOTHING)
           .services();
-    } catch (Failure refused) {
+    } catch (TenantError refused) {
       throw new Failure(
           "%s has no %s and cannot be planned: name a file with an Agent. A push would say: %s"
               .formatted(folder, Manifest.FILE, refused.getMessage()),

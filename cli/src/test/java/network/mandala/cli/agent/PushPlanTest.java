@@ -6,12 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
 import java.util.Set;
-import network.mandala.cli.console.Failure;
 import network.mandala.crds.project.Network;
 import network.mandala.manifest.Manifest;
+import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.request.ProgramChoice;
 import network.mandala.tenant.api.request.PushFlags;
 import network.mandala.tenant.api.request.RunChoice;
+import network.mandala.tenant.service.folder.PushPlan;
 import org.junit.jupiter.api.Test;
 
 class PushPlanTest {
@@ -29,10 +30,10 @@ class PushPlanTest {
         .extracting(PushPlan.Item::name)
         .containsExactly("hello");
     assertThatThrownBy(() -> PushPlan.of(null, "demo", null, PushFlags.NONE))
-        .isInstanceOf(Failure.class)
+        .isInstanceOf(TenantError.class)
         .hasMessageContaining("--name");
     assertThatThrownBy(() -> PushPlan.of(null, null, "hello", PushFlags.NONE))
-        .isInstanceOf(Failure.class)
+        .isInstanceOf(TenantError.class)
         .hasMessageContaining("--project");
   }
 

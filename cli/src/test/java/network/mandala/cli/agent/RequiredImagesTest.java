@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import network.mandala.http.Json;
 import network.mandala.tenant.api.request.ProgramChoice;
+import network.mandala.tenant.service.folder.SourceFolder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

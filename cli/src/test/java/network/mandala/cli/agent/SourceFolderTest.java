@@ -8,8 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import network.mandala.cli.CommandRun;
-import network.mandala.cli.console.Failure;
+import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.request.ProgramChoice;
+import network.mandala.tenant.service.folder.SourceFolder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,7 +44,7 @@ class SourceFolderTest {
     Files.createFile(folder.resolve("README.md"));
 
     assertThatThrownBy(() -> SourceFolder.of(folder).plan(ProgramChoice.NONE))
-        .isInstanceOf(Failure.class)
+        .isInstanceOf(TenantError.class)
         .hasMessageContainingAll("README.md", "--runtime", "--command");
   }
 
@@ -52,14 +53,14 @@ class SourceFolderTest {
     var choice = new ProgramChoice(null, null, "apps/web", null, null, null, null);
 
     assertThatThrownBy(() -> SourceFolder.of(folder).plan(choice))
-        .isInstanceOf(Failure.class)
+        .isInstanceOf(TenantError.class)
         .hasMessageContaining("there is no folder apps/web");
   }
 
   @Test
   void refusesWhatIsNoFolder() {
     assertThatThrownBy(() -> SourceFolder.of(folder.resolve("nothing")))
-        .isInstanceOf(Failure.class)
+        .isInstanceOf(TenantError.class)
         .hasMessageContaining("there is no folder");
   }
 
@@ -87,7 +88,7 @@ class SourceFolderTest {
         "{\"schema\": \"mandala-agent\", \"agent\": {\"buildContext\": \"out\"}, \"ports\": [0]}");
 
     assertThatThrownBy(() -> SourceFolder.of(folder.resolve("source")).manifest())
-        .isInstanceOf(Failure.class)
+        .isInstanceOf(TenantError.class)
         .hasMessageContaining("$.agent.buildContext: there is no folder out in the source")
         .hasMessageContaining("$.ports[0]: must be 1 to 65535");
   }

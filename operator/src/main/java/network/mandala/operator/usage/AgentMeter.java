@@ -13,9 +13,12 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import network.mandala.crds.agent.Agent;
+import network.mandala.http.Json;
 import network.mandala.kubernetes.tenant.ReadRequests;
+import network.mandala.kubernetes.tenant.SeriesRange;
 import network.mandala.operator.config.PrometheusConfig;
 import network.mandala.operator.reconcile.Labels;
 import network.mandala.prometheus.PromQuery;
@@ -62,11 +65,51 @@ public final class AgentMeter implements AutoCloseable {
   public void observe(Agent agent, Agent before) {
     var request = Labels.annotation(agent, ReadRequests.MEASURE);
     if (!request.equals(Labels.annotation(before, ReadRequests.MEASURE))) {
-      thread.execute(() -> answer(agent, request));
+      thread.execute(() -> answer(agent, Labels.FIELD_MANAGER, () -> current(agent, request)));
+    }
+    for (var range : SeriesRange.values()) {
+      var wanted = Labels.annotation(agent, range.annotation());
+      if (!wanted.equals(Labels.annotation(before, range.annotation()))) {
+        // A manager of its own, so that the other keys stay.
+        thread.execute(
+            () ->
+                answer(
+                    agent,
+                    Labels.FIELD_MANAGER + "-" + range.key(),
+                    () -> series(agent, range, wanted)));
+      }
     }
   }
 
-  private void answer(Agent agent, String request) {
+  private Map<String, String> current(Agent agent, String request) {
+    var values = new TreeMap<>(Map.of("request", request));
+    if (prometheus != null) {
+      values.putAll(measure(agent.getMetadata().getNamespace(), agent.getMetadata().getName()));
+    }
+    return values;
+  }
+
+  private Map<String, String> series(Agent agent, SeriesRange range, String request) {
+    var namespace = agent.getMetadata().getNamespace();
+    var name = agent.getMetadata().getName();
+    var figures = Json.object().put("request", request);
+    try {
+      if (prometheus != null) {
+        figures.setAll(
+            new AgentSeriesQueries(config, prometheus)
+                .measure(namespace, name, range, clock.instant()));
+      }
+    } catch (PrometheusFault e) {
+      log.warn(
+          "Cannot query the series of agent {} in namespace {}: {}",
+          name,
+          namespace,
+          e.getMessage());
+    }
+    return Map.of(range.key(), figures.toString());
+  }
+
+  private void answer(Agent agent, String manager, Supplier<Map<String, String>> values) {
     var name = agent.getMetadata().getName();
     var namespace = agent.getMetadata().getNamespace();
     try {
@@ -81,11 +124,10 @@ public final class AgentMeter implements AutoCloseable {
               .withName(ReadRequests.metricsName(name))
               .withNamespace(namespace)
               .endMetadata()
-              .addToData("request", request)
-              .addToData(prometheus == null ? Map.of() : measure(namespace, name))
+              .addToData(values.get())
               .build();
       answer.addOwnerReference(agent);
-      client.resource(answer).fieldManager(Labels.FIELD_MANAGER).forceConflicts().serverSideApply();
+      client.resource(answer).fieldManager(manager).forceConflicts().serverSideApply();
     } catch (KubernetesClientException e) {
       log.warn(
           "Cannot report the usage of agent {} in namespace {}: status {}",

@@ -29,7 +29,7 @@ record ContractRecorder(
     implements InvocationHandler {
   /** Their figures depend on the moment, so the script checks them itself. */
   private static final String MEASURED =
-      "agent.metrics|billing.(balance|entries|receipts)|log.build|job.receipt";
+      "agent.(metrics|series|releases)|model.list|project.changes|billing.(balance|entries|receipts)|log.build|job.receipt";
 
   TenantApi api() {
     return (TenantApi)

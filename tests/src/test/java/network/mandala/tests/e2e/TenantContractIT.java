@@ -154,6 +154,7 @@ class TenantContractIT {
       }
       assertThat(project.pushes().webhook("till")).isEqualTo(project.pushes().webhook("till"));
       agent(project);
+      ConsoleOperations.call(project, new AgentWaiter(project, CONSOLE), TIMEOUT);
       database(project);
       removal(project);
       billing(project);
@@ -290,7 +291,13 @@ class TenantContractIT {
             .await(
                 project
                     .variables()
-                    .set("side", Map.of("TILL_A", "1", "TILL_B", "2"), Map.of("TILL_C", "3")),
+                    .set(
+                        "side",
+                        Map.of("TILL_A", "1", "TILL_B", "2"),
+                        Map.of("TILL_C", "3"),
+                        Set.of(),
+                        null,
+                        null),
                 TIMEOUT)
             .getStatus()
             .url();

@@ -25,6 +25,9 @@ public @interface Operation {
    */
   boolean needsProviderRights() default false;
 
+  /** Whether only the bridge can carry it out, so that every kubeconfig goes through it. */
+  boolean needsBridge() default false;
+
   /** False where a token could gain access that outlives it. */
   boolean forTokens() default true;
 

@@ -16,6 +16,18 @@ public record ProjectApi(TenantApi api, String name) {
     return group(Pushes.class);
   }
 
+  public Deploys deploys() {
+    return group(Deploys.class);
+  }
+
+  public Models models() {
+    return group(Models.class);
+  }
+
+  public History history() {
+    return group(History.class);
+  }
+
   public Variables variables() {
     return group(Variables.class);
   }

@@ -28,11 +28,16 @@ public interface Variables {
       name = "variable.set",
       role = TenantRole.DEPLOYER,
       effect = Effect.WRITES,
-      summary = "Sets variables and secrets, and keeps the others.")
+      summary = "Sets and removes variables and secrets in one release, and keeps the others.")
   AgentChange set(
       String agent,
       @Omittable("Values by name.") Map<String, String> variables,
-      @Omittable("Values that cannot be read back.") Map<String, String> secrets);
+      @Omittable("Values that cannot be read back.") Map<String, String> secrets,
+      @Omittable("Names to remove in the same release.") Set<String> unset,
+      @Omittable(
+              "The agent's metadata.generation that this change is based on; 409 if it has another.")
+          Long generation,
+      @Omittable("End a rollback, and run the newest source with these variables.") Boolean unpin);
 
   @Operation(
       name = "variable.unset",

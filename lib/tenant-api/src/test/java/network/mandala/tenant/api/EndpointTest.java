@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import network.mandala.http.Json;
 import network.mandala.source.Language;
 import network.mandala.tenant.api.error.TenantError;
@@ -47,7 +48,7 @@ class EndpointTest {
   @Test
   void omittedMembersAreEmpty() {
     assertThat(Catalog.get("variable.set").readRequest(Json.object().put("agent", "a")))
-        .containsExactly("a", Map.of(), Map.of());
+        .containsExactly("a", Map.of(), Map.of(), Set.of(), null, null);
     assertThat(Catalog.get("key.create").readRequest(Json.object()))
         .containsExactly(null, 0L, 0, null);
   }

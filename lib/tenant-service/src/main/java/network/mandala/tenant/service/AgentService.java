@@ -20,6 +20,7 @@ import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.view.AgentChange;
 import network.mandala.tenant.api.view.AgentMetrics;
 import network.mandala.tenant.api.view.PodView;
+import network.mandala.tenant.service.push.PushAnnotations;
 import network.mandala.tenant.service.push.RollbackTarget;
 
 /** Reads Agents, and changes how they run. */
@@ -88,8 +89,13 @@ record AgentService(Scope scope) implements Agents {
 
   @Override
   public AgentChange rollback(String name, String release) {
-    var target = RollbackTarget.of(get(name), release);
+    var agent = get(name);
+    var target = RollbackTarget.of(agent, release);
     boolean newest = target.equals(RollbackTarget.NEWEST);
+    if (!Objects.equals(agent.getSpec().release(), newest ? null : target)) {
+      scope.annotate(
+          agent, PushAnnotations.author(scope.caller(), agent.getMetadata().getGeneration() + 1));
+    }
     return new AgentChange(
         scope.writer().rollBack(name, newest ? null : target),
         List.of("/release"),

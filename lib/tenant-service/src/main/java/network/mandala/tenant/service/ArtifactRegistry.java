@@ -3,6 +3,7 @@ package network.mandala.tenant.service;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -39,6 +40,26 @@ record ArtifactRegistry(Scope scope) {
               Progress.SILENT);
           return blob;
         });
+  }
+
+  /** Fetches a blob that was uploaded. */
+  void download(Blob blob, Path file) {
+    use(
+        (registry, access) -> {
+          var repository = target(access, blob).repository();
+          if (!registry.hasBlob(repository, digest(blob))) {
+            throw new TenantError(
+                ErrorCode.NOT_FOUND,
+                "the registry has no blob %s: upload it first".formatted(blob.sha256()));
+          }
+          registry.pullBlob(repository, digest(blob), file, blob.sizeBytes(), Progress.SILENT);
+          return blob;
+        });
+  }
+
+  /** What {@link #register} would return, but for the digest. */
+  String placeholder(Blob blob) {
+    return target(access(), blob).with(digest(blob)).toString();
   }
 
   String register(Blob blob, Map<String, byte[]> documents) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.project.LedgerProject;
+import network.mandala.tenant.api.Models;
 
 /** What the service needs from the program around it. Methods throw if that lacks the rights. */
 public interface Installation {
@@ -21,6 +22,16 @@ public interface Installation {
   /** What the bridge keeps for the clients of its older routes. */
   default OlderClients olderClients(String project) {
     return OlderClients.NONE;
+  }
+
+  /** Empty where the gateway cannot be reached. */
+  default Optional<Models> models(String project) {
+    return Optional.empty();
+  }
+
+  /** Where the sources of deployments are unpacked. */
+  default Scratch scratch() {
+    return Scratch.TEMPORARY;
   }
 
   /** Refuses uploads and pushes that the project cannot pay for. */

@@ -53,7 +53,7 @@ final class LogSelection {
       // The kubelet reports a log that is gone in the log's place.
       return;
     }
-    if (!at.isAfter(start(pod))) {
+    if (!at.isAfter(start(pod)) || (filter.before() != null && !at.isBefore(filter.before()))) {
       return;
     }
     cursor.merge(pod, at, BinaryOperator.maxBy(Comparator.naturalOrder()));

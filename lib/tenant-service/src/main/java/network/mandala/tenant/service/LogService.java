@@ -41,7 +41,7 @@ record LogService(Scope scope) implements Logs {
             ? Set.of(PodLabels.COMPONENT_BUILD)
             : Set.of(PodLabels.COMPONENT_AGENT, PodLabels.COMPONENT_RELEASE);
     int tail =
-        filter.tail() < 0 || !filter.search().isEmpty()
+        filter.tail() < 0 || !filter.search().isEmpty() || filter.before() != null
             ? MAX_LINES
             : Math.clamp(filter.tail(), 1, MAX_LINES);
     var live = new HashSet<String>();

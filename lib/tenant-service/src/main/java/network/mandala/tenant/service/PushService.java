@@ -5,15 +5,19 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.FieldValidateable.Validation;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.mandala.crds.Api;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.agent.AgentSpec;
+import network.mandala.crds.agent.GitSource;
 import network.mandala.crds.reference.SecretKey;
 import network.mandala.http.Json;
 import network.mandala.manifest.SecretVariable;
@@ -30,6 +34,7 @@ import network.mandala.tenant.service.data.DataGuard;
 import network.mandala.tenant.service.push.DesiredAgent;
 import network.mandala.tenant.service.push.ManagedFields;
 import network.mandala.tenant.service.push.PlannedSpec;
+import network.mandala.tenant.service.push.RequestedAgent;
 
 /** Applies pushes. */
 record PushService(Scope scope) implements Pushes {
@@ -63,6 +68,80 @@ record PushService(Scope scope) implements Pushes {
   @Override
   public AgentChange apply(String agent, Push push) {
     scope.installation().requireFunds(scope.project());
+    var requested = requested(agent, push);
+    var secrets = new VariableService(scope).store(agent, push.flags().secrets());
+    return Scope.retry(
+        "agent " + agent,
+        () -> write(new DesiredAgent(requested, push, scope.adopt(agent)), secrets));
+  }
+
+  /** The same, but writes nothing if the agent has this spec already. */
+  AgentChange applyOnce(String agent, Push push) {
+    var requested = requested(agent, push);
+    var before = scope.adopt(agent);
+    if (before != null && before.getSpec().release() == null && !hasFailedFetch(before)) {
+      var secrets = new VariableService(scope).store(agent, push.flags().secrets());
+      var fetchedAt =
+          Optional.ofNullable(before.getSpec().source().git())
+              .map(GitSource::requestedAt)
+              .map(Instant::parse)
+              .orElseGet(scope.clock()::instant);
+      var spec = spec(new DesiredAgent(requested, push, before), secrets, fetchedAt);
+      if (wouldKeep(before, spec)) {
+        return new AgentChange(
+            before,
+            List.of(),
+            List.of("agent %s has this source and these settings already".formatted(agent)));
+      }
+    }
+    return apply(agent, push);
+  }
+
+  private static boolean hasFailedFetch(Agent agent) {
+    return agent.getStatus() != null
+        && agent.getStatus().git() != null
+        && agent.getStatus().git().failure() != null;
+  }
+
+  private boolean wouldKeep(Agent agent, Map<String, Object> spec) {
+    try {
+      var result =
+          scope
+              .manager()
+              .dryRun(
+                  scope.client(),
+                  Agent.class,
+                  scope.namespace(),
+                  agent.getMetadata().getName(),
+                  spec);
+      return scope
+          .client()
+          .getKubernetesSerialization()
+          .convertValue(result, AgentSpec.class)
+          .equals(agent.getSpec());
+    } catch (KubernetesClientException explainedByTheRealWrite) {
+      return false;
+    }
+  }
+
+  private Map<String, Object> spec(
+      DesiredAgent desired, Map<String, SecretKey> secrets, Instant fetchAt) {
+    var spec =
+        desired.spec(secrets, scope.installation().olderClients(scope.project()).projectSecrets());
+    var git = desired.push().git();
+    if (git != null) {
+      var token =
+          git.token() == null
+              ? null
+              : new VariableService(scope)
+                  .store(desired.requested().name(), Map.of(GIT_TOKEN, git.token()))
+                  .get(GIT_TOKEN);
+      spec.put("source", desired.gitSource(token, fetchAt));
+    }
+    return spec;
+  }
+
+  RequestedAgent requested(String agent, Push push) {
     var requested = DesiredAgent.requested(scope.project(), Scope.checked(agent), push);
     if (scope.isBridged() && requested.manifest() != null) {
       // Other Secrets of the namespace are the installation's, or those of other agents.
@@ -76,28 +155,14 @@ record PushService(Scope scope) implements Pushes {
                       "variable %1$s refers to a Secret that does not belong to agent %2$s: give its value with --secret %1$s"
                           .formatted(variable, agent)));
     }
-    var secrets = new VariableService(scope).store(agent, push.flags().secrets());
-    return Scope.retry(
-        "agent " + agent,
-        () -> write(new DesiredAgent(requested, push, scope.adopt(agent)), secrets));
+    return requested;
   }
 
   private AgentChange write(DesiredAgent desired, Map<String, SecretKey> secrets) {
     var name = desired.requested().name();
     var older = scope.installation().olderClients(scope.project());
-    var spec = desired.spec(secrets, older.projectSecrets());
+    var spec = spec(desired, secrets, scope.clock().instant());
     var git = desired.push().git();
-    if (git != null) {
-      spec.put(
-          "source",
-          desired.gitSource(
-              git.token() == null
-                  ? null
-                  : new VariableService(scope)
-                      .store(name, Map.of(GIT_TOKEN, git.token()))
-                      .get(GIT_TOKEN),
-              scope.clock().instant()));
-    }
     var notes = new ArrayList<>(desired.notes());
     new DataGuard(scope.client(), scope.manager(), scope.namespace())
         .admit(

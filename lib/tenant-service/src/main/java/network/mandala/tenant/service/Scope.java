@@ -24,6 +24,8 @@ import network.mandala.crds.project.ProjectStatus;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.kubernetes.OptimisticUpdate;
 import network.mandala.kubernetes.tenant.ProjectCopy;
+import network.mandala.ledger.price.PriceList;
+import network.mandala.ledger.price.PriceListJson;
 import network.mandala.ledger.project.LedgerProject;
 import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
@@ -105,6 +107,15 @@ record Scope(
                     ErrorCode.NOT_FOUND,
                     "the ledger knows no project %s: see 'mandala project list'. A new one is known as soon as the operator has seen it"
                         .formatted(project)));
+  }
+
+  /** Empty until the provider has published one. */
+  Optional<PriceList> priceList() {
+    try {
+      return Optional.of(PriceListJson.read(installation.prices()));
+    } catch (TenantError unpublished) {
+      return Optional.empty();
+    }
   }
 
   TenantError notReady() {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -47,31 +48,48 @@ record VariableService(Scope scope) implements Variables {
   }
 
   @Override
-  public AgentChange set(String name, Map<String, String> variables, Map<String, String> secrets) {
+  public AgentChange set(
+      String name,
+      Map<String, String> variables,
+      Map<String, String> secrets,
+      Set<String> removed,
+      Long generation,
+      Boolean unpin) {
+    Set<String> unset = Objects.requireNonNullElse(removed, Set.of());
     TenantError.require(
         Collections.disjoint(variables.keySet(), secrets.keySet()),
         "a name is given as a variable and as a secret: leave one of them out");
+    var given = Stream.concat(variables.keySet().stream(), secrets.keySet().stream()).toList();
+    TenantError.require(
+        Collections.disjoint(given, unset), "a name is both set and unset: leave one of them out");
     check(variables);
     var before = scope.agent(name);
-    if (!variables.isEmpty()) {
+    requireGeneration(name, before.getMetadata().getGeneration(), generation);
+    boolean unpins = Objects.equals(unpin, true) && before.getSpec().release() != null;
+    if (!unpins && !(variables.isEmpty() && unset.isEmpty())) {
       requireUnpinned(before);
     }
-    var notes = new ArrayList<String>();
+    var notes = new ArrayList<>(notesOnRemoval(before, unset));
     SecretWarning.warning(variables).ifPresent(notes::add);
-    Stream.concat(variables.keySet().stream(), secrets.keySet().stream())
+    given.stream()
         .filter(variable -> variable.equals("PORT") || variable.startsWith("MANDALA_"))
         .forEach(
             variable ->
                 notes.add("warning: " + variable + " is reserved; Mandala may override it"));
     var references = store(name, secrets);
-    var applied = Scope.retry("agent " + name, () -> apply(name, variables, references));
-    return removeOthers(applied, variables.keySet(), secrets.keySet(), Set.of(), notes);
+    var applied =
+        Scope.retry("agent " + name, () -> apply(name, variables, references, unset, generation));
+    var change = removeOthers(applied, variables.keySet(), secrets.keySet(), unset, notes);
+    var agent = unpins ? unpin(change.agent()) : change.agent();
+    return new AgentChange(withAuthor(agent), change.fields(), notes);
   }
 
   @Override
   public AgentChange unset(String name, Set<String> names) {
-    var agent = scope.agent(name);
-    requireUnpinned(agent);
+    return set(name, Map.of(), Map.of(), names, null, null);
+  }
+
+  private static List<String> notesOnRemoval(Agent agent, Set<String> names) {
     var spec = agent.getSpec();
     var notes = new ArrayList<String>();
     for (var variable : new TreeSet<>(names)) {
@@ -80,10 +98,43 @@ record VariableService(Scope scope) implements Variables {
       } else if (!spec.env().containsKey(variable)
           && !spec.secretEnv().containsKey(variable)
           && !uploaded(spec).contains(variable)) {
-        notes.add("agent %s has no variable %s".formatted(name, variable));
+        notes.add("agent %s has no variable %s".formatted(agent.getMetadata().getName(), variable));
       }
     }
-    return removeOthers(agent, Set.of(), Set.of(), names, notes);
+    return notes;
+  }
+
+  private Agent unpin(Agent agent) {
+    return scope
+        .manager()
+        .merge(
+            scope.client().resource(agent),
+            Map.of(
+                "metadata", Map.of("annotations", author(agent.getMetadata().getGeneration() + 1)),
+                "spec", Json.object().putNull("release")));
+  }
+
+  /**
+   * Corrects the generation that the author is named for, if the spec changed less or more often.
+   */
+  private Agent withAuthor(Agent agent) {
+    var author = author(agent.getMetadata().getGeneration());
+    return agent.getMetadata().getAnnotations().entrySet().containsAll(author.entrySet())
+        ? agent
+        : scope.annotate(agent, author);
+  }
+
+  private Map<String, String> author(long generation) {
+    return PushAnnotations.author(scope.caller(), generation);
+  }
+
+  private static void requireGeneration(String name, long actual, Long expected) {
+    if (expected != null && expected != actual) {
+      throw new TenantError(
+          ErrorCode.CONFLICT,
+          "agent %s has changed since you read it, so nothing was saved: read its variables again"
+              .formatted(name));
+    }
   }
 
   Map<String, SecretKey> store(String agent, Map<String, String> secrets) {
@@ -136,21 +187,34 @@ record VariableService(Scope scope) implements Variables {
         notes);
   }
 
-  private Agent apply(String name, Map<String, String> variables, Map<String, SecretKey> secrets) {
+  private Agent apply(
+      String name,
+      Map<String, String> variables,
+      Map<String, SecretKey> secrets,
+      Set<String> unset,
+      Long generation) {
     scope.adopt(name);
     var agents =
         scope
             .client()
             .genericKubernetesResources(ResourceDefinitionContext.fromResourceType(Agent.class))
             .inNamespace(scope.namespace());
-    var applied = AppliedConfiguration.of(agents.withName(name).require());
-    var env = applied.withObject("/spec/env").remove(secrets.keySet());
-    var secretEnv = applied.withObject("/spec/secretEnv").remove(variables.keySet());
+    var read = agents.withName(name).require();
+    requireGeneration(name, read.getMetadata().getGeneration(), generation);
+    var applied = AppliedConfiguration.of(read);
+    var env = applied.withObject("/spec/env").remove(secrets.keySet()).remove(unset);
+    var secretEnv = applied.withObject("/spec/secretEnv").remove(variables.keySet()).remove(unset);
     variables.forEach(env::put);
     secrets.forEach(secretEnv::putPOJO);
+    // The API server turns a map into null when its last entry goes, and then refuses that.
+    var spec = applied.withObject("/spec");
+    Stream.of("env", "secretEnv")
+        .filter(section -> spec.get(section).isEmpty())
+        .forEach(spec::remove);
     var annotations = applied.withObject("/metadata/annotations");
     PushAnnotations.setByHand(annotations, variables.keySet());
     PushAnnotations.setByHand(annotations, secrets.keySet());
+    author(read.getMetadata().getGeneration() + 1).forEach(annotations::put);
     var written =
         agents
             .resource(Json.PLAIN.convertValue(applied, GenericKubernetesResource.class))
@@ -167,7 +231,7 @@ record VariableService(Scope scope) implements Variables {
         .toList();
   }
 
-  private static void check(Map<String, String> values) {
+  static void check(Map<String, String> values) {
     TenantError.require(
         values.size() <= MAX_VARIABLES,
         "an agent has at most %d variables".formatted(MAX_VARIABLES));

@@ -3,7 +3,9 @@ package network.mandala.tenant.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.mandala.tenant.api.request.LogFilter;
 import network.mandala.tenant.api.view.LogPage;
@@ -34,5 +36,23 @@ class LogSelectionTest {
     selection.add("pod", "unable to retrieve container logs");
     Stream.of(lines).forEach(line -> selection.add("pod", "2026-03-01T00:00:0" + line));
     return selection.page(Set.of("pod"));
+  }
+
+  @Test
+  void pagesBackThroughEveryLineOnce() {
+    var seen = new ArrayList<String>();
+    Instant before = null;
+    for (int page = 0; page < 4; page++) {
+      var selection =
+          new LogSelection(new LogFilter(false, 400, null, null, null, before), Instant.EPOCH);
+      for (int line = 1; line <= 1000; line++) {
+        selection.add("pod", Instant.EPOCH.plusNanos(line) + " " + line);
+      }
+      var lines = selection.page(Set.of("pod")).lines();
+      seen.addAll(0, lines.stream().map(LogPage.Line::line).toList());
+      before = lines.isEmpty() ? before : lines.getFirst().at();
+    }
+
+    assertThat(seen).isEqualTo(IntStream.rangeClosed(1, 1000).mapToObj(Integer::toString).toList());
   }
 }

@@ -41,6 +41,11 @@ public final class PushAnnotations {
     return annotations;
   }
 
+  /** Names who made a generation, for a change that is no push. */
+  public static Map<String, String> author(String who, long generation) {
+    return of(who, generation, Set.of(), Set.of());
+  }
+
   public static Set<String> variablesOfManifest(Agent agent) {
     return names(agent, VARIABLES);
   }

@@ -1,0 +1,72 @@
+package network.mandala.bridge.info;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import network.mandala.bridge.model.GatewayModels;
+import network.mandala.http.Json;
+import network.mandala.ledger.Ledger;
+import network.mandala.ledger.price.NoPriceList;
+import network.mandala.ledger.price.PriceListJson;
+import network.mandala.runtime.http.IncomingRequest;
+import network.mandala.runtime.http.JsonBody;
+import network.mandala.runtime.http.Reply;
+import network.mandala.tenant.api.view.ModelView;
+import network.mandala.tenant.service.folder.Template;
+
+/** Answers {@code GET /v2/offer}. Thread-safe. */
+public final class Offers {
+  private static final Duration KEPT = Duration.ofSeconds(5);
+
+  private final Memoized<ObjectNode> offer;
+
+  public Offers(
+      OfferSettings settings, PublicFacts facts, Ledger ledger, GatewayModels models, Clock clock) {
+    offer =
+        new Memoized<>(
+            () -> offer(settings, facts, prices(ledger, clock), models.shared()), KEPT, clock);
+  }
+
+  public Reply get(IncomingRequest request, Map<String, String> variables) {
+    return Reply.ok(offer.get());
+  }
+
+  private static ObjectNode offer(
+      OfferSettings settings, PublicFacts facts, JsonNode prices, List<ModelView> models) {
+    var offer =
+        Json.object()
+            .put("name", settings.name().isEmpty() ? facts.domain() : settings.name())
+            .put("domain", facts.domain())
+            .put("topUpUrl", settings.topUpUrl().isEmpty() ? null : settings.topUpUrl())
+            .put("signUp", "open");
+    offer.set("priceList", prices);
+    var shared = offer.putArray("models");
+    models.forEach(model -> shared.add(Json.PLAIN.<ObjectNode>valueToTree(model).removeNulls()));
+    for (var template : Template.values()) {
+      offer
+          .withArrayProperty("templates")
+          .addObject()
+          .put("name", template.word())
+          .put("description", template.description())
+          .put("models", template.callsModels())
+          .putPOJO("needs", template.needs())
+          .putPOJO("variables", template.variables());
+    }
+    return offer.removeNulls();
+  }
+
+  /** Null until billing has published a list. */
+  private static JsonNode prices(Ledger ledger, Clock clock) {
+    try {
+      return JsonBody.parseObject(
+          PriceListJson.write(ledger.prices().at(clock.instant()))
+              .getBytes(StandardCharsets.UTF_8));
+    } catch (NoPriceList _) {
+      return null;
+    }
+  }
+}

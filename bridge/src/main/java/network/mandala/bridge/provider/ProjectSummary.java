@@ -1,0 +1,85 @@
+package network.mandala.bridge.provider;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.fabric8.kubernetes.api.model.Condition;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import network.mandala.crds.condition.StatusConditions;
+import network.mandala.crds.project.Project;
+import network.mandala.crds.project.ProjectCondition;
+import network.mandala.crds.project.ProjectReason;
+import network.mandala.crds.project.ProjectStatus;
+import network.mandala.http.Json;
+import network.mandala.ledger.account.Funds;
+import network.mandala.ledger.money.Satoshis;
+
+/** A project as the provider sees it. What is unknown or does not apply is null. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record ProjectSummary(
+    String id,
+    String name,
+    State state,
+    int agents,
+    Long balanceSatoshis,
+    Long burnSatoshisPerHour,
+    String trouble,
+    String blockReason,
+    String createdAt) {
+  /** The last that applies. */
+  public enum State {
+    PREPARING,
+    READY,
+    SUSPENDED,
+    BLOCKED,
+    DELETING
+  }
+
+  /**
+   * @param funds null until the project has an account
+   */
+  static ProjectSummary of(Project project, Funds funds) {
+    var status = Objects.requireNonNullElseGet(project.getStatus(), ProjectStatus::empty);
+    var block = Json.PLAIN.valueToTree(project.getSpec()).path("block");
+    var name = project.getMetadata().getName();
+    return new ProjectSummary(
+        name,
+        Objects.requireNonNullElse(project.getSpec().displayName(), name),
+        project.isMarkedForDeletion()
+            ? State.DELETING
+            : block.isObject() ? State.BLOCKED : state(status),
+        Objects.requireNonNullElse(status.agents(), 0),
+        funds == null ? null : funds.balance().value(),
+        funds == null ? null : funds.burnPerHour().map(Satoshis::value).orElse(null),
+        trouble(status).orElse(null),
+        block.path("reason").textValue(),
+        project.getMetadata().getCreationTimestamp());
+  }
+
+  private static State state(ProjectStatus status) {
+    if (find(status, ProjectCondition.FUNDED)
+        .filter(funded -> funded.getStatus().equals("False"))
+        .isPresent()) {
+      return State.SUSPENDED;
+    }
+    return StatusConditions.isTrue(status.conditions(), ProjectCondition.READY.word())
+        ? State.READY
+        : State.PREPARING;
+  }
+
+  private static Optional<String> trouble(ProjectStatus status) {
+    return Stream.of(ProjectCondition.READY, ProjectCondition.FUNDED)
+        .flatMap(type -> find(status, type).stream())
+        .filter(
+            condition ->
+                !condition.getStatus().equals("True")
+                    || ProjectReason.BALANCE_LOW.word().equals(condition.getReason()))
+        .filter(condition -> !ProjectReason.PREPARING.word().equals(condition.getReason()))
+        .map(Condition::getMessage)
+        .findFirst();
+  }
+
+  private static Optional<Condition> find(ProjectStatus status, ProjectCondition type) {
+    return StatusConditions.find(status.conditions(), type.word());
+  }
+}

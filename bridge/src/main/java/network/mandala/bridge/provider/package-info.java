@@ -1,0 +1,2 @@
+/** What the provider sees of the whole installation. */
+package network.mandala.bridge.provider;

@@ -1,0 +1,313 @@
+package network.mandala.bridge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.Map;
+import network.mandala.bridge.testing.ApiTenant;
+import network.mandala.bridge.testing.RunningBridge;
+import network.mandala.bridge.testing.Tarball;
+import network.mandala.crds.agent.Agent;
+import network.mandala.crds.agent.AgentAnnotations;
+import network.mandala.crds.testing.ApiServer;
+import network.mandala.http.HttpClients;
+import network.mandala.identity.Sha256;
+import network.mandala.kubernetes.FieldManager;
+import network.mandala.ledger.money.Millisatoshis;
+import network.mandala.ledger.testing.MySqlServer;
+import network.mandala.ledger.usage.Meter;
+import network.mandala.ledger.usage.MeterItem;
+import network.mandala.registry.LocalRegistry;
+import network.mandala.registry.Progress;
+import network.mandala.registry.PushAccess;
+import network.mandala.registry.Reference;
+import network.mandala.registry.artifact.ArtifactStore;
+import network.mandala.registry.artifact.Limits;
+import network.mandala.registry.artifact.SourceArchive;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Deployments and variables as a browser makes them. */
+class DeploysIT {
+  private static final String CHAT = "{'agent': 'bot', 'source': {'template': 'chat'}}";
+  private static final String SERVER = "require('http').createServer().listen(process.env.PORT);";
+
+  @RegisterExtension static final ApiServer api = ApiServer.shared();
+  @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
+  @RegisterExtension static final LocalRegistry registry = LocalRegistry.open();
+
+  private static RunningBridge bridge;
+  private ApiTenant tenant;
+
+  @BeforeAll
+  static void start() {
+    bridge = RunningBridge.start(api, mysql);
+    mysql
+        .ledger()
+        .prices()
+        .publish(
+            Map.of(
+                MeterItem.of(Meter.CPU),
+                Millisatoshis.of(12_000_000),
+                MeterItem.of(Meter.MEMORY),
+                Millisatoshis.of(6_000_000)),
+            Instant.parse("2026-01-01T00:00:00Z"),
+            "for the test");
+  }
+
+  @AfterAll
+  static void stop() {
+    bridge.close();
+  }
+
+  @BeforeEach
+  void createProject() {
+    tenant = tenant(1000);
+  }
+
+  @Test
+  void plansATemplateWithItsPriceAndWritesNothing() {
+    var plan = tenant.call("deploy.plan", CHAT);
+
+    assertThat(plan.at("/found/0").asText()).contains("Node.js", "server.js");
+    assertThat(plan.at("/agents/0/dailyBudgetSatoshis").asLong()).isEqualTo(5000);
+    assertThat(plan.at("/estimate/satoshisPerHourMax").asLong()).isPositive();
+    assertThat(tenant.call("agent.list", "{}")).isEmpty();
+  }
+
+  @Test
+  void showsThePriceOfWhatItRefusesWithoutFunds() {
+    tenant = tenant(0);
+
+    assertThat(tenant.call("deploy.plan", CHAT).path("warnings").toString()).contains("top it up");
+    assertThat(tenant.refused("deploy.apply", CHAT, 402)).contains("top it up");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{'template': 'chat'}",
+        "{'template': 'chat-agent'}",
+        "{'template': 'openclaw'}",
+        "{'template': 'agidentity'}",
+        "{'template': 'n8n'}",
+        "{'template': 'mcp-node'}",
+        "{'template': 'mcp-python'}",
+        "{'image': 'registry.test/web:1'}",
+        "{'git': {'url': 'https://git.test/a.git', 'revision': 'main', 'token': 't'}}"
+      })
+  void appliesWhatItPlannedAndARepetitionWritesNothing(String source) {
+    var request =
+        "{'agent': 'bot', 'source': %s, 'variables': {'A': '1'}, 'secrets': {'B': '2'}, 'options': {'memory': '1Gi', 'port': 3000}}"
+            .formatted(source);
+
+    var plan = tenant.call("deploy.plan", request);
+    var first = tenant.call("deploy.apply", request).at("/0/agent");
+    var again = tenant.call("deploy.apply", request).at("/0/agent");
+
+    assertThat(plan.at("/agents/0/ports")).isEqualTo(first.at("/spec/ports"));
+    assertThat(first.at("/spec/resources/memory").asText()).isEqualTo("1Gi");
+    assertThat(first.at("/spec/env/A").asText()).isEqualTo("1");
+    assertThat(first.at("/spec/secretEnv").has("B")).isTrue();
+    assertThat(again.at("/metadata/resourceVersion"))
+        .isEqualTo(first.at("/metadata/resourceVersion"));
+  }
+
+  @Test
+  void anotherDeploymentChangesWhatItSaysAndKeepsTheBudget() {
+    tenant.call("deploy.apply", CHAT.replace("}}", "}, 'options': {'dailyBudgetSatoshis': 70}}"));
+
+    var spec =
+        tenant
+            .call(
+                "deploy.apply",
+                CHAT.replace(
+                    "}}", "}, 'options': {'model': 'tiny', 'port': 3000, 'databases': ['redis']}}"))
+            .at("/0/agent/spec");
+
+    assertThat(spec.at("/env/MODEL").asText()).isEqualTo("tiny");
+    assertThat(spec.at("/models/dailyBudgetSatoshis").asLong()).isEqualTo(70);
+    assertThat(spec.path("ports")).hasToString("[3000]");
+    assertThat(spec.path("databases").has("redis")).isTrue();
+  }
+
+  @Test
+  void anUploadLosesWhatIsIgnoredAndEveryDotenvFile(@TempDir Path folder) throws Exception {
+    var request =
+        upload(
+            new Tarball()
+                .file("server.js", SERVER)
+                .file(".env", "KEY=hidden")
+                .file("api/.env", "KEY=hidden")
+                .file(".mandalaignore", "!.env\r\nnotes.txt\r\n")
+                .file("notes.txt", "")
+                .file("node_modules/a/index.js", ""));
+
+    var plan = tenant.call("deploy.plan", request);
+    var artifact =
+        tenant.call("deploy.apply", request).at("/0/agent/spec/source/artifact").asText();
+
+    assertThat(plan.path("warnings").toString()).contains(".env is left out");
+    try (var client = registry.client()) {
+      new ArtifactStore(client)
+          .pull(Reference.parse(artifact), folder.resolve("a.tgz"), 1 << 20, Progress.SILENT);
+    }
+    try (var archive = Files.newInputStream(folder.resolve("a.tgz"))) {
+      SourceArchive.extract(archive, folder.resolve("files"), Limits.DEFAULT);
+    }
+    try (var files = Files.walk(folder.resolve("files"))) {
+      assertThat(files.filter(Files::isRegularFile).map(file -> file.getFileName().toString()))
+          .contains("server.js")
+          .doesNotContain(".env", "notes.txt", "index.js");
+    }
+  }
+
+  @Test
+  void namesTheVariablesThatAnApplicationNeedsAndPricesAllItsServices() throws Exception {
+    var compose =
+        """
+        services:
+          web: {image: "registry.test/web:1", ports: ["80:3000"], environment: {BOT_TOKEN: "${BOT_TOKEN:?}"}}
+          worker: {image: "registry.test/worker:1"}
+        """;
+    var request = upload(new Tarball().file("compose.yaml", compose));
+
+    var plan = tenant.call("deploy.plan", request);
+
+    assertThat(plan.path("needs")).hasToString("[\"BOT_TOKEN\"]");
+    assertThat(plan.path("agents")).hasSize(2);
+    assertThat(plan.at("/estimate/satoshisPerHourMax").asLong())
+        .isGreaterThan(plan.at("/agents/0/estimate/satoshisPerHourMax").asLong());
+    assertThat(tenant.refused("deploy.apply", request, 400)).contains("BOT_TOKEN");
+    assertThat(
+            tenant.call(
+                "deploy.apply", request.replace("}}}", "}}, 'secrets': {'BOT_TOKEN': 'x'}}")))
+        .hasSize(2);
+  }
+
+  @Test
+  void saysWhatIsWrongWithASource() throws Exception {
+    var folder = upload(new Tarball().file("server.js", SERVER));
+
+    assertThat(tenant.refused("deploy.plan", CHAT.replace("chat", "nope"), 400))
+        .contains("mcp-node");
+    assertThat(tenant.refused("deploy.plan", CHAT.replace("bot", "My Bot"), 400))
+        .contains("lowercase");
+    assertThat(tenant.refused("deploy.plan", "{'agent': 'a', 'source': {}}", 400))
+        .contains("exactly one");
+    assertThat(
+            tenant.refused("deploy.plan", folder.replaceAll("[0-9a-f]{64}", "0".repeat(64)), 404))
+        .contains("upload it first");
+    assertThat(
+            tenant.refused(
+                "deploy.plan", folder.replace("}}}", "}}, 'options': {'directory': 'api'}}"), 400))
+        .startsWith("there is no folder api in the source:");
+  }
+
+  @Test
+  void setsAndRemovesVariablesInOneGenerationUnlessAnotherCameFirst() {
+    tenant.call(
+        "deploy.apply",
+        CHAT.replace("}}", "}, 'variables': {'OLD': '1'}, 'secrets': {'GONE': '2'}}"));
+    var change =
+        "{'agent': 'bot', 'variables': {'NEW': '3'}, 'unset': ['OLD', 'GONE'], 'generation': 1}";
+
+    var agent = tenant.call("variable.set", change).path("agent");
+
+    assertThat(tenant.call("variable.list", "{'agent': 'bot'}").findValuesAsText("name"))
+        .containsExactly("NEW");
+    assertThat(agent.at("/metadata/generation").asLong()).isEqualTo(2);
+    assertThat(agent.at("/metadata/annotations").path(AgentAnnotations.PUSHED_GENERATION).asText())
+        .isEqualTo("2");
+    assertThat(tenant.refused("variable.set", change, 409)).contains("has changed");
+  }
+
+  @Test
+  void changesTheVariablesOfARolledBackAgentOnlyIfThatEndsTheRollback() {
+    tenant.call("deploy.apply", CHAT);
+    FieldManager.BRIDGE.merge(
+        api.client().resources(Agent.class).inNamespace(tenant.namespace()).withName("bot"),
+        Map.of("spec", Map.of("release", "r12345678")));
+
+    assertThat(tenant.refused("variable.set", "{'agent': 'bot', 'variables': {'A': '1'}}", 409))
+        .contains("rolled back");
+    var spec =
+        tenant
+            .call("variable.set", "{'agent': 'bot', 'variables': {'A': '1'}, 'unpin': true}")
+            .at("/agent/spec");
+    assertThat(spec.has("release")).isFalse();
+    assertThat(spec.at("/env/A").asText()).isEqualTo("1");
+  }
+
+  @Test
+  void theAuditLogHasDeploymentsButNoPlans() {
+    tenant.call("deploy.plan", CHAT);
+    tenant.call("deploy.apply", CHAT);
+
+    assertThat(tenant.call("project.changes", "{}").findValuesAsText("action"))
+        .anyMatch(action -> action.endsWith("deploy.apply"))
+        .noneMatch(action -> action.endsWith("deploy.plan"));
+  }
+
+  private static ApiTenant tenant(long satoshis) {
+    var tenant = ApiTenant.create(bridge, api, mysql.ledger(), "71", satoshis);
+    api.client()
+        .secrets()
+        .inNamespace(tenant.namespace())
+        .resource(
+            new SecretBuilder()
+                .withNewMetadata()
+                .withName(PushAccess.SECRET)
+                .endMetadata()
+                .withStringData(
+                    Map.of(
+                        "host",
+                        registry.host(),
+                        "insecure",
+                        "true",
+                        "username",
+                        "u",
+                        "password",
+                        "p"))
+                .build())
+        .create();
+    return tenant;
+  }
+
+  /** Returns the request that deploys it. */
+  private String upload(Tarball files) throws IOException, InterruptedException {
+    var bytes = files.gzipped();
+    var blob =
+        "{'kind': 'SOURCE', 'name': 'app', 'sha256': '%s', 'sizeBytes': %d}"
+            .formatted(HexFormat.of().formatHex(Sha256.of(bytes)), bytes.length);
+    var url =
+        tenant
+            .ok("POST", "/v2/projects/{id}/uploads", "{'blob': " + blob + "}", Map.of())
+            .path("url")
+            .asText();
+    try (var http = HttpClients.local(Duration.ofSeconds(30))) {
+      var request =
+          HttpRequest.newBuilder(URI.create(bridge.url() + url))
+              .POST(HttpRequest.BodyPublishers.ofByteArray(bytes))
+              .build();
+      assertThat(http.send(request, HttpResponse.BodyHandlers.ofString()).statusCode())
+          .isEqualTo(200);
+    }
+    return "{'agent': 'app', 'source': {'upload': " + blob + "}}";
+  }
+}

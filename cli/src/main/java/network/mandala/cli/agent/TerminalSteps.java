@@ -1,0 +1,102 @@
+package network.mandala.cli.agent;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.util.List;
+import network.mandala.cli.connection.Target;
+import network.mandala.cli.console.Console;
+import network.mandala.cli.follow.Polling;
+import network.mandala.cli.follow.Progress;
+import network.mandala.crds.agent.Agent;
+import network.mandala.source.BuildPlan;
+import network.mandala.tenant.api.ProjectApi;
+import network.mandala.tenant.api.request.ProgramChoice;
+import network.mandala.tenant.api.request.Push;
+import network.mandala.tenant.api.view.AgentChange;
+import network.mandala.tenant.service.folder.PushSteps;
+import network.mandala.tenant.service.folder.SourceFolder;
+
+/**
+ * The steps of a push from this machine: it uploads, shows its progress, and waits.
+ *
+ * @param timeout for each agent; null: nobody waits
+ */
+record TerminalSteps(
+    Target target, ProjectApi project, Console console, Duration timeout, Runnable onAccepted)
+    implements PushSteps {
+  /** The operator says where an agent will answer as soon as it has seen it. */
+  private static final Duration URL_TIMEOUT = Duration.ofMinutes(1);
+
+  @Override
+  public ProgramChoice prepare(String agent) {
+    return project.pushes().prepare(agent);
+  }
+
+  @Override
+  public void found(String label, String line) {
+    labeled(label).progress(line);
+  }
+
+  @Override
+  public void note(String label, String line) {
+    labeled(label).progress(line);
+  }
+
+  @Override
+  public String store(SourceFolder source, String agent) {
+    return new ArtifactUpload(project, console).source(source, agent);
+  }
+
+  @Override
+  public void provide(JsonNode fields) {
+    var required = RequiredImages.of(fields);
+    if (!required.isEmpty()) {
+      LocalImages.find(target).ifPresent(images -> images.provide(required, console));
+    }
+  }
+
+  @Override
+  public boolean provideFor(
+      BuildPlan plan, SourceFolder source, String directory, String dockerfile) {
+    return LocalImages.find(target)
+        .map(images -> images.provideFor(plan, source, directory, dockerfile, console))
+        .orElse(false);
+  }
+
+  @Override
+  public AgentChange apply(String agent, Push push) {
+    return project.pushes().apply(agent, push);
+  }
+
+  @Override
+  public void accepted() {
+    onAccepted.run();
+  }
+
+  @Override
+  public void reportCost(List<Agent> applied) {
+    new AddedCost(project, console).report(applied);
+  }
+
+  @Override
+  public Agent await(String label, AgentChange change) {
+    return new AgentWaiter(project, labeled(label)).awaitServing(change, timeout);
+  }
+
+  @Override
+  public String url(String agent) {
+    return new Polling(console)
+        .follow(
+            () -> project.agents().get(agent).getStatus(),
+            status ->
+                status != null && status.url() != null
+                    ? new Progress.Arrived()
+                    : new Progress.Underway("waiting for the URL of " + agent),
+            URL_TIMEOUT)
+        .url();
+  }
+
+  private Console labeled(String label) {
+    return label.isEmpty() ? console : console.labeled(label);
+  }
+}

@@ -1,0 +1,43 @@
+package network.mandala.cli.project;
+
+import java.time.temporal.ChronoUnit;
+import java.util.Objects;
+import network.mandala.cli.connection.TargetOption;
+import network.mandala.cli.console.OutputOption;
+import network.mandala.cli.console.Table;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Shows a project's part of the audit log. */
+@Command(
+    name = "changes",
+    description = "Shows who changed what through the bridge, the newest first.",
+    mixinStandardHelpOptions = true)
+final class ChangesCommand implements Runnable {
+  @Mixin private OutputOption output;
+  @Mixin private TargetOption target;
+  @Mixin private ProjectParameter project;
+
+  @Option(
+      names = "--limit",
+      paramLabel = "COUNT",
+      description = "Maximum number of rows (default 50).")
+  private Integer limit;
+
+  @Override
+  public void run() {
+    try (var at = target.open()) {
+      var changes = at.project(project.name()).history().changes(limit);
+      var table = new Table("TIME", "BY", "ACTION", "STATUS");
+      for (var change : changes) {
+        table.row(
+            change.at().truncatedTo(ChronoUnit.SECONDS).toString(),
+            change.by(),
+            change.action(),
+            Objects.toString(change.status(), "unknown"));
+      }
+      output.console().answer(() -> changes.isEmpty() ? "no changes" : table.toString(), changes);
+    }
+  }
+}

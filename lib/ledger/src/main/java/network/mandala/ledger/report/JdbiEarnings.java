@@ -1,0 +1,22 @@
+package network.mandala.ledger.report;
+
+import java.time.Instant;
+import java.time.ZoneOffset;
+import network.mandala.ledger.database.LedgerDatabase;
+import network.mandala.ledger.money.Satoshis;
+
+/** Sums the provider's revenue in the journal, which has hosting and inference alike. */
+public record JdbiEarnings(LedgerDatabase database) {
+  public Satoshis since(Instant from) {
+    // Entries have no index of time, but their IDs rise with it: only the period is scanned.
+    return Satoshis.of(
+        database.read(
+            handle ->
+                handle
+                    .createQuery(
+                        "select coalesce(sum(provider_revenue), 0) from entry where id > coalesce((select id from entry where at < :from order by id desc limit 1), 0)")
+                    .bind("from", from.atOffset(ZoneOffset.UTC).toLocalDateTime())
+                    .mapTo(Long.class)
+                    .one()));
+  }
+}

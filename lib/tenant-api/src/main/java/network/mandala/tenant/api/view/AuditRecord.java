@@ -1,0 +1,13 @@
+package network.mandala.tenant.api.view;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import java.time.Instant;
+
+/** A request that changed a project, or tried to. */
+public record AuditRecord(
+    long id,
+    Instant at,
+    @JsonPropertyDescription("An identity key or a token.") String by,
+    @JsonPropertyDescription("Method and route.") String action,
+    @JsonPropertyDescription("Of HTTP. Absent if it is unknown whether the change happened.")
+        Integer status) {}

@@ -1,0 +1,25 @@
+package network.mandala.tenant.api.view;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import java.util.List;
+import network.mandala.crds.price.Estimate;
+
+/** What a deployment would do. */
+public record DeployPlan(
+    @JsonPropertyDescription("The main one first.") List<PlannedAgent> agents,
+    @JsonPropertyDescription("What the source's files say, in lines for people.")
+        List<String> found,
+    @JsonPropertyDescription("Variables without which deploy.apply refuses.") List<String> needs,
+    List<String> warnings,
+    @JsonPropertyDescription(
+            "Of all agents, databases and volumes, without traffic and models. Absent without a price list.")
+        Estimate estimate) {
+  /** One agent of a plan. */
+  public record PlannedAgent(
+      String name,
+      @JsonPropertyDescription("Whether an agent of this name gets a new release.") boolean exists,
+      List<Integer> ports,
+      @JsonPropertyDescription("Whether it may call models.") boolean models,
+      Long dailyBudgetSatoshis,
+      Estimate estimate) {}
+}

@@ -1,0 +1,120 @@
+package network.mandala.tenant.service;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import network.mandala.crds.agent.PodLabels;
+import network.mandala.http.Json;
+import network.mandala.kubernetes.tenant.ReadRequests;
+import network.mandala.kubernetes.tenant.SeriesRange;
+import network.mandala.ledger.change.ChangeQuery;
+import network.mandala.ledger.change.JdbiChanges;
+import network.mandala.tenant.api.History;
+import network.mandala.tenant.api.error.ErrorCode;
+import network.mandala.tenant.api.error.TenantError;
+import network.mandala.tenant.api.view.AgentSeries;
+import network.mandala.tenant.api.view.AuditRecord;
+import network.mandala.tenant.api.view.ReleaseView;
+
+/** Reads usage from the operator, releases from their revisions, and the bridge's audit log. */
+record HistoryService(Scope scope) implements History {
+  /** Requests within this time share one measurement. */
+  private static final int MEASUREMENT_SECONDS = 30;
+
+  private static final int MAX_CHANGES = 1000;
+
+  /** A kubeconfig that may only read gets the last measurement. */
+  @Override
+  public AgentSeries series(String name, Integer minutes) {
+    var range =
+        SeriesRange.covering(Objects.requireNonNullElse(minutes, SeriesRange.HOUR.minutes()))
+            .orElseThrow(
+                () ->
+                    new TenantError(
+                        ErrorCode.INVALID,
+                        "minutes must be from 1 to " + SeriesRange.WEEK.minutes()));
+    var agent = scope.agent(name);
+    var now = scope.clock().instant();
+    long request = now.getEpochSecond() / MEASUREMENT_SECONDS;
+    Supplier<Optional<JsonNode>> fresh =
+        () -> measured(name, range).filter(figures -> figures.path("request").asLong() >= request);
+    var figures =
+        fresh
+            .get()
+            .or(
+                () ->
+                    Scope.unlessForbidden(
+                            () ->
+                                scope.annotate(
+                                    agent, Map.of(range.annotation(), Long.toString(request))))
+                        .flatMap(_ -> Scope.poll(fresh)))
+            .or(() -> measured(name, range))
+            .orElseGet(Json::object);
+    var created = Instant.parse(agent.getMetadata().getCreationTimestamp());
+    return new SeriesPoints(figures, scope.priceList().orElse(null)).of(range, created, now);
+  }
+
+  private Optional<JsonNode> measured(String agent, SeriesRange range) {
+    var text =
+        Optional.ofNullable(scope.resource(ConfigMap.class, ReadRequests.metricsName(agent)).get())
+            .map(map -> map.getData().get(range.key()));
+    try {
+      return text.isEmpty() ? Optional.empty() : Optional.of(Json.PLAIN.readTree(text.get()));
+    } catch (JsonProcessingException editedByTheTenant) {
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public List<ReleaseView> releases(String name) {
+    var status = scope.agent(name).getStatus();
+    var contents = new HashMap<String, JsonNode>();
+    Scope.unlessForbidden(
+            () ->
+                scope
+                    .client()
+                    .apps()
+                    .controllerRevisions()
+                    .inNamespace(scope.namespace())
+                    .withLabel(PodLabels.AGENT, name)
+                    .list()
+                    .getItems())
+        .orElse(List.of())
+        .forEach(
+            revision ->
+                contents.put(
+                    revision.getMetadata().getName(), Json.PLAIN.valueToTree(revision.getData())));
+    return ReleaseChanges.of(
+        status == null ? List.of() : status.releases(),
+        release -> Optional.ofNullable(contents.get(name + "-" + release.id())));
+  }
+
+  /** Without addresses, and without what happened to an earlier project of this name. */
+  @Override
+  public List<AuditRecord> changes(Integer limit) {
+    TenantError.require(
+        limit == null || (limit >= 1 && limit <= MAX_CHANGES),
+        "limit must be from 1 to " + MAX_CHANGES);
+    var created = Instant.parse(scope.original().getMetadata().getCreationTimestamp());
+    return new JdbiChanges(scope.installation().ledger().database())
+            .find(new ChangeQuery(scope.project(), null, Objects.requireNonNullElse(limit, 50)))
+            .stream()
+            .filter(change -> !change.at().isBefore(created))
+            .map(
+                change ->
+                    new AuditRecord(
+                        change.id(),
+                        change.at(),
+                        change.identity(),
+                        change.action(),
+                        change.status().orElse(null)))
+            .toList();
+  }
+}

@@ -1,0 +1,207 @@
+package network.mandala.tenant.service;
+
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import network.mandala.crds.agent.Agent;
+import network.mandala.crds.agent.AgentSpec;
+import network.mandala.crds.price.Estimate;
+import network.mandala.http.Json;
+import network.mandala.ledger.quote.PricingContext;
+import network.mandala.ledger.quote.Quote;
+import network.mandala.manifest.Manifest;
+import network.mandala.registry.artifact.Limits;
+import network.mandala.source.BuildPlan;
+import network.mandala.tenant.api.error.TenantError;
+import network.mandala.tenant.api.request.ProgramChoice;
+import network.mandala.tenant.api.request.Push;
+import network.mandala.tenant.api.request.PushFlags;
+import network.mandala.tenant.api.view.AgentChange;
+import network.mandala.tenant.api.view.DeployPlan;
+import network.mandala.tenant.service.folder.PushSteps;
+import network.mandala.tenant.service.folder.SourceFolder;
+import network.mandala.tenant.service.push.DesiredAgent;
+import network.mandala.tenant.service.push.ManagedFields;
+import network.mandala.tenant.service.push.PlannedSpec;
+import network.mandala.tenant.service.push.RequestedAgent;
+
+/** Takes notes of what a push would do, and writes nothing. Not thread-safe. */
+final class PreviewSteps implements PushSteps {
+  private static final int MAX_LEFT_OUT = 5;
+
+  private final Scope scope;
+  private final Limits limits;
+  private final Set<String> found = new LinkedHashSet<>();
+  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<String> needs = new TreeSet<>();
+  private final List<Previewed> agents = new ArrayList<>();
+
+  private record Previewed(String name, boolean exists, AgentSpec spec) {}
+
+  PreviewSteps(Scope scope, Limits limits) {
+    this.scope = scope;
+    this.limits = limits;
+  }
+
+  /** A price is shown also to who cannot pay it yet. */
+  @Override
+  public ProgramChoice prepare(String agent) {
+    try {
+      scope.installation().requireFunds(scope.project());
+      scope.requireReady();
+    } catch (TenantError e) {
+      warnings.add(e.getMessage());
+    }
+    return ManagedFields.of(scope.resource(Agent.class, agent).get()).program();
+  }
+
+  @Override
+  public void found(String label, String line) {
+    found.add(labeled(label, line));
+  }
+
+  @Override
+  public void note(String label, String line) {
+    warnings.add(labeled(label, line.replaceFirst("^warning: ", "")));
+  }
+
+  private static String labeled(String label, String line) {
+    return label.isEmpty() ? line : label + ": " + line;
+  }
+
+  @Override
+  public void lacks(List<String> variables) {
+    needs.addAll(variables);
+  }
+
+  @Override
+  public String store(SourceFolder source, String agent) {
+    try {
+      var archive = source.pack(agent, OutputStream.nullOutputStream(), limits);
+      var leftOut =
+          archive.packed().leftOut().stream().filter(path -> !path.equals(Manifest.FILE)).toList();
+      if (!leftOut.isEmpty()) {
+        found.add(
+            "left out: "
+                + leftOut.stream()
+                    .limit(MAX_LEFT_OUT)
+                    .collect(
+                        Collectors.joining(
+                            ", ", "", leftOut.size() > MAX_LEFT_OUT ? " and more" : "")));
+      }
+      source.without().stream()
+          .filter(leftOut::contains)
+          .sorted()
+          .limit(MAX_LEFT_OUT)
+          .forEach(
+              path ->
+                  warnings.add(path + " is left out: give its values as variables or secrets."));
+      return new ArtifactRegistry(scope).placeholder(archive.blob());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public boolean provideFor(
+      BuildPlan plan, SourceFolder source, String directory, String dockerfile) {
+    return false;
+  }
+
+  @Override
+  public AgentChange apply(String name, Push push) {
+    var pushes = new PushService(scope);
+    var before = scope.resource(Agent.class, name).get();
+    var requested = pushes.requested(name, push);
+    var missing = missing(requested, before);
+    needs.addAll(missing);
+    var desired = new DesiredAgent(withSecrets(requested, missing), push, before);
+    var fields = desired.spec(Map.of(), List.of());
+    if (push.git() != null) {
+      fields.put("source", desired.gitSource(null, scope.clock().instant()));
+    }
+    if (before != null) {
+      warnings.add("agent %s exists: it gets a new release".formatted(name));
+    }
+    desired.notes().forEach(note -> note("", note));
+    warnings.addAll(pushes.validate(name, Json.PLAIN.valueToTree(fields)));
+    var agent = new Agent();
+    agent.setMetadata(new ObjectMetaBuilder().withName(name).build());
+    agent.setSpec(Json.PLAIN.convertValue(fields, AgentSpec.class));
+    agents.add(new Previewed(name, before != null, agent.getSpec()));
+    return new AgentChange(agent, List.of(), List.of());
+  }
+
+  /** The secrets that a manifest leaves to whoever deploys it. */
+  private static List<String> missing(RequestedAgent requested, Agent before) {
+    var has = requested.flags().after(PlannedSpec.inspect(before), false).names().toList();
+    return requested.manifest() == null
+        ? List.of()
+        : requested.manifest().secrets().stream().filter(secret -> !has.contains(secret)).toList();
+  }
+
+  private static RequestedAgent withSecrets(RequestedAgent requested, List<String> missing) {
+    var flags = requested.flags();
+    var secrets = new TreeMap<>(flags.secrets());
+    missing.forEach(name -> secrets.put(name, ""));
+    return new RequestedAgent(
+        requested.project(),
+        requested.name(),
+        requested.manifest(),
+        new PushFlags(
+            flags.program(),
+            flags.environment(),
+            secrets,
+            flags.unset(),
+            flags.models(),
+            flags.run(),
+            flags.application()),
+        requested.links());
+  }
+
+  @Override
+  public String url(String agent) {
+    return "http://" + agent;
+  }
+
+  DeployPlan plan() {
+    var prices = scope.priceList();
+    Function<Previewed, Optional<Quote>> quote =
+        agent ->
+            prices.map(list -> Quote.of(agent.name(), agent.spec(), list, PricingContext.usual()));
+    return new DeployPlan(
+        agents.stream()
+            .map(agent -> view(agent, quote.apply(agent).map(Quote::estimate).orElse(null)))
+            .toList(),
+        List.copyOf(found),
+        List.copyOf(needs),
+        List.copyOf(warnings),
+        agents.stream()
+            .flatMap(agent -> quote.apply(agent).stream())
+            .reduce(Quote::plus)
+            .map(Quote::estimate)
+            .orElse(null));
+  }
+
+  private static DeployPlan.PlannedAgent view(Previewed agent, Estimate estimate) {
+    var models = agent.spec().models();
+    return new DeployPlan.PlannedAgent(
+        agent.name(),
+        agent.exists(),
+        agent.spec().ports(),
+        models != null,
+        models == null ? null : models.dailyBudgetSatoshis(),
+        estimate);
+  }
+}

@@ -1,0 +1,169 @@
+package network.mandala.tenant.service.folder;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import network.mandala.crds.agent.Agent;
+import network.mandala.http.Json;
+import network.mandala.manifest.Dependencies;
+import network.mandala.source.Found;
+import network.mandala.source.Setting;
+import network.mandala.source.application.ApplicationPlan;
+import network.mandala.source.application.ServicePlan;
+import network.mandala.tenant.api.ProjectApi;
+import network.mandala.tenant.api.error.TenantError;
+import network.mandala.tenant.api.request.PlanFacts;
+import network.mandala.tenant.api.request.ProgramChoice;
+import network.mandala.tenant.api.request.Push;
+import network.mandala.tenant.api.request.PushFlags;
+import network.mandala.tenant.api.view.AgentChange;
+
+/** Pushes a folder without a manifest: plans its services, applies them all, and waits for each. */
+record ApplicationPush(ProjectApi project, PushRequest request, PushSteps steps) {
+
+  /** The main agent comes first. */
+  List<Agent> run() {
+    var name = request.plan().agents().getFirst().name();
+    var program = request.flags().program().or(steps.prepare(name));
+    var given = request.flags().after(project.pushes().inspect(name), request.deleteData());
+    var plan = withoutIdleProcesses(name, request.source().plan(name, program, given));
+    describe(plan, program);
+    if (!plan.missing().isEmpty()) {
+      steps.lacks(plan.missing());
+    }
+    var artifact =
+        plan.services().stream().anyMatch(service -> service.build() != null)
+            ? steps.store(request.source(), name)
+            : null;
+    var pushes = new LinkedHashMap<String, Push>();
+    for (var service : plan.services()) {
+      if (service.name().equals(name)) {
+        pushes.putFirst(
+            name,
+            push(
+                service,
+                request.flags().with(given.choice().withService(plan.mainService())),
+                artifact));
+      } else {
+        pushes.put(service.name(), push(service, flagsOf(service), artifact));
+      }
+    }
+    if (pushes.size() > 1) {
+      plan.services().forEach(service -> validate(service, artifact));
+    }
+    // All before any wait: the main agent has the databases, and may itself wait for the others.
+    var changes = new HashMap<String, AgentChange>();
+    pushes.forEach((agent, push) -> changes.put(agent, steps.apply(agent, push)));
+    steps.accepted();
+    if (plan.hasAdditions()) {
+      steps.reportCost(pushes.keySet().stream().map(agent -> changes.get(agent).agent()).toList());
+    }
+    var served = new HashMap<String, Agent>();
+    for (var service : plan.services()) {
+      served.put(service.name(), steps.await(labelOf(plan, service), changes.get(service.name())));
+    }
+    return pushes.keySet().stream().map(served::get).toList();
+  }
+
+  /** A program on a schedule has no workers. */
+  private ApplicationPlan withoutIdleProcesses(String name, ApplicationPlan plan) {
+    var run = request.flags().run();
+    var others = plan.services().stream().filter(service -> !service.process()).toList();
+    boolean idle =
+        others.size() < plan.services().size()
+            && (run.schedule() != null
+                ? run.isScheduled()
+                : TenantError.ifFound(() -> project.agents().get(name))
+                    .map(agent -> agent.getSpec().schedule())
+                    .isPresent());
+    return idle
+        ? new ApplicationPlan(others, plan.missing(), plan.notes(), plan.mainService())
+        : plan;
+  }
+
+  private void describe(ApplicationPlan plan, ProgramChoice program) {
+    for (var service : plan.services()) {
+      var label = labelOf(plan, service);
+      if (service.build() != null) {
+        SourcePush.describe(service.build(), program, steps, label);
+      }
+      ServiceAdditions.of(service).forEach((what, how) -> steps.found(label, what + ": " + how));
+    }
+    plan.notes().forEach(note -> steps.note("", Setting.fill(note, Setting::option)));
+  }
+
+  private static String labelOf(ApplicationPlan plan, ServicePlan service) {
+    return plan.services().size() > 1 ? service.name() : "";
+  }
+
+  private PushFlags flagsOf(ServicePlan service) {
+    // Said aloud, as earlier releases did, whose command would otherwise stay.
+    var program =
+        service.process()
+            ? new ProgramChoice(
+                null,
+                null,
+                null,
+                null,
+                null,
+                service
+                    .spec()
+                    .path("command")
+                    .path(service.spec().path("command").size() - 1)
+                    .asText(),
+                null)
+            : ProgramChoice.NONE;
+    var flags = request.flags().about(program).only(service.takes());
+    var has = flags.after(project.pushes().inspect(service.name()), false).names().toList();
+    var lacking = service.takes().stream().filter(name -> !has.contains(name)).toList();
+    if (!lacking.isEmpty()) {
+      steps.note(
+          "",
+          "warning: %s lacks %s; a push with --env or --secret gives them to all services"
+              .formatted(service.name(), String.join(", ", lacking)));
+    }
+    return flags;
+  }
+
+  private Push push(ServicePlan service, PushFlags flags, String artifact) {
+    var spec = service.spec().deepCopy();
+    steps.provide(spec);
+    var build = service.build();
+    if (build == null) {
+      return new Push(null, null, flags, null, null, null, false, request.deleteData(), spec, null);
+    }
+    var directory = spec.at("/build/directory").asText();
+    boolean withoutCompilers =
+        steps.provideFor(
+            build, request.source(), directory, spec.at("/build/dockerfile").asText("Dockerfile"));
+    boolean answers =
+        !spec.has("visibility") && !(spec.has("ports") && spec.get("ports").isEmpty());
+    if (spec.get("build") instanceof ObjectNode fields
+        && fields.without("runtimeVersion").isEmpty()) {
+      spec.remove("build");
+    }
+    return new Push(
+        null,
+        null,
+        flags,
+        null,
+        artifact,
+        new PlanFacts(
+            build.language(),
+            build.version().map(Found::value).orElse(null),
+            null,
+            null,
+            answers && Dependencies.keepSessions(request.source(), directory)),
+        withoutCompilers,
+        request.deleteData(),
+        spec,
+        null);
+  }
+
+  private void validate(ServicePlan service, String artifact) {
+    var spec = service.spec().deepCopy();
+    spec.putIfAbsent("source", Json.object().put("artifact", artifact));
+    project.pushes().validate(service.name(), spec);
+  }
+}

@@ -1,0 +1,125 @@
+package network.mandala.tenant.service.folder;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import network.mandala.crds.agent.AgentSpec;
+import network.mandala.registry.image.ImageSettings;
+import network.mandala.source.application.ApplicationChoice;
+import network.mandala.tenant.api.error.ErrorCode;
+import network.mandala.tenant.api.error.TenantError;
+import network.mandala.tenant.api.request.DeployOptions;
+import network.mandala.tenant.api.request.DeploySource;
+import network.mandala.tenant.api.request.Engine;
+import network.mandala.tenant.api.request.ModelsChoice;
+import network.mandala.tenant.api.request.ProgramChoice;
+import network.mandala.tenant.api.request.PushFlags;
+import network.mandala.tenant.api.request.RunChoice;
+
+/**
+ * A deployment in the terms of a push. Pure.
+ *
+ * @param before null for a new agent
+ */
+public record DeployRequest(
+    String agent,
+    DeploySource source,
+    Map<String, String> variables,
+    Map<String, String> secrets,
+    DeployOptions options,
+    AgentSpec before) {
+  /** Empty for other sources. */
+  public Optional<Template> template() {
+    return Optional.ofNullable(source.template())
+        .map(
+            name ->
+                Template.parse(name)
+                    .orElseThrow(
+                        () ->
+                            new TenantError(
+                                ErrorCode.INVALID,
+                                "there is no template %.60s; there are:\n%s"
+                                    .formatted(name, Template.list()))));
+  }
+
+  public PushFlags flags() {
+    var environment = new TreeMap<>(variables);
+    if (options.model() != null) {
+      environment.put("MODEL", options.model());
+    }
+    // An image has its volume in its manifest.
+    var volumes =
+        source.image() != null || options.volume() == null ? null : List.of(options.volume());
+    var databases = options.databases().stream().map(Engine::word).toList();
+    return new PushFlags(
+        program(),
+        environment,
+        secrets,
+        null,
+        models(),
+        new RunChoice(null, null, options.memory()),
+        new ApplicationChoice(null, null, null, volumes, databases, null, null, null));
+  }
+
+  /**
+   * The image itself is not read: a tenant could make the provider's process call any host. An
+   * agent keeps the user and the ports that it has.
+   */
+  public ObjectNode imageManifest() {
+    TenantError.require(options.directory() == null, "an image has no directory: leave it out");
+    var image = new NamedImage(source.image(), options.volume());
+    image.reference();
+    var known =
+        before == null
+            ? new ImageSettings(0, List.of(), List.of())
+            : new ImageSettings(
+                Objects.requireNonNullElse(before.runAsUser(), 0L), before.ports(), List.of());
+    return image.manifest(agent, known, program(), before);
+  }
+
+  public boolean namesProgram() {
+    return program().isAboutOne();
+  }
+
+  private ProgramChoice program() {
+    var directory =
+        options.directory() == null ? "" : options.directory().replaceAll("^\\./|/+$|^\\.$", "");
+    return new ProgramChoice(
+        null,
+        null,
+        directory.isEmpty() ? null : directory,
+        null,
+        null,
+        options.command(),
+        options.port() == null ? null : List.of(options.port()));
+  }
+
+  /** A budget that the agent has stays unless another is given. */
+  private ModelsChoice models() {
+    if (Objects.equals(options.models(), false)) {
+      return new ModelsChoice(false, null);
+    }
+    boolean byTemplate = template().filter(Template::needsModelsOption).isPresent();
+    if (!byTemplate
+        && options.models() == null
+        && options.model() == null
+        && options.dailyBudgetSatoshis() == null) {
+      return null;
+    }
+    if (options.dailyBudgetSatoshis() != null) {
+      return new ModelsChoice(true, options.dailyBudgetSatoshis());
+    }
+    if (before != null && before.models() != null) {
+      return ModelsChoice.of(before.models());
+    }
+    return new ModelsChoice(true, byTemplate ? Template.DAILY_BUDGET_SATOSHIS : null);
+  }
+
+  @Override
+  public String toString() {
+    return "a deployment of " + agent;
+  }
+}

@@ -1,0 +1,151 @@
+package network.mandala.tenant.service.folder;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import network.mandala.crds.agent.Agent;
+import network.mandala.http.Json;
+import network.mandala.manifest.Dependencies;
+import network.mandala.manifest.Manifest;
+import network.mandala.source.BuildPlan;
+import network.mandala.source.PlanText;
+import network.mandala.source.Process;
+import network.mandala.tenant.api.ProjectApi;
+import network.mandala.tenant.api.request.GitChoice;
+import network.mandala.tenant.api.request.ManifestFile;
+import network.mandala.tenant.api.request.PlanFacts;
+import network.mandala.tenant.api.request.ProgramChoice;
+import network.mandala.tenant.api.request.Push;
+import network.mandala.tenant.api.request.PushFlags;
+import network.mandala.tenant.api.view.AgentChange;
+
+/** Plans a source, and makes one push for each of its agents. */
+public record SourcePush(ProjectApi project, PushSteps steps) {
+  /** Pushes one agent after the other. */
+  public List<Agent> push(PushRequest request) {
+    request.plan().notes().forEach(note -> steps.note("", Manifest.FILE + ": " + note));
+    var found = project.projects().get();
+    PushPlan.requireNetwork(
+        request.manifest(), found.getMetadata().getName(), found.getSpec().network());
+    if (request.manifest() == null) {
+      return new ApplicationPush(project, request, steps).run();
+    }
+    var pushed = new ArrayList<Agent>();
+    for (var item : request.plan().agents()) {
+      if (request.plan().agents().size() > 1) {
+        steps.found("", "service " + item.name());
+      }
+      var first =
+          apply(
+              request,
+              item,
+              item.name(),
+              withEarlierChoice(item.name(), request.flags(), request.deleteData()));
+      steps.accepted();
+      pushed.add(steps.await("", first.change()));
+      for (var process : first.otherProcesses()) {
+        var name = item.name() + "-" + process.name();
+        var program =
+            new ProgramChoice(
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    process.command(),
+                    process.listens() ? null : List.of())
+                .or(request.flags().program());
+        steps.found("", "agent " + name);
+        pushed.add(
+            steps.await("", apply(request, item, name, request.flags().about(program)).change()));
+      }
+    }
+    return pushed;
+  }
+
+  /** Lets the cluster fetch, plan and build a repository. */
+  public Agent follow(String name, GitChoice git, PushFlags flags) {
+    steps.prepare(name);
+    var chosen = withEarlierChoice(name, flags, false);
+    return steps.await(
+        "",
+        steps.apply(name, new Push(null, null, chosen, null, null, null, false, false, null, git)));
+  }
+
+  private PushFlags withEarlierChoice(String name, PushFlags flags, boolean deleteData) {
+    return flags.with(flags.after(project.pushes().inspect(name), deleteData).choice());
+  }
+
+  static void describe(BuildPlan plan, ProgramChoice program, PushSteps steps, String label) {
+    steps.found(
+        label,
+        "".equals(program.runtimeVersion()) ? PlanText.withoutVersion(plan) : PlanText.of(plan));
+    plan.notes().forEach(note -> steps.note(label, note));
+  }
+
+  /** The plan is null for an image. */
+  private record Applied(AgentChange change, BuildPlan plan) {
+    /** The workers of a web server. */
+    List<Process> otherProcesses() {
+      return plan == null || change.agent().getSpec().schedule() != null
+          ? List.of()
+          : plan.processes().stream().skip(1).toList();
+    }
+  }
+
+  private Applied apply(PushRequest request, PushPlan.Item item, String name, PushFlags flags) {
+    var source = request.source();
+    var service = item.service();
+    steps.prepare(name);
+    var ofManifest = ProgramChoice.of(service);
+    var program = flags.program().or(ofManifest);
+    var plan = service.isBuilt() ? source.plan(program, service) : null;
+    if (plan != null) {
+      describe(plan, program, steps, "");
+    }
+    var artifact = service.needsSource() ? steps.store(source, name) : null;
+
+    ObjectNode fields = Json.PLAIN.valueToTree(service.fields());
+    flags.application().putIn(fields);
+    steps.provide(fields);
+    boolean withoutCompilers =
+        plan != null
+            && steps.provideFor(
+                plan,
+                source,
+                Objects.requireNonNullElse(program.directory(), ""),
+                fields.at("/build/dockerfile").asText("Dockerfile"));
+    var push =
+        new Push(
+            source.manifestJson().map(json -> ManifestFile.of(json, source)).orElse(null),
+            service.name(),
+            flags,
+            links(item),
+            artifact,
+            plan == null
+                ? null
+                : PlanFacts.of(
+                    plan,
+                    Dependencies.keepSessions(
+                        source, Objects.requireNonNullElse(program.directory(), ""))),
+            withoutCompilers,
+            request.deleteData());
+    return new Applied(steps.apply(name, push), plan);
+  }
+
+  private Map<String, String> links(PushPlan.Item item) {
+    var variables = new TreeMap<String, String>();
+    for (var link : item.links()) {
+      variables.put(link.variable(), steps.url(link.to()));
+      var direct = link.variable() + "_INTERNAL";
+      if (!item.service().environment().containsKey(direct)) {
+        // This also works where the public name leads nowhere from a pod.
+        variables.put(direct, "http://" + link.to());
+      }
+    }
+    return variables;
+  }
+}

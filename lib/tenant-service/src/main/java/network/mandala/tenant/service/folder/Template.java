@@ -1,0 +1,181 @@
+package network.mandala.tenant.service.folder;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import network.mandala.manifest.Manifest;
+import network.mandala.manifest.Service;
+import network.mandala.source.node.AgentSetup;
+import network.mandala.tenant.api.request.ManifestFile;
+
+/** A small program to begin with. Its files are resources of this class. */
+public enum Template {
+  CHAT(
+      "chat",
+      "a chat page that asks a model of the installation, and shows what each answer costs",
+      List.of("--models=" + Template.DAILY_BUDGET_SATOSHIS),
+      "page.html",
+      "server.js"),
+  CHAT_AGENT(
+      "chat-agent",
+      "an agent with a tool, made with the OpenAI Agents SDK, that uses a model of the installation",
+      List.of("--models"),
+      "main.py",
+      "requirements.txt"),
+  OPENCLAW(
+      "openclaw",
+      "OpenClaw: an assistant that you reach in a browser, in Telegram or in Discord",
+      List.of(),
+      ".npmrc",
+      "agent-manifest.json",
+      "configure.js",
+      "package-lock.json",
+      "package.json"),
+  AGIDENTITY(
+      "agidentity",
+      "AGIdentity: an agent with a wallet, which you reach by encrypted messages",
+      List.of(),
+      "agent-manifest.json",
+      "build.sh",
+      AgentSetup.SCRIPT,
+      "package.json"),
+  N8N("n8n", "n8n: workflows that you draw in a browser", List.of(), "agent-manifest.json"),
+  MCP_NODE(
+      "mcp-node",
+      "tools for AI agents: an MCP server in Node.js",
+      List.of(),
+      "package.json",
+      "server.js"),
+  MCP_PYTHON(
+      "mcp-python",
+      "tools for AI agents: an MCP server in Python",
+      List.of(),
+      "requirements.txt",
+      "server.py");
+
+  /** Of the templates that anybody with the URL can ask. */
+  public static final long DAILY_BUDGET_SATOSHIS = 5000;
+
+  /** A setting that a template reads, and that has a default. */
+  public record Variable(String name, String description, boolean secret) {}
+
+  private final String word;
+  private final String description;
+  private final List<String> pushOptions;
+  private final List<String> files;
+
+  Template(String word, String description, List<String> pushOptions, String... files) {
+    this.word = word;
+    this.description = description;
+    this.pushOptions = pushOptions;
+    this.files = List.of(files);
+  }
+
+  public static Optional<Template> parse(String word) {
+    return Arrays.stream(values()).filter(template -> template.word.equals(word)).findFirst();
+  }
+
+  /** All of them, one in a line. */
+  public static String list() {
+    return Arrays.stream(values())
+        .map(template -> "  %-12s %s".formatted(template.word, template.description))
+        .collect(Collectors.joining("\n"));
+  }
+
+  public String word() {
+    return word;
+  }
+
+  public String description() {
+    return description;
+  }
+
+  public List<Variable> variables() {
+    var model = new Variable("MODEL", "The ID of a model. Default: the first one.", false);
+    return switch (this) {
+      case CHAT ->
+          List.of(
+              model,
+              new Variable("SYSTEM_PROMPT", "How it should answer.", false),
+              new Variable(
+                  "MAX_TOKENS", "The longest answer, from 1 to 2048. Default 200.", false));
+      case CHAT_AGENT -> List.of(model);
+      case OPENCLAW ->
+          List.of(
+              new Variable("TELEGRAM_BOT_TOKEN", "To reach it in Telegram.", true),
+              new Variable("DISCORD_BOT_TOKEN", "To reach it in Discord.", true));
+      case AGIDENTITY ->
+          List.of(
+              new Variable(
+                  "ALLOWED_SENDERS",
+                  "The identity keys that may write to it. Default: nobody.",
+                  false));
+      case N8N, MCP_NODE, MCP_PYTHON -> List.of();
+    };
+  }
+
+  /** Whether it calls models and has no manifest that says so. */
+  public boolean needsModelsOption() {
+    return pushOptions.stream().anyMatch(option -> option.startsWith("--models"));
+  }
+
+  public boolean callsModels() {
+    return needsModelsOption()
+        || service().filter(service -> service.fields().containsKey("models")).isPresent();
+  }
+
+  /** The variables that it cannot start without. */
+  public Set<String> needs() {
+    return service().map(Service::secrets).orElse(Set.of());
+  }
+
+  private Optional<Service> service() {
+    return Optional.of(Manifest.FILE)
+        .filter(files::contains)
+        .map(
+            file ->
+                new ManifestFile(
+                    read(file).replace("AGENT_NAME", word), Set.copyOf(files), null, null))
+        .map(manifest -> manifest.read().services().getFirst());
+  }
+
+  /** What {@code mandala agent push} needs to be told. */
+  public List<String> pushOptions() {
+    return pushOptions;
+  }
+
+  public List<String> files() {
+    return files;
+  }
+
+  public void writeTo(Path folder) throws IOException {
+    var name = AgentName.ofFolder(folder).orElse(word);
+    Files.createDirectories(folder);
+    for (String file : files) {
+      Files.writeString(folder.resolve(file), read(file).replace("AGENT_NAME", name));
+    }
+  }
+
+  Map<String, String> contents() {
+    return files.stream().collect(Collectors.toMap(file -> file, this::read));
+  }
+
+  private String read(String file) {
+    if (file.equals("configure.js") || file.equals(AgentSetup.SCRIPT)) {
+      return AgentSetup.script(word);
+    }
+    try (var in = Template.class.getResourceAsStream("templates/" + word + "/" + file)) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
