@@ -11,12 +11,14 @@ import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import network.mandala.bridge.v2.RootResource;
 import org.junit.jupiter.api.Test;
 
 /** The reference page is made of the OpenAPI document; {@code -Ddocs.write} rewrites it. */
 class ApiPageTest {
   private static final Path PAGE = Path.of("..", "docs", "reference", "api.md");
+  private static final Path DOCUMENT = PAGE.resolveSibling("openapi.json");
 
   @Test
   void thePageSaysWhatTheDocumentSays() throws IOException {
@@ -27,6 +29,33 @@ class ApiPageTest {
     }
 
     assertThat(PAGE).hasContent(page);
+  }
+
+  /** The console's types are generated from it. */
+  @Test
+  void thePublishedDocumentIsTheServedOne() throws IOException {
+    var document = new ObjectMapper().readTree(RootResource.document(null, Map.of()).body());
+    var text = lines(document, "") + "\n";
+
+    if (System.getProperty("docs.write") != null) {
+      Files.writeString(DOCUMENT, text);
+    }
+
+    assertThat(DOCUMENT).as("-Ddocs.write renews it").hasContent(text);
+  }
+
+  /** JSON with one line for each path and each schema. */
+  private static String lines(JsonNode json, String pointer) {
+    if (!pointer.matches("|/paths|/components|/components/schemas")) {
+      return json.toString();
+    }
+    return json.propertyStream()
+        .map(
+            member ->
+                "\"%s\":%s"
+                    .formatted(
+                        member.getKey(), lines(member.getValue(), pointer + "/" + member.getKey())))
+        .collect(Collectors.joining(",\n", "{\n", "\n}"));
   }
 
   private static String page(JsonNode document) {

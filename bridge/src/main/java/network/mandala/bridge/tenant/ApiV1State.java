@@ -49,7 +49,7 @@ public record ApiV1State(
   @Override
   public List<Domain> domains() {
     return claims.of(project).stream()
-        .map(domain -> new Domain(domain.host(), null, domain.target(), null, null))
+        .map(domain -> new Domain(domain.host(), null, domain.target(), null, null, null))
         .toList();
   }
 

@@ -3,8 +3,6 @@ package network.mandala.bridge.v2;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Locale;
 import network.mandala.http.Json;
 import network.mandala.tenant.api.Catalog;
@@ -19,11 +17,6 @@ final class OpenApi {
   private static final byte[] DOCUMENT = build();
 
   private OpenApi() {}
-
-  /** Writes it to the file that is named, for generators of clients. */
-  public static void main(String[] arguments) throws IOException {
-    Files.write(Path.of(arguments[0]), DOCUMENT);
-  }
 
   static byte[] document() {
     return DOCUMENT.clone();

@@ -22,6 +22,7 @@ import picocli.CommandLine.Command;
       RestartCommand.class,
       EnvCommand.class,
       ScaleCommand.class,
+      ResizeCommand.class,
       SuspendCommand.class,
       ResumeCommand.class,
       OpenCommand.class,

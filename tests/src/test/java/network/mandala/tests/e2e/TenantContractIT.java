@@ -309,7 +309,10 @@ class TenantContractIT {
     assertThat(project.variables().values("side"))
         .extracting(Variable::value)
         .containsExactly("1", null);
-    waiter.await(agents.rollback("side", null), TIMEOUT);
+    var beforeUnset = agents.get("side").getStatus().releases().get(1).id();
+    var resized = waiter.await(agents.resize("side", "160Mi"), TIMEOUT);
+    assertThat(resized.getSpec().resources().memoryLimit()).isEqualTo("160Mi");
+    waiter.await(agents.rollback("side", beforeUnset), TIMEOUT);
     Web.awaitWords(url, "TILL_B=2");
     waiter.await(agents.restart("side"), TIMEOUT);
     assertThat(waiter.await(agents.suspend("side"), TIMEOUT).getStatus().replicas()).isZero();
@@ -320,6 +323,7 @@ class TenantContractIT {
     var host = project.name() + ".example.test";
     project.domains().add(host, "till", false);
     assertThat(project.domains().list()).extracting(Domain::agent).containsExactly("till");
+    assertThat(project.domains().list().getFirst().record().name()).endsWith("." + host);
     project.domains().remove(host);
     assertThat(project.domains().list()).isEmpty();
     TestCluster.await()

@@ -65,6 +65,13 @@ public interface Agents {
       @Omittable("The upper end of a range.") Integer max);
 
   @Operation(
+      name = "agent.resize",
+      role = TenantRole.DEPLOYER,
+      effect = Effect.WRITES,
+      summary = "Sets the memory of each pod, such as 512Mi, in a new release.")
+  AgentChange resize(String agent, String memory);
+
+  @Operation(
       name = "agent.suspend",
       role = TenantRole.DEPLOYER,
       effect = Effect.WRITES,

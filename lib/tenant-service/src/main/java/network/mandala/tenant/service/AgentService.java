@@ -116,6 +116,25 @@ record AgentService(Scope scope) implements Agents {
   }
 
   @Override
+  public AgentChange resize(String name, String memory) {
+    TenantError.require(
+        memory.matches("[1-9][0-9]{0,6}[MG]i"), "memory is a size such as 512Mi or 2Gi");
+    var agent = get(name);
+    if (agent.getSpec().release() != null) {
+      throw new TenantError(
+          ErrorCode.CONFLICT,
+          "agent %s is rolled back, and keeps that release's memory: roll back to the newest first"
+              .formatted(name));
+    }
+    scope.annotate(
+        agent, PushAnnotations.author(scope.caller(), agent.getMetadata().getGeneration() + 1));
+    return change(
+        agent,
+        Map.of("resources", Map.of("memory", memory, "memoryLimit", memory)),
+        "/resources/memory");
+  }
+
+  @Override
   public AgentChange suspend(String name) {
     return change(get(name), Map.of("suspend", true), "/suspend");
   }

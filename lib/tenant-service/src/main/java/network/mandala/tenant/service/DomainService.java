@@ -150,14 +150,13 @@ record DomainService(Scope scope) implements Domains {
         target == DomainTarget.AGENT
             ? DomainProof.ofAgent(scope.projectId())
             : DomainProof.ofFrontend(scope.projectId());
-    var next =
-        "Create the TXT record %s with the value %s"
-            .formatted(DomainProof.recordName(host), proof.recordValue());
+    var record = new Domain.TxtRecord(DomainProof.recordName(host), proof.recordValue());
+    var next = "Create the TXT record %s with the value %s".formatted(record.name(), record.value());
     return Stream.ofNullable(agent.getStatus())
         .flatMap(status -> status.domains().stream())
         .filter(status -> status.host().equals(host))
         .findFirst()
-        .map(status -> new Domain(host, name, target, status.state(), status.message()))
-        .orElseGet(() -> new Domain(host, name, target, DomainState.PENDING, next));
+        .map(status -> new Domain(host, name, target, status.state(), status.message(), record))
+        .orElseGet(() -> new Domain(host, name, target, DomainState.PENDING, next, record));
   }
 }
