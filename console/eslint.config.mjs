@@ -1,4 +1,4 @@
 import js from '@eslint/js';
 import typescript from 'typescript-eslint';
 
-export default [{ ignores: ['target', 'src/api/schema.d.ts'] }, js.configs.recommended, ...typescript.configs.strict, { rules: { 'no-undef': 'off' } }];
+export default [{ ignores: ['target'] }, js.configs.recommended, ...typescript.configs.strict, { rules: { 'no-undef': 'off' } }];

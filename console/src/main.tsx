@@ -1,2 +1,18 @@
-import './style.css';
-document.body.textContent = 'Mandala';
+import { render } from 'preact';
+import { LocationProvider } from 'preact-iso';
+import { restoreSession } from './session/session';
+import { App } from './shell/App';
+import { restoreTheme } from './shell/Header';
+import './styles/base.css';
+import './styles/controls.css';
+import './styles/data.css';
+import './styles/pages.css';
+
+restoreTheme();
+await restoreSession();
+render(
+  <LocationProvider>
+    <App />
+  </LocationProvider>,
+  document.body,
+);

@@ -1,0 +1,5 @@
+#!/usr/bin/env bash
+# Installs the console's packages with those for its checks, unless they are there. Needs npm.
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")"
+cmp -s package-lock.json node_modules/.installed || { npm ci --ignore-scripts --no-audit && cp package-lock.json node_modules/.installed; }

@@ -1,0 +1,122 @@
+import { useSignal } from '@preact/signals';
+import { useAction } from '../api/action';
+import { allPages, request, send } from '../api/client';
+import { now, useQuery } from '../api/query';
+import type { Schema } from '../api/schema';
+import { ago, day, printable } from '../format';
+import { renewSession, session, setSession } from '../session/session';
+import { useTitle } from '../shell/page';
+import { addPasskey, SignInError } from '../signin/methods';
+import { Copyable } from '../ui/Copy';
+import { DialogButton } from '../ui/Dialog';
+import { Button, Field } from '../ui/Form';
+import { Empty, Loaded, Panel } from '../ui/Panel';
+import { Failure } from '../ui/Status';
+import { Table } from '../ui/Table';
+
+const BROWSERS = [/Edg(?=\/)/, /Firefox/, /Chrome/, /Safari/];
+const SYSTEMS = [/iPhone|iPad|Android/, /Windows|Mac OS|Linux/];
+
+function browserName(userAgent: string): string {
+  const first = (patterns: RegExp[]) => patterns.map((pattern) => pattern.exec(userAgent)?.[0]).find(Boolean);
+  return `${first(BROWSERS)?.replace('Edg', 'Edge') ?? 'A browser'} on ${first(SYSTEMS) ?? 'an unknown system'}`;
+}
+
+function Passkeys() {
+  const name = useSignal(browserName(navigator.userAgent));
+  async function add(): Promise<void> {
+    try {
+      await addPasskey(session.value?.token ?? '', name.value.trim());
+    } catch (error) {
+      if (!(error instanceof SignInError && error.type.endsWith('sign-in-too-old') && (await renewSession('too-old')))) throw error;
+      await add();
+    }
+  }
+  const button = (
+    <DialogButton label="Add passkey" title="Add a passkey" submit="Add" work={add}>
+      <Field label="Name" value={name} required />
+    </DialogButton>
+  );
+  const remove = ({ id }: Schema<'Passkey'>) => (
+    <DialogButton dangerous label="Remove" title="Remove this passkey" work={() => request('DELETE', `/passkeys/${id}`)}>
+      <p>Make sure that you have your key file or another passkey.</p>
+    </DialogButton>
+  );
+  return (
+    <Panel title="Passkeys" about="Sign in with your device's lock." actions={button}>
+      <Loaded query={useQuery('passkeys', () => allPages<Schema<'Passkey'>>('/passkeys'), 0)} rows={1}>
+        {(passkeys) =>
+          passkeys.length ? (
+            <Table
+              rows={passkeys}
+              id={({ id }) => id}
+              columns={[
+                { title: 'Name', cell: (passkey) => printable(passkey.name) },
+                { title: 'Added', cell: ({ createdAt }) => day(createdAt) },
+                { title: 'Last used', cell: ({ lastUsedAt }) => (lastUsedAt ? ago(lastUsedAt, now.peek()) : 'never') },
+                { title: 'Actions', kind: 'actions', cell: remove },
+              ]}
+            />
+          ) : (
+            <Empty icon="key">Without a passkey, each sign-in needs your key file, your wallet or the command line.</Empty>
+          )
+        }
+      </Loaded>
+    </Panel>
+  );
+}
+
+function Browsers() {
+  const end = ({ id, current }: Schema<'Browser'>) =>
+    current ? (
+      <span class="muted">this one</span>
+    ) : (
+      <DialogButton dangerous label="Sign out" title="Sign this browser out" work={() => request('DELETE', `/sessions/${id}`)}>
+        <p>Its next request is refused.</p>
+      </DialogButton>
+    );
+  return (
+    <Panel title="Signed-in browsers" about="A sign-in ends after an idle hour, or after twelve hours.">
+      <Loaded query={useQuery('sessions', () => allPages<Schema<'Browser'>>('/sessions'), 30_000)} rows={1}>
+        {(browsers) => (
+          <Table
+            rows={browsers}
+            id={({ id }) => id}
+            columns={[
+              { title: 'Browser', cell: ({ userAgent }) => browserName(userAgent) },
+              { title: 'Address', cell: ({ address }) => address },
+              { title: 'By', cell: ({ method }) => method },
+              { title: 'Last used', cell: ({ lastUsedAt }) => ago(lastUsedAt, now.peek()) },
+              { title: 'Actions', kind: 'actions', cell: end },
+            ]}
+          />
+        )}
+      </Loaded>
+    </Panel>
+  );
+}
+
+export function AccountPage() {
+  useTitle('Account');
+  const signOut = useAction(async () => {
+    // Without an answer, this browser forgets the token all the same.
+    await send('/v2/session', { method: 'DELETE', headers: { authorization: `Bearer ${session.value?.token}` } }).catch(() => undefined);
+    await setSession(undefined);
+  });
+  return (
+    <>
+      <div class="heading">
+        <h1>Account</h1>
+        <Button busy={signOut.busy} onClick={signOut.run}>
+          Sign out
+        </Button>
+      </div>
+      <Failure error={signOut.error} />
+      <Panel title="Identity key" about="It is public. Give it to an owner who wants to add you to a project.">
+        <Copyable text={session.value?.identityKey ?? ''} what="key" />
+      </Panel>
+      <Passkeys />
+      <Browsers />
+    </>
+  );
+}

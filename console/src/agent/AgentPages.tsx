@@ -1,0 +1,115 @@
+import { now, type Query } from '../api/query';
+import type { Agent } from '../api/schema';
+import { duration, printable, webAddress } from '../format';
+import { useOperation, useProject } from '../project/context';
+import { NotFound, useTitle } from '../shell/page';
+import { TerminalTab } from '../terminal/TerminalTab';
+import { Icon } from '../ui/Icon';
+import { Loaded } from '../ui/Panel';
+import { Notice, Status } from '../ui/Status';
+import { Tabs } from '../ui/Tabs';
+import { DataTab } from './DataTab';
+import { cause, health, lastGoodRelease, remedy } from './health';
+import { LogsTab } from './LogsTab';
+import { OverviewTab } from './OverviewTab';
+import { ReleasesTab, RollbackButton } from './ReleasesTab';
+import { SettingsTab } from './SettingsTab';
+import { VariablesTab } from './VariablesTab';
+
+const TABS = [
+  ['Overview', '', OverviewTab],
+  ['Logs', 'logs', LogsTab],
+  ['Releases', 'releases', ReleasesTab],
+  ['Variables', 'variables', VariablesTab],
+  ['Data', 'data', DataTab],
+  ['Terminal', 'terminal', TerminalTab],
+  ['Settings', 'settings', SettingsTab],
+] as const;
+
+const STEPS = ['Source', 'Build', 'Start', 'URL'];
+
+function Progress({ agent }: { agent: Agent }) {
+  const { reason, message } = health(agent);
+  const step = /Applying|Fetching/.test(reason) ? 0 : reason.startsWith('Build') ? 1 : 2;
+  const since = [agent.metadata.creationTimestamp, agent.status?.build?.startedAt, agent.status?.releases?.[0]?.createdAt][step];
+  const seconds = since && step > 0 ? (now.value - Date.parse(since)) / 1000 : undefined;
+  return (
+    <div class="notice busy progress">
+      <ol class="steps">
+        {STEPS.map((title, index) => (
+          <li aria-current={index === step ? 'step' : undefined}>
+            {index > step ? <span class="muted">{title}</span> : <Status tone={index < step ? 'ok' : 'busy'} word={title} />}
+          </li>
+        ))}
+      </ol>
+      <span class="muted">{seconds !== undefined && seconds < 3600 && duration(seconds)}</span>
+      <div class="notice-text muted" role="status">
+        {printable(message)}
+      </div>
+    </div>
+  );
+}
+
+/** The cause, what still works, and what to do. */
+function Trouble({ agent, path }: { agent: Agent; path: string }) {
+  const project = useProject();
+  const { tone, reason, message } = health(agent);
+  if (tone === 'busy' && reason !== 'Deleting') return <Progress agent={agent} />;
+  if (tone !== 'bad' && tone !== 'off') return null;
+  const good = lastGoodRelease(agent);
+  const fix = remedy(reason);
+  const action = (
+    <div class="actions">
+      <a class="button" href={`${fix.ofProject ? project.path : path}/${fix.path}`}>
+        {fix.label}
+      </a>
+      {tone === 'bad' && good && <RollbackButton agent={agent} release={good} />}
+    </div>
+  );
+  return (
+    <Notice tone={tone} action={action}>
+      <strong>{cause(reason)}.</strong>
+      {good === agent.status?.release && good && Boolean(agent.status?.readyReplicas) && ` Release ${good} still serves.`}
+      <div>{printable(message)}</div>
+    </Notice>
+  );
+}
+
+export function AgentPages({ name, tab }: { name: string; tab: string }) {
+  const project = useProject();
+  const query = useOperation('agent.get', { agent: name }, 2000);
+  const path = `${project.path}/agents/${name}`;
+  const [title, , Tab] = TABS.find(([, below]) => below === tab) ?? ['Not found', '', NotFound];
+  const url = webAddress(query.data?.status?.frontendUrl ?? query.data?.status?.url);
+  useTitle(`${title} · ${name}`);
+  return (
+    <>
+      <div class="heading">
+        <div class="inline">
+          <h1>
+            <a class="parent" href={project.path}>
+              {printable(project.name)}
+            </a>{' '}
+            {name}
+          </h1>
+          {query.data && <Status {...(query.error ? { tone: 'off', word: 'Unknown' } : health(query.data))} />}
+        </div>
+        {url && (
+          <a class="button address" href={url} target="_blank" rel="noreferrer">
+            <span class="one-line">{url.replace(/^https?:\/\/|\/$/g, '')}</span>
+            <Icon name="open" />
+          </a>
+        )}
+      </div>
+      <Tabs label="Agent" base={path} tabs={TABS.map(([title, below]) => [title, below])} />
+      <Loaded query={query} rows={4}>
+        {(agent) => (
+          <>
+            <Trouble agent={agent} path={path} />
+            <Tab agent={agent} />
+          </>
+        )}
+      </Loaded>
+    </>
+  );
+}

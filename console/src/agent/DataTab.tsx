@@ -1,0 +1,92 @@
+import type { Members, Result } from '../api/client';
+import type { Agent } from '../api/schema';
+import { bytes, printable } from '../format';
+import { useOperation, useProject } from '../project/context';
+import { DialogButton } from '../ui/Dialog';
+import { Empty, Loaded, Panel } from '../ui/Panel';
+import { Notice, Status, type Tone } from '../ui/Status';
+import { Table } from '../ui/Table';
+import { RemovedData } from './RemovedData';
+
+type Database = Result<'database.list'>[number];
+
+const ENGINES: Record<string, string> = { postgres: 'PostgreSQL', mysql: 'MySQL', mongo: 'MongoDB', redis: 'Redis' };
+const TONES: Record<string, Tone> = { Ready: 'ok', Done: 'ok', Preparing: 'busy', Running: 'busy', Failed: 'bad', Stopped: 'off' };
+
+function Request({ title, request }: { title: string; request: Database['backup'] }) {
+  if (!request?.state) return null;
+  return (
+    <Notice tone={TONES[request.state] ?? 'info'}>
+      <strong>
+        {title}: {request.state.toLowerCase()}.
+      </strong>{' '}
+      {printable(request.message ?? '')}
+    </Notice>
+  );
+}
+
+function DatabasePanel({ agent, database }: { agent: string; database: Database }) {
+  const { call, command, needs } = useProject();
+  const engine = database.name as Members<'database.backup'>['engine'];
+  const restore = ({ name: backup = '' }) => (
+    <DialogButton dangerous label="Restore" title={`Restore ${backup}`} typedName={agent} forbidden={needs('admin')} command={command(`database restore ${agent} ${engine} --from ${backup}`)} work={() => call('database.restore', { agent, engine, backup })}>
+      <p>The database's content is replaced. What was written after this backup is lost.</p>
+    </DialogButton>
+  );
+  return (
+    <Panel
+      title={`${ENGINES[engine] ?? engine} ${database.version ?? ''}`}
+      actions={
+        <>
+          <Status tone={TONES[database.state ?? ''] ?? 'off'} word={database.state ?? 'Unknown'} />
+          <DialogButton label="Change password" title="Change the password" forbidden={needs('deployer')} command={command(`database rotate ${agent} ${engine}`)} work={() => call('database.rotate', { agent, engine })}>
+            <p>The agent restarts with a new password in its variables.</p>
+          </DialogButton>
+          <DialogButton label="Back up" title="Back up now" forbidden={needs('deployer')} command={command(`database backup ${agent} ${engine}`)} work={() => call('database.backup', { agent, engine })}>
+            <p>The database keeps answering. Backups are kept on a volume of their own, which is charged.</p>
+          </DialogButton>
+        </>
+      }
+    >
+      <Request title="Last backup" request={database.backup} />
+      <Request title="Last restore" request={database.restore} />
+      {database.backups?.length ? (
+        <Table
+          rows={database.backups}
+          id={({ name }) => name}
+          columns={[
+            { title: 'Backup', cell: ({ name }) => <code>{name}</code> },
+            { title: 'Size', kind: 'number', cell: (backup) => bytes(backup.bytes) },
+            { title: 'Actions', kind: 'actions', cell: restore },
+          ]}
+        />
+      ) : (
+        <p class="muted">There is no backup yet.</p>
+      )}
+    </Panel>
+  );
+}
+
+export function DataTab({ agent: { metadata, spec } }: { agent: Agent }) {
+  const { command } = useProject();
+  const agent = metadata.name;
+  return (
+    <>
+      <Loaded query={useOperation('database.list', { agent }, 3000)}>
+        {(databases) =>
+          databases.length ? (
+            databases.map((database) => <DatabasePanel key={database.name} agent={agent} database={database} />)
+          ) : (
+            <Panel title="Databases">
+              <Empty icon="database" command={command(`agent push . --name ${agent} --database postgres`)}>
+                This agent has no database. Choose one under Options when you deploy it.
+              </Empty>
+            </Panel>
+          )
+        }
+      </Loaded>
+      <Panel title="Volume" about={spec.storage ? `${spec.storage.size} at ${spec.storage.mountPath}. It outlasts restarts and releases.` : 'None. Files that the program writes are gone after a restart.'} />
+      <RemovedData agent={agent} />
+    </>
+  );
+}

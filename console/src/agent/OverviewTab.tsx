@@ -1,0 +1,113 @@
+import { useSignal } from '@preact/signals';
+import type { Result } from '../api/client';
+import { now } from '../api/query';
+import type { Agent } from '../api/schema';
+import { ago, bytes, dateTime, number, perHour, printable, satoshis, shortKey, UNKNOWN } from '../format';
+import { useOperation } from '../project/context';
+import { Chart } from '../ui/Chart';
+import { Figure, Loaded, Panel } from '../ui/Panel';
+import { Failure, Status } from '../ui/Status';
+import { Table } from '../ui/Table';
+import { cause } from './health';
+import { LogView } from './LogsTab';
+import { useTimeline } from './useTimeline';
+
+type Sample = NonNullable<Result<'agent.series'>['points']>[number];
+
+const RANGES = { '15 minutes': 15, '1 hour': 60, '24 hours': 1440, '7 days': 10_080 };
+const cores = (millicores?: number) => (millicores == null ? UNKNOWN : `${number(millicores / 1000)} cores`);
+const cost = (msat?: number) => perHour(msat == null ? msat : Math.round(msat / 1000));
+
+function Charts({ name }: { name: string }) {
+  const minutes = useSignal(15);
+  const series = useOperation('agent.series', { agent: name, minutes: minutes.value }, 15_000);
+  const samples = series.data?.points ?? [];
+  const figure = (label: string, field: keyof Sample, format: (value?: number) => string, total = false) => {
+    const values = samples.flatMap((sample) => sample[field] ?? []);
+    const recent = samples.slice(-3).findLast((sample) => sample[field] != null)?.[field];
+    return (
+      <Figure label={label} value={format(total && values.length ? values.reduce((sum, value) => sum + value) : recent)}>
+        <Chart label={label} format={format} points={samples.map((sample) => ({ at: (sample.epochSeconds ?? 0) * 1000, value: sample[field] }))} />
+      </Figure>
+    );
+  };
+  return (
+    <>
+      <div class="heading">
+        <h2>Usage</h2>
+        <select class="compact" aria-label="Time range" value={minutes.value} onInput={(event) => (minutes.value = Number(event.currentTarget.value))}>
+          {Object.entries(RANGES).map(([title, value]) => (
+            <option value={value}>{title}</option>
+          ))}
+        </select>
+      </div>
+      <Failure error={series.error} />
+      <div class="figures">
+        {figure('CPU', 'cpuMillicores', cores)}
+        {figure('Memory', 'memoryBytes', bytes)}
+        {figure('Requests', 'requests', number, true)}
+        {figure('Estimated cost', 'millisatoshisPerHour', cost)}
+      </div>
+    </>
+  );
+}
+
+function Pods({ name }: { name: string }) {
+  return (
+    <Loaded query={useOperation('agent.pods', { agent: name })}>
+      {(pods) =>
+        pods.length ? (
+          <Table
+            rows={pods}
+            id={(pod) => pod.name}
+            columns={[
+              { title: 'Pod', cell: (pod) => pod.name },
+              { title: 'State', cell: (pod) => (pod.ready ? <Status tone="ok" word="Ready" /> : <Status tone="off" word="Not ready" />) },
+              { title: 'Restarts', kind: 'number', cell: ({ restarts, lastExit }) => `${restarts}${lastExit ? ` (${cause(lastExit.reason ?? '')}, code ${lastExit.code})` : ''}` },
+            ]}
+          />
+        ) : (
+          <p class="muted">No pod runs.</p>
+        )
+      }
+    </Loaded>
+  );
+}
+
+function Facts({ agent: { spec, status } }: { agent: Agent }) {
+  const release = status?.releases?.find(({ id }) => id === status.release);
+  const { git, image, commit } = spec.source ?? {};
+  const budget = spec.models?.dailyBudgetSatoshis;
+  const facts = {
+    Release: release && `${release.id}, ${ago(release.createdAt, now.value)}${spec.release ? ' (rolled back)' : ''}`,
+    Source: git ? `${git.url} ${git.revision ?? ''} ${commit?.slice(0, 8) ?? ''}` : (image ?? `Uploaded folder (${spec.runtime})`),
+    Access: spec.visibility === 'Private' ? 'Only from this project' : status?.url && 'Public',
+    Models: spec.models && (budget ? `Up to ${satoshis(budget)} a day` : 'Up to the balance'),
+    Volume: spec.storage && `${spec.storage.size} at ${spec.storage.mountPath}`,
+    'Next run': status?.schedule?.nextRunAt && dateTime(status.schedule.nextRunAt),
+  };
+  return (
+    <dl class="facts">
+      {Object.entries(facts).map(([name, value]) => value && [<dt>{name}</dt>, <dd>{shortKey(printable(value))}</dd>])}
+    </dl>
+  );
+}
+
+export function OverviewTab({ agent }: { agent: Agent }) {
+  const { name } = agent.metadata;
+  const { lines } = useTimeline(agent, 100);
+  return (
+    <>
+      <Charts name={name} />
+      <LogView lines={lines} short />
+      <div class="columns">
+        <Panel title="Details">
+          <Facts agent={agent} />
+        </Panel>
+        <Panel title="Pods">
+          <Pods name={name} />
+        </Panel>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,73 @@
+import type { Agent } from '../api/schema';
+import { dateTime, printable, shortKey } from '../format';
+import { useOperation, useProject } from '../project/context';
+import { DialogButton } from '../ui/Dialog';
+import { Empty, Loaded, Panel } from '../ui/Panel';
+import { Status, type Tone } from '../ui/Status';
+import { Table } from '../ui/Table';
+
+const STATES: Record<string, { tone: Tone; word: string }> = {
+  Active: { tone: 'ok', word: 'Serving' },
+  RollingOut: { tone: 'busy', word: 'Starting' },
+  Failed: { tone: 'bad', word: 'Failed' },
+  Superseded: { tone: 'idle', word: 'Replaced' },
+};
+
+/** What callers notice when an agent's pods are replaced. */
+export const downtime = ({ spec }: Agent): string =>
+  spec.storage ? 'It has a volume, so it is down until the new pod is ready.' : 'The running pods serve until the new ones are ready.';
+
+export function RollbackButton({ agent, release }: { agent: Agent; release: string }) {
+  const { call, command, needs } = useProject();
+  const { name } = agent.metadata;
+  const releases = agent.status?.releases ?? [];
+  const target = releases.find(({ id }) => id === release);
+  const newest = release === releases[0]?.id;
+  const to = newest ? 'newest' : release;
+  return (
+    <DialogButton
+      label={newest ? 'Run newest' : 'Roll back'}
+      title={`Run release ${release}`}
+      forbidden={needs('deployer')}
+      command={command(`agent rollback ${name} --to ${to}`)}
+      work={() => call('agent.rollback', { agent: name, release: to })}
+    >
+      <p>
+        Made {dateTime(target?.createdAt)} by {shortKey(printable(target?.createdBy ?? 'someone'))}. Its image and variables run until your next change. Secrets and data stay as they are now, and nothing is built.
+      </p>
+      <p>{downtime(agent)}</p>
+    </DialogButton>
+  );
+}
+
+export function ReleasesTab({ agent }: { agent: Agent }) {
+  const { command } = useProject();
+  const { name } = agent.metadata;
+  const wanted = agent.spec.release ?? agent.status?.releases?.[0]?.id;
+  return (
+    <Panel title="Releases" about="Each change of source or settings makes one. The last ten are kept.">
+      <Loaded query={useOperation('agent.releases', { agent: name }, 3000)}>
+        {(releases) =>
+          releases.length ? (
+            <Table
+              rows={releases.map(({ release, changes }) => ({ ...release, changes }))}
+              id={({ id }) => id}
+              columns={[
+                { title: 'Release', cell: ({ id }) => <code>{id}</code> },
+                { title: 'State', cell: ({ state = '' }) => <Status {...(STATES[state] ?? { tone: 'off', word: 'Unknown' })} /> },
+                { title: 'Changed', cell: ({ changes, commit }) => printable([...(changes ?? []), ...(commit ? [`commit ${commit.slice(0, 8)}`] : [])].join(', ')) || <span class="muted">oldest kept</span> },
+                { title: 'When', cell: ({ createdAt }) => dateTime(createdAt) },
+                { title: 'Who', cell: ({ createdBy }) => shortKey(printable(createdBy ?? 'unknown')) },
+                { title: 'Actions', kind: 'actions', cell: ({ id }) => id && id !== wanted && <RollbackButton agent={agent} release={id} /> },
+              ]}
+            />
+          ) : (
+            <Empty icon="image" command={command(`agent releases ${name}`)}>
+              The first release is made when the build ends.
+            </Empty>
+          )
+        }
+      </Loaded>
+    </Panel>
+  );
+}

@@ -1,0 +1,36 @@
+/** Build output, events and the program's log, as one list. */
+import type { Agent } from '../api/schema';
+import { printable, shortKey } from '../format';
+
+export const MOST_LINES = 100_000;
+const LONGEST_LINE = 2000;
+
+export interface Line {
+  at: number;
+  source: 'build' | 'event' | 'app';
+  text: string;
+  /** As the server wrote it, for asking for earlier lines. */
+  time?: string;
+}
+
+export function line(source: Line['source'], time: string, text: string): Line {
+  return { at: Date.parse(time), time, source, text: printable(text.length > LONGEST_LINE ? `${text.slice(0, LONGEST_LINE)}…` : text) };
+}
+
+/** Build output has no times, so it stands at the build's start. */
+export function buildAndEvents({ status }: Agent, buildLog: string): Line[] {
+  const { startedAt, finishedAt } = status?.build ?? {};
+  const output = startedAt ? ['Build started', ...buildLog.split('\n').filter(Boolean)].map((text) => line('build', startedAt, text)) : [];
+  const releases = (status?.releases ?? []).flatMap(({ id, createdAt, createdBy }) =>
+    createdAt ? line('event', createdAt, `Release ${id} created${createdBy ? ` by ${shortKey(createdBy)}` : ''}`) : [],
+  );
+  const ready = status?.conditions?.find(({ type }) => type === 'Ready');
+  return [
+    ...output,
+    ...(finishedAt ? [line('build', finishedAt, 'Build ended')] : []),
+    ...releases,
+    ...(ready?.status === 'True' && ready.lastTransitionTime ? [line('event', ready.lastTransitionTime, 'Ready')] : []),
+  ];
+}
+
+export const merge = (...lists: Line[][]): Line[] => lists.flat().sort((a, b) => a.at - b.at);

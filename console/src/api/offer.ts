@@ -1,0 +1,5 @@
+import { request } from './client';
+import { type Query, useQuery } from './query';
+import type { Schema } from './schema';
+
+export const useOffer = (): Query<Schema<'Offer'>> => useQuery('offer', () => request<Schema<'Offer'>>('GET', '/offer'), 60_000);

@@ -1,0 +1,56 @@
+import { useSignal } from '@preact/signals';
+import { dateTime, millisatoshis, number, printable, satoshis, shellWord } from '../format';
+import { useOperation, useProject } from '../project/context';
+import { DialogButton, OneTimeValue } from '../ui/Dialog';
+import { Field, numberIn } from '../ui/Form';
+import { Empty, Loaded, Panel } from '../ui/Panel';
+import { Table } from '../ui/Table';
+
+export function ApiKeys() {
+  const { call, command, needs } = useProject();
+  const [name, budget] = [useSignal(''), useSignal('')];
+  const query = useOperation('key.list', {}, 10_000);
+  async function create() {
+    const { key = '' } = await call('key.create', { name: name.value.trim() || undefined, budgetSatoshis: numberIn(budget, 'The budget') });
+    return new OneTimeValue('key', key);
+  }
+  const flags = [name.value && `--name ${shellWord(name.value)}`, budget.value && `--budget ${shellWord(budget.value)}`].filter(Boolean);
+  const button = (
+    <DialogButton label="New key" title="New API key" submit="Create" forbidden={needs('admin')} command={command(['key create', ...flags].join(' '))} work={create}>
+      <Field label="Name" value={name} />
+      <Field label="Satoshis a month" kind="number" value={budget} placeholder="No limit" />
+    </DialogButton>
+  );
+  const revoke = ({ id = 0, key }: { id?: number; key?: string }) => (
+    <DialogButton dangerous label="Revoke" title={`Revoke ${key}`} forbidden={needs('admin')} command={command(`key revoke ${id}`)} work={() => call('key.revoke', { id })}>
+      <p>Programs that use this key can no longer call models.</p>
+    </DialogButton>
+  );
+  return (
+    <Panel title="API keys and budgets" about="Your agents get their own. Others call models from anywhere." actions={button}>
+      <Loaded query={query}>
+        {(all) => {
+          const keys = all.filter(({ state, calls }) => state !== 'revoked' || calls);
+          return keys.length ? (
+            <Table
+              rows={keys}
+              id={({ id }) => id}
+              columns={[
+                { title: 'Key', cell: ({ name, key }) => (name ? printable(name) : <code>{key}</code>) },
+                { title: 'Last call', cell: ({ lastCallAt }) => (lastCallAt ? dateTime(lastCallAt) : 'never') },
+                { title: 'Calls', kind: 'number', cell: ({ calls }) => number(calls) },
+                { title: 'Spent this month', kind: 'number', cell: ({ spentMsat }) => millisatoshis(spentMsat) },
+                { title: 'Budget', kind: 'number', cell: ({ budgetSatoshis: month, dailyBudgetSatoshis: day }) => (day ? `${satoshis(day)} a day` : month ? `${satoshis(month)} a month` : 'none') },
+                { title: 'Actions', kind: 'actions', cell: (key) => (key.state === 'revoked' || key.state === 'expired' ? <span class="muted">{key.state}</span> : revoke(key)) },
+              ]}
+            />
+          ) : (
+            <Empty icon="key" command={command('key create')}>
+              There is no key yet.
+            </Empty>
+          );
+        }}
+      </Loaded>
+    </Panel>
+  );
+}

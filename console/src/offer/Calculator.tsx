@@ -1,0 +1,33 @@
+import { useState } from 'preact/hooks';
+import { approximately, type Currency, number, perHour, satoshis } from '../format';
+import { Figure } from '../ui/Panel';
+import { HOURS_PER_MONTH, type Prices, satoshisPerMonth, type Usage } from './prices';
+
+const SLIDERS: [field: keyof Usage, title: string, unit: string, steps: number[]][] = [
+  ['cores', 'CPU in use', 'cores', [0.01, 0.05, 0.1, 0.25, 0.5, 1, 2, 4]],
+  ['memoryGibibytes', 'Memory in use', 'GiB', [0.064, 0.125, 0.25, 0.5, 1, 2, 4, 8]],
+  ['diskGibibytes', 'Volumes', 'GiB', [0, 1, 2, 5, 10, 20, 50]],
+  ['trafficGibibytes', 'Traffic a month', 'GiB', [0, 1, 5, 10, 50, 100, 1000]],
+];
+
+export function Calculator({ prices, currency }: { prices: Prices; currency?: Currency }) {
+  const [usage, setUsage] = useState<Usage>({ cores: 0.05, memoryGibibytes: 0.25, diskGibibytes: 1, trafficGibibytes: 5 });
+  const month = satoshisPerMonth(prices, usage);
+  return (
+    <>
+      {SLIDERS.map(([field, title, unit, steps]) => {
+        const amount = `${number(usage[field])} ${unit}`;
+        return (
+          <label class="slider">
+            <span>{title}</span>
+            <strong>{amount}</strong>
+            <input type="range" max={steps.length - 1} value={steps.indexOf(usage[field])} aria-label={title} aria-valuetext={amount} onInput={(event) => setUsage({ ...usage, [field]: steps[event.currentTarget.valueAsNumber] })} />
+          </label>
+        );
+      })}
+      <output>
+        <Figure label="A month of this" value={satoshis(month)} note={`${approximately(month, currency)} ${perHour(Math.round(month / HOURS_PER_MONTH))}`} />
+      </output>
+    </>
+  );
+}

@@ -1,0 +1,93 @@
+import { useSignal } from '@preact/signals';
+import { useMemo, useRef } from 'preact/hooks';
+import { byUrgency, cause, health } from '../agent/health';
+import type { Agent } from '../api/schema';
+import { TopUp } from '../billing/TopUp';
+import { perHour, plural } from '../format';
+import { Icon } from '../ui/Icon';
+import { Empty, Loaded, Panel } from '../ui/Panel';
+import { Status } from '../ui/Status';
+import { VirtualList } from '../ui/VirtualList';
+import { lacksFunds, useAgents, useProject } from './context';
+import { Spores } from './Spores';
+
+const ROW_PIXELS = 64;
+const FILTER_FROM = 8;
+
+function AgentRow({ agent }: { agent: Agent }) {
+  const { path } = useProject();
+  const { tone, word, reason } = health(agent);
+  const { name } = agent.metadata;
+  const address = agent.status?.url?.replace(/^https?:\/\/|\/$/g, '') ?? (agent.status?.release ? 'No public address' : 'Not started yet');
+  const cost = agent.status?.estimate?.satoshisPerHourMin;
+  return (
+    <a class="agent-row" href={`${path}/agents/${name}`}>
+      <span class="tile" aria-hidden="true">
+        {name.charAt(0).toUpperCase()}
+      </span>
+      <span class="agent-name">
+        <strong class="one-line">{name}</strong>
+        <span class="muted one-line">{tone === 'bad' ? cause(reason) : address}</span>
+      </span>
+      <span class="muted agent-cost">{tone === 'ok' && cost != null && `about ${perHour(cost)}`}</span>
+      <Status tone={tone} word={word} />
+    </a>
+  );
+}
+
+function AgentList({ agents, filter }: { agents: Agent[]; filter: string }) {
+  const pointed = useSignal(false);
+  const order = useRef<string[]>([]);
+  const rows = useMemo(() => {
+    // Rows do not move under the pointer.
+    order.current = pointed.value ? [...new Set([...order.current, ...byUrgency(agents)])] : byUrgency(agents);
+    const named = new Map(agents.map((agent) => [agent.metadata.name, agent]));
+    return order.current.filter((name) => name.includes(filter)).flatMap((name) => named.get(name) ?? []);
+  }, [agents, filter, pointed.value]);
+  if (!rows.length) return <p class="muted">No agent has “{filter}” in its name.</p>;
+  return (
+    <div onPointerEnter={() => (pointed.value = true)} onPointerLeave={() => (pointed.value = false)}>
+      <VirtualList label="Agents" class="agents" rows={rows} rowPixels={ROW_PIXELS}>
+        {(agent) => <AgentRow key={agent.metadata.name} agent={agent} />}
+      </VirtualList>
+    </div>
+  );
+}
+
+export function AgentsPage() {
+  const project = useProject();
+  const query = useAgents(project.agents > 100 ? 15_000 : 3000);
+  const filter = useSignal('');
+  const count = query.data?.length ?? 0;
+  if (!project.agents && lacksFunds(project)) {
+    return (
+      <Panel title="Add funds to begin" about="You pay in advance, and only for what runs. Nothing is charged until you deploy.">
+        <TopUp />
+      </Panel>
+    );
+  }
+  const deploy = (
+    <a class="button primary" href={`${project.path}/deploy`}>
+      <Icon name="plus" /> Deploy
+    </a>
+  );
+  const search = <input type="search" aria-label="Filter agents" placeholder="Filter" onInput={(event) => (filter.value = event.currentTarget.value)} />;
+  return (
+    <>
+      <Panel title={count ? plural(count, 'agent') : 'Agents'} actions={count > 0 && [count >= FILTER_FROM && search, deploy]}>
+        <Loaded query={query}>
+          {(agents) =>
+            agents.length ? (
+              <AgentList agents={agents} filter={filter.value.trim().toLowerCase()} />
+            ) : (
+              <Empty icon="template" action={deploy} command={project.command('agent push .')}>
+                Run your first agent from a template, a folder, a Git address or an image.
+              </Empty>
+            )
+          }
+        </Loaded>
+      </Panel>
+      <Spores />
+    </>
+  );
+}

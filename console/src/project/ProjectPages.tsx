@@ -1,0 +1,98 @@
+import { AccessPage } from '../access/AccessPage';
+import { AgentPages } from '../agent/AgentPages';
+import { request } from '../api/client';
+import { useQuery } from '../api/query';
+import type { Resource, Schema } from '../api/schema';
+import { BillingPage } from '../billing/BillingPage';
+import { TopUpButton } from '../billing/TopUp';
+import { DeployPage } from '../deploy/DeployPage';
+import { cause } from '../agent/health';
+import { duration, printable, satoshis } from '../format';
+import { JobsPage } from '../models/JobsPage';
+import { ModelsPage } from '../models/ModelsPage';
+import { NotFound, useTitle } from '../shell/page';
+import { Loaded } from '../ui/Panel';
+import { Notice } from '../ui/Status';
+import { Tabs } from '../ui/Tabs';
+import { AgentsPage } from './AgentsPage';
+import { lacksFunds, ProjectContext, useOperation, useProject } from './context';
+import { SettingsPage } from './SettingsPage';
+
+const TABS = [
+  ['Agents', ''],
+  ['Models', 'models'],
+  ['Jobs', 'jobs'],
+  ['Billing', 'billing'],
+  ['Access', 'access'],
+  ['Settings', 'settings'],
+] as const;
+
+const QUIET_REASONS = ['Ready', 'Funded', 'NotMetered', 'Preparing', 'Pending'];
+
+/** What the project's conditions warn of, in the operator's words. */
+function Trouble() {
+  const project = useProject();
+  const resource = useOperation('project.get', {}).data;
+  const conditions = resource?.status?.conditions?.filter(({ reason = '' }) => !QUIET_REASONS.includes(reason)) ?? [];
+  const first = conditions.find(({ reason }) => reason?.includes('Blocked')) ?? conditions[0];
+  if (!first?.reason || (!project.agents && lacksFunds(project) && !first.reason.includes('Blocked'))) return null;
+  return (
+    <Notice tone={first.reason === 'BalanceLow' ? 'off' : 'bad'}>
+      <strong>{cause(first.reason)}.</strong> {printable(first.message ?? '')}
+    </Notice>
+  );
+}
+
+function Balance() {
+  const { balance } = useProject();
+  if (balance?.satoshis == null) return null;
+  const lasts = balance.satoshisPerHour && balance.satoshis > 0 && duration((3600 * balance.satoshis) / balance.satoshisPerHour);
+  return (
+    <div class="inline">
+      <span>
+        <strong>{satoshis(balance.satoshis)}</strong>
+        {lasts ? <span class="muted">, lasts {lasts}</span> : null}
+      </span>
+      <TopUpButton />
+    </div>
+  );
+}
+
+function Section({ path: [section = '', ...rest] }: { path: string[] }) {
+  const project = useProject();
+  useTitle(`${TABS.find(([, path]) => path === section)?.[0] ?? 'Deploy'} · ${project.name}`);
+  const pages = {
+    '': <AgentsPage />,
+    deploy: <DeployPage path={rest} />,
+    models: <ModelsPage />,
+    jobs: <JobsPage />,
+    billing: <BillingPage />,
+    access: <AccessPage />,
+    settings: <SettingsPage />,
+  };
+  return (
+    <>
+      <div class="heading">
+        <h1>{printable(project.name)}</h1>
+        <Balance />
+      </div>
+      <Tabs label="Project" base={project.path} tabs={[...TABS]} />
+      <Trouble />
+      {new Map(Object.entries(pages)).get(section) ?? <NotFound />}
+    </>
+  );
+}
+
+export function ProjectPages({ id, path }: { id: string; path: string[] }) {
+  const query = useQuery(`project ${id}`, () => request<Schema<'Project'>>('GET', `/projects/${encodeURIComponent(id)}`), 3000);
+  const [section, agent, ...rest] = path;
+  return (
+    <Loaded query={query} rows={4}>
+      {(project) => (
+        <ProjectContext.Provider value={project}>
+          {section === 'agents' && agent ? <AgentPages key={agent} name={agent} tab={rest[0] ?? ''} /> : <Section path={path} />}
+        </ProjectContext.Provider>
+      )}
+    </Loaded>
+  );
+}

@@ -1,0 +1,83 @@
+import { useSignal } from '@preact/signals';
+import { useLocation } from 'preact-iso';
+import { allPages, request } from '../api/client';
+import { useOffer } from '../api/offer';
+import { type Query, useQuery } from '../api/query';
+import type { Schema } from '../api/schema';
+import { plural, printable, satoshis, shellWord } from '../format';
+import { useTitle } from '../shell/page';
+import { DialogButton } from '../ui/Dialog';
+import { Field } from '../ui/Form';
+import { Empty, Loaded } from '../ui/Panel';
+import { Status } from '../ui/Status';
+import { lacksFunds } from './context';
+
+export const useProjects = (everyMs?: number): Query<Schema<'Project'>[]> => useQuery('projects', () => allPages<Schema<'Project'>>('/projects'), everyMs);
+
+export function createProject(name: string, invitation: string, idempotencyKey: string): Promise<Schema<'Project'>> {
+  return request('POST', '/projects', { body: { name: name.trim(), invitation: invitation.trim() || undefined }, idempotencyKey });
+}
+
+function NewProject() {
+  const { route } = useLocation();
+  const signUp = useOffer().data?.signUp;
+  const [name, invitation] = [useSignal(''), useSignal('')];
+  return (
+    <DialogButton
+      primary
+      label="New project"
+      title="New project"
+      submit="Create"
+      command={`mandala project create ${shellWord(name.value.trim() || 'NAME')}`}
+      work={async (key) => route(`/projects/${(await createProject(name.value, invitation.value, key)).id}`)}
+    >
+      <Field label="Name" value={name} required hint="A project has its own balance, members and network." />
+      {signUp === 'invited' && <Field label="Invitation" value={invitation} hint="The code from the provider, if this is your first project." />}
+    </DialogButton>
+  );
+}
+
+function ProjectState({ project }: { project: Schema<'Project'> }) {
+  if (project.state === 'DELETING') return <Status tone="busy" word="Deleting" />;
+  if (lacksFunds(project)) return <Status tone="off" word="Needs funds" />;
+  return project.state === 'READY' ? <Status tone="ok" word="Ready" /> : <Status tone="off" word="Not ready" />;
+}
+
+export function ProjectsPage() {
+  const query = useProjects();
+  useTitle('Projects');
+  return (
+    <>
+      <div class="heading">
+        <h1>Projects</h1>
+        {Boolean(query.data?.length) && <NewProject />}
+      </div>
+      <Loaded query={query}>
+        {(projects) =>
+          projects.length ? (
+            <div class="cards">
+              {projects.map((project) => (
+                <a key={project.id} class="card" href={`/projects/${project.id}`}>
+                  <h2>{printable(project.name)}</h2>
+                  <span class="muted">
+                    {plural(project.agents, 'agent')} · {project.role}
+                  </span>
+                  <span class="heading">
+                    <ProjectState project={project} />
+                    {project.balance && satoshis(project.balance.satoshis)}
+                  </span>
+                </a>
+              ))}
+            </div>
+          ) : (
+            <div class="panel">
+              <Empty icon="folder" action={<NewProject />} command="mandala project create NAME">
+                A project holds your agents and the balance that pays for them.
+              </Empty>
+            </div>
+          )
+        }
+      </Loaded>
+    </>
+  );
+}

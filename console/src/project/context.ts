@@ -1,0 +1,37 @@
+/** The project whose pages are open. */
+import { createContext } from 'preact';
+import { useContext } from 'preact/hooks';
+import { type Members, operation, type OperationName, type Result } from '../api/client';
+import { type Query, useQuery } from '../api/query';
+import type { Agent, Schema } from '../api/schema';
+import { shellWord } from '../format';
+
+const ROLES = ['viewer', 'deployer', 'admin', 'owner'] as const;
+
+export const ProjectContext = createContext<Schema<'Project'> | undefined>(undefined);
+
+export function useProject() {
+  const project = useContext(ProjectContext);
+  if (!project) throw new Error('This view belongs inside a project.');
+  const word = shellWord(project.name);
+  return {
+    ...project,
+    path: `/projects/${project.id}`,
+    /** Its name as an argument. */
+    word,
+    call: <Name extends OperationName>(name: Name, members: Members<Name>) => operation(project.id, name, members),
+    command: (text: string) => `mandala ${text} -p ${word}`,
+    /** Why a control is disabled; undefined if the role is enough. */
+    needs: (role: (typeof ROLES)[number]) => (ROLES.indexOf(project.role ?? 'viewer') >= ROLES.indexOf(role) ? undefined : `needs role ${role}`),
+  };
+}
+
+export function useOperation<Name extends OperationName>(name: Name, members: Members<Name>, everyMs?: number): Query<Result<Name>> {
+  const { id, call } = useProject();
+  return useQuery(`${id} ${name} ${JSON.stringify(members)}`, () => call(name, members), everyMs);
+}
+
+export const useAgents = (everyMs?: number): Query<Agent[]> => useOperation('agent.list', {}, everyMs);
+
+/** Whether nothing can run until it is topped up. A project without a ledger has no balance and needs none. */
+export const lacksFunds = ({ state, balance }: Schema<'Project'>): boolean => state === 'UNPAID' || (balance?.satoshis ?? 1) <= 0;

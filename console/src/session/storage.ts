@@ -1,0 +1,28 @@
+/** Keeps the session in IndexedDB. Agents on sibling hosts can plant cookies, but cannot reach this. */
+import type { Session } from '../signin/methods';
+
+const STORE = 'session';
+
+function done<T>(request: IDBRequest<T>): Promise<T> {
+  return new Promise((resolve, reject) => {
+    request.onsuccess = () => resolve(request.result);
+    request.onerror = () => reject(request.error);
+  });
+}
+
+async function use<T>(mode: IDBTransactionMode, work: (store: IDBObjectStore) => IDBRequest<T>): Promise<T | undefined> {
+  try {
+    const opening = indexedDB.open('mandala', 1);
+    opening.onupgradeneeded = () => opening.result.createObjectStore(STORE);
+    const database = await done(opening);
+    return await done(work(database.transaction(STORE, mode).objectStore(STORE))).finally(() => database.close());
+  } catch {
+    return undefined; // A browser without storage keeps the session until the page closes.
+  }
+}
+
+export const loadSession = (): Promise<Session | undefined> => use<Session | undefined>('readonly', (store) => store.get(STORE));
+
+export async function saveSession(session: Session | undefined): Promise<void> {
+  await use('readwrite', (store) => store.put(session, STORE));
+}

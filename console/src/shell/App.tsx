@@ -1,0 +1,60 @@
+import { useLocation } from 'preact-iso';
+import { useEffect, useErrorBoundary, useRef } from 'preact/hooks';
+import { AccountPage } from '../account/AccountPage';
+import { RenewalDialog, SignInPage } from '../account/SignIn';
+import { SignUpPage } from '../account/SignUpPage';
+import { OfferPage } from '../offer/OfferPage';
+import { ProjectPages } from '../project/ProjectPages';
+import { ProjectsPage } from '../project/ProjectsPage';
+import { ProviderPages } from '../provider/ProviderPages';
+import { session } from '../session/session';
+import { Button } from '../ui/Form';
+import { Failure } from '../ui/Status';
+import { Header } from './Header';
+import { NotFound } from './page';
+
+function Page({ path: [section = '', second = '', ...rest] }: { path: string[] }) {
+  if (section === 'offer' || (!section && !session.value)) return <OfferPage />;
+  if (section === 'sign-up') return <SignUpPage />;
+  if (section === 'sign-in' || !session.value) return <SignInPage />;
+  if (section === 'projects' && second) return <ProjectPages key={second} id={second} path={rest} />;
+  if (section === 'provider') return <ProviderPages tab={second} />;
+  if (section === 'account') return <AccountPage />;
+  return section ? <NotFound /> : <ProjectsPage />;
+}
+
+export function App() {
+  const { path } = useLocation();
+  const segments = path.split('/').filter(Boolean);
+  const main = useRef<HTMLElement>(null);
+  const firstPath = useRef(path);
+  const [fault, clearFault] = useErrorBoundary(reportError);
+  useEffect(() => {
+    if (path === firstPath.current) return;
+    firstPath.current = '';
+    clearFault();
+    scrollTo(0, 0);
+    if (document.activeElement === document.body) main.current?.focus({ preventScroll: true });
+  }, [path]);
+  return (
+    <>
+      <a class="unseen" href="#content">
+        Skip to the content
+      </a>
+      <Header project={segments[0] === 'projects' ? segments[1] : undefined} />
+      <main ref={main} id="content" class="stack" tabIndex={-1}>
+        {fault ? <Failure error={new Error('This page could not be shown. Your agents are not affected.')} action={<Button onClick={() => location.reload()}>Reload</Button>} /> : <Page path={segments} />}
+      </main>
+      <footer class="inline">
+        <a href="/offer">Prices</a>
+        <a href="/v2/openapi.json" target="_blank">
+          API
+        </a>
+        <a href="/licenses.txt" target="_blank">
+          Licenses
+        </a>
+      </footer>
+      <RenewalDialog />
+    </>
+  );
+}

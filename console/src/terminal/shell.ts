@@ -1,0 +1,75 @@
+/** A shell in a pod, through the bridge. */
+import { request, send } from '../api/client';
+import type { Schema } from '../api/schema';
+
+type Size = Schema<'TerminalSize'>;
+
+const MOST_INPUT_CHARACTERS = 16_384;
+
+const toBase64 = (text: string) => btoa(String.fromCharCode(...new TextEncoder().encode(text)));
+const fromBase64 = (text: string) => Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
+
+async function* events(body: ReadableStream<BufferSource>): AsyncGenerator<{ name?: string; data: string }> {
+  const reader = body.pipeThrough(new TextDecoderStream()).getReader();
+  let rest = '';
+  for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
+    const blocks = (rest + chunk.value).split('\n\n');
+    rest = blocks.pop() ?? '';
+    yield* blocks.map((block) => ({ name: /^event: ?(.*)/m.exec(block)?.[1], data: /^data: ?(.*)/m.exec(block)?.[1] ?? '' }));
+  }
+}
+
+export class Shell {
+  private readonly closed = new AbortController();
+  private inputPath?: string;
+  private input = '';
+  private size?: Size;
+  private sending = false;
+
+  constructor(private readonly agentPath: string) {}
+
+  /** Runs until the shell ends, and says how it did. */
+  async run(size: Size, write: (output: Uint8Array) => void): Promise<string> {
+    const command = await request<Schema<'Command'>>('POST', `${this.agentPath}/exec`, { body: { terminal: size, inputFollows: true } });
+    const { body } = await send(command.eventsUrl, { signal: this.closed.signal });
+    this.inputPath = `${this.agentPath}/exec/${command.id}/input`;
+    void this.flush();
+    for await (const { name, data } of body ? events(body) : []) {
+      if (name === 'output' || name === 'errors') write(fromBase64(JSON.parse(data).data));
+      if (name === 'end') return JSON.parse(data).message || `The shell ended with code ${JSON.parse(data).exitCode}.`;
+    }
+    return 'The connection ended.';
+  }
+
+  type(input: string): void {
+    this.input += input;
+    void this.flush();
+  }
+
+  resize(size: Size): void {
+    this.size = size;
+    void this.flush();
+  }
+
+  close(): void {
+    this.closed.abort();
+  }
+
+  /** One request at a time keeps the order. After a failure it is unknown what arrived, so the shell is closed. */
+  private async flush(): Promise<void> {
+    if (this.sending || !this.inputPath) return;
+    this.sending = true;
+    try {
+      while ((this.input || this.size) && !this.closed.signal.aborted) {
+        const [input, terminal] = [this.input.slice(0, MOST_INPUT_CHARACTERS), this.size];
+        const { taken } = await request<Schema<'InputTaken'>>('POST', this.inputPath, { body: { input: toBase64(input), terminal } });
+        if (taken) this.input = this.input.slice(input.length);
+        if (taken && this.size === terminal) this.size = undefined;
+      }
+    } catch (error) {
+      this.closed.abort(error);
+    } finally {
+      this.sending = false;
+    }
+  }
+}

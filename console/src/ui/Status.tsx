@@ -1,0 +1,36 @@
+import type { ComponentChildren } from 'preact';
+import { ApiError } from '../api/client';
+import { printable } from '../format';
+import { Icon } from './Icon';
+
+export type Tone = 'ok' | 'bad' | 'busy' | 'idle' | 'off' | 'info';
+
+/** An icon and a word, so that color is never the only sign. */
+export function Status({ tone, word }: { tone: Tone; word: string }) {
+  return (
+    <span class={`status ${tone}`}>
+      <Icon name={tone} />
+      {word}
+    </span>
+  );
+}
+
+export function Notice({ tone, action, children }: { tone: Tone; action?: ComponentChildren; children: ComponentChildren }) {
+  return (
+    <div class={`notice ${tone}`} role={tone === 'bad' ? 'alert' : 'status'}>
+      <Icon name={tone} />
+      <div class="notice-text">{children}</div>
+      {action}
+    </div>
+  );
+}
+
+export function Failure({ error, action }: { error?: Error; action?: ComponentChildren }) {
+  if (!error) return null;
+  return (
+    <Notice tone="bad" action={action}>
+      {printable(error.message)}
+      {error instanceof ApiError && error.reference && <div class="muted">Reference for the provider: {error.reference}</div>}
+    </Notice>
+  );
+}

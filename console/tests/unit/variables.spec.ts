@@ -1,0 +1,27 @@
+import { expect, test } from '@playwright/test';
+import { bySecrecy, changeOf, parseEnv } from '../../src/agent/variables';
+
+const CLEAN = '# settings\nexport A=1 # one\n\nB = "two\\nlines"\nC=\'$x # y\'\nD=a#b\nE=\nF="first\nsecond"\nAPI_KEY=k\nDB=postgres://u:p@db/app\nMAX_TOKENS=5\nA=last';
+
+test('a .env file gives the same variables however it was saved', () => {
+  for (const saved of [CLEAN, `${CLEAN}\n`, `\uFEFF${CLEAN.replaceAll('\n', '\r\n')}\r\n`]) {
+    expect(bySecrecy(parseEnv(saved))).toEqual({
+      variables: { A: 'last', B: 'two\nlines', C: '$x # y', D: 'a#b', E: '', F: 'first\nsecond', MAX_TOKENS: '5' },
+      secrets: { API_KEY: 'k', DB: 'postgres://u:p@db/app' },
+    });
+  }
+});
+
+test('a bad line is named by its number, without its content', () => {
+  for (const bad of ['hunter2', 'A="hunter2', '1A=hunter2']) {
+    expect(() => parseEnv(`OK=1\n${bad}\n`)).toThrow(/^Line 2 is not NAME=VALUE, or its quote is not closed\.$/);
+  }
+  expect(() => parseEnv(`A=${'x'.repeat(1 << 18)}`)).toThrow('256 KiB');
+});
+
+test('an edit back to the stored value is no change, but retyping a secret is', () => {
+  const plain = { name: 'A', value: '1', secret: false };
+  expect(changeOf(plain, plain)).toBeUndefined();
+  expect(changeOf(undefined, null)).toBeUndefined();
+  expect([changeOf(undefined, plain), changeOf(plain, null), changeOf({ name: 'A', secret: true }, { ...plain, secret: true })]).toEqual(['added', 'removed', 'changed']);
+});
