@@ -486,6 +486,25 @@ prices:
   tokensIn: {}
   # Per 1,000 tokens, by model.
   tokensOut: {}
+  # Per core-hour that a pod requests and does not use; at most `cpu`.
+  unusedCpu: 0
+  # Per GiB-hour that a pod requests and does not use; at most `memory`.
+  unusedMemory: 0
+  # Per GiB-hour of images and artifacts.
+  registry: 0
+  currency:
+    # Such as USD. Empty: no currency.
+    code: ""
+    # The price of one BSV in it. Changing this overrules a fetched rate.
+    rate: ""
+    # Asked for the rate every 15 minutes. Empty: the rate is fixed.
+    url: ""
+    # Older rates are refused.
+    maxAge: 6h
+    # Larger moves within a day are refused.
+    maxChangePercent: 25
+    # In the currency, by meter, such as `cpu: "0.01"`. Each replaces its price in millisatoshis.
+    prices: {}
 
 ledger:
   # If false, everything is free and unmetered.

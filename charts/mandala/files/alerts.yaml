@@ -63,6 +63,12 @@ billing:
     labels: {severity: warning}
     annotations:
       summary: Usage of {{ $labels.meter }} is missing and will be written off. Check the scrapes of kubelets and operator.
+  - alert: MandalaExchangeRateRefused
+    expr: max(mandala_billing_rate_refused) > 0
+    for: 1h
+    labels: {severity: warning}
+    annotations:
+      summary: Prices no longer follow the exchange rate, which is unavailable, stale or wild. Billing's log says which.
   - alert: MandalaClockSkew
     expr: abs(mandala_billing_clock_skew_seconds) > 30
     for: 5m

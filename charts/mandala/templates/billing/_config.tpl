@@ -77,6 +77,20 @@ prices:
   tee: {{ int64 .tee }}
   tokensIn: {{- include "mandala.billing.prices" .tokensIn | trim | nindent 4 }}
   tokensOut: {{- include "mandala.billing.prices" .tokensOut | trim | nindent 4 }}
+  unusedCpu: {{ int64 .unusedCpu }}
+  unusedMemory: {{ int64 .unusedMemory }}
+  registry: {{ int64 .registry }}
+  {{- with .currency }}
+  currency:
+    code: {{ .code | quote }}
+    rate: {{ .rate | quote }}
+    {{- with .url }}
+    url: {{ . | quote }}
+    {{- end }}
+    maxAge: {{ .maxAge | quote }}
+    maxChangePercent: {{ int .maxChangePercent }}
+    prices: {{ toJson .prices }}
+  {{- end }}
   {{- end }}
 ledger:
   folder: /etc/mandala-ledger

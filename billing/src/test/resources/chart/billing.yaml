@@ -31,6 +31,15 @@ prices:
     {}
   tokensOut:
     {}
+  unusedCpu: 0
+  unusedMemory: 0
+  registry: 0
+  currency:
+    code: ""
+    rate: ""
+    maxAge: "6h"
+    maxChangePercent: 25
+    prices: {}
 ledger:
   folder: /etc/mandala-ledger
   nodeKeyFile: /etc/mandala-node-key/key

@@ -59,6 +59,9 @@ final class PaymentPage {
   }
 
   private static String html(Unpaid unpaid) {
+    if (unpaid.isLimitReached()) {
+      return LimitPage.html(escape(unpaid.project()));
+    }
     var words = new StringBuilder();
     words.append("<p>").append(HAPPENED).append("</p>\n<p>").append(REMEDY).append("</p>\n");
     if (!unpaid.topUpText().isEmpty()) {
@@ -94,6 +97,9 @@ final class PaymentPage {
 
   /** RFC 9457. */
   private static String json(Unpaid unpaid) {
+    if (unpaid.isLimitReached()) {
+      return LimitPage.json(unpaid.project());
+    }
     var problem = new LinkedHashMap<String, Object>();
     problem.put("type", "about:blank");
     problem.put("title", "Payment Required");

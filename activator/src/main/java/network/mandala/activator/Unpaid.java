@@ -16,12 +16,19 @@ record Unpaid(String project, String topUpUrl, String topUpText) {
   static Unpaid of(Lease lease) {
     var annotations = lease.getMetadata().getAnnotations();
     var project = annotations == null ? null : annotations.get(AgentActivity.UNPAID);
+    if (project != null && annotations.containsKey(AgentActivity.LIMIT_REACHED)) {
+      return new Unpaid(project, "", LimitPage.TEXT);
+    }
     return project == null
         ? null
         : new Unpaid(
             project,
             annotations.getOrDefault(AgentActivity.TOP_UP_URL, ""),
             annotations.getOrDefault(AgentActivity.TOP_UP_TEXT, ""));
+  }
+
+  boolean isLimitReached() {
+    return topUpText.equals(LimitPage.TEXT);
   }
 
   /** Only web links: other schemes could run scripts. */

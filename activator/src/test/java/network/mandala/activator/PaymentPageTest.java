@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import network.mandala.crds.agent.AgentActivity;
 import network.mandala.proxy.HttpHead;
@@ -92,6 +93,29 @@ class PaymentPageTest {
                 AgentActivity.TOP_UP_URL, "https://p/",
                 AgentActivity.TOP_UP_TEXT, "Pay."));
     assertThat(Unpaid.of(lease)).isEqualTo(new Unpaid("demo", "https://p/", "Pay."));
+  }
+
+  @Test
+  void aReachedLimitAsksForNoPayment() throws IOException {
+    var lease =
+        new LeaseBuilder()
+            .withNewMetadata()
+            .withAnnotations(
+                Map.of(
+                    AgentActivity.UNPAID,
+                    "demo",
+                    AgentActivity.LIMIT_REACHED,
+                    AgentActivity.YES,
+                    AgentActivity.TOP_UP_URL,
+                    "https://pay.example/"))
+            .endMetadata()
+            .build();
+
+    for (var accept : List.of("", "Accept: application/json\r\n")) {
+      assertThat(page(accept, Unpaid.of(lease)))
+          .contains("402 Payment Required", "daily spending limit", "demo")
+          .doesNotContain("balance", "pay.example");
+    }
   }
 
   private static String page(String fields, Unpaid unpaid) throws IOException {

@@ -6,13 +6,13 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import network.mandala.billing.alert.Alerts;
 import network.mandala.billing.config.BillingConfig;
 import network.mandala.billing.config.LedgerSecrets;
+import network.mandala.billing.pricing.PriceUpdates;
 import network.mandala.billing.tick.BillingMetrics;
 import network.mandala.billing.tick.JdbiMeteringLock;
 import network.mandala.billing.tick.MeteringLoop;
@@ -21,7 +21,6 @@ import network.mandala.identity.PrivateKey;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.database.DatabaseSettings;
 import network.mandala.ledger.database.LedgerWait;
-import network.mandala.ledger.usage.Window;
 import network.mandala.prometheus.PrometheusClient;
 import network.mandala.prometheus.PrometheusSettings;
 import network.mandala.runtime.HealthServer;
@@ -35,13 +34,14 @@ public final class BillingProcess implements Running {
 
   private static final Logger log = LoggerFactory.getLogger(BillingProcess.class);
 
-  /** A run makes at most a dozen queries, and each may take the whole timeout. */
+  /** A run makes a bounded number of queries, and each may take the whole timeout. */
   private static final int TIMEOUTS_UNTIL_STALLED = MeteringRun.MAX_QUERIES + 3;
 
   private final BillingConfig config;
   private final Clock clock;
   private final Ledger ledger;
   private final PrometheusClient prometheus;
+  private final PriceUpdates prices;
   private final MeteringLoop ticks;
   private final Alerts alerts;
   private final AuditJob audit;
@@ -76,6 +76,9 @@ public final class BillingProcess implements Running {
                     config.ledger().connections())
                 .withCaFrom(config.ledger().folder()));
 
+    prices =
+        new PriceUpdates(
+            config.pricing(), ledger.prices(), config.windows().length(), registry, clock);
     var tick =
         new MeteringRun(
             prometheus, ledger.projects(), ledger.debits(nodeKey), config, metrics, clock);
@@ -110,6 +113,7 @@ public final class BillingProcess implements Running {
   public void start() {
     if (LedgerWait.retry(this::prepareLedger, closed)) {
       ready = true;
+      prices.start();
       ticks.start();
       alerts.start();
       audit.start();
@@ -122,11 +126,7 @@ public final class BillingProcess implements Running {
    */
   private void prepareLedger() {
     ledger.database().migrate();
-    var prices = ledger.prices();
-    var first = prices.history().isEmpty();
-    var next = Window.containing(clock.instant(), config.windows().length()).end();
-    var list =
-        prices.publish(config.prices(), first ? Instant.EPOCH : next, "configuration of billing");
+    var list = prices.publishConfigured();
     log.info("Price list {} is in force from {}", list.version(), list.effectiveFrom());
   }
 
@@ -164,6 +164,7 @@ public final class BillingProcess implements Running {
     }
     closed.countDown();
     ready = false;
+    prices.close();
     ticks.close();
     alerts.close();
     audit.close();

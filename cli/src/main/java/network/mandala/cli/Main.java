@@ -31,6 +31,7 @@ import network.mandala.cli.mcp.McpCommand;
 import network.mandala.cli.model.ModelCommand;
 import network.mandala.cli.network.OfferCommand;
 import network.mandala.cli.network.PayerKeyCommand;
+import network.mandala.cli.prices.PricingCommand;
 import network.mandala.cli.project.ProjectCommand;
 import network.mandala.cli.provider.ProvidersCommand;
 import network.mandala.cli.quote.QuoteCommand;
@@ -75,6 +76,7 @@ public final class Main {
           DataCommand.class,
           LedgerCommand.class,
           QuoteCommand.class,
+          PricingCommand.class,
           OfferCommand.class,
           ProvidersCommand.class,
           PayerKeyCommand.class,

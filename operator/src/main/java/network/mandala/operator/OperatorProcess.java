@@ -257,7 +257,7 @@ public final class OperatorProcess implements Running {
   private Usage registerWorkloads(
       ControllerContext context, Certificates certificates, ReconcilerThreads threads)
       throws IOException {
-    SporeController.register(context);
+    var sporePods = SporeController.register(context);
     var runnerPods = RunnerController.register(context);
     var jobs = JobController.register(context);
     var usage =
@@ -265,7 +265,7 @@ public final class OperatorProcess implements Running {
             context,
             certificates,
             metrics.getPrometheusRegistry(),
-            () -> Stream.concat(runnerPods.get(), jobs.pods()));
+            () -> Stream.concat(Stream.concat(runnerPods.get(), sporePods.get()), jobs.pods()));
     // Running jobs stop first, then reconciles, then the caches that both read.
     lifecycle.onShutdown(operator::stop);
     lifecycle.onShutdown(() -> threads.finish(STOP_TIMEOUT));

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import network.mandala.billing.alert.AlertSettings;
+import network.mandala.billing.pricing.PriceSettings;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.ledger.money.Millisatoshis;
 import network.mandala.ledger.usage.Meter;
@@ -27,7 +28,7 @@ import network.mandala.runtime.config.ConfigReader;
  * the ledger's database, Prometheus, DNS, and what alerts are sent to.
  *
  * @param namespacePrefix what the namespaces of projects begin with
- * @param prices per price unit of the meter
+ * @param pricing what each meter costs
  */
 public record BillingConfig(
     PrometheusServer prometheus,
@@ -35,7 +36,7 @@ public record BillingConfig(
     Windows windows,
     String namespacePrefix,
     Disk disk,
-    Map<MeterItem, Millisatoshis> prices,
+    PriceSettings pricing,
     LedgerFiles ledger,
     AlertSettings alerts,
     Duration auditInterval,
@@ -127,6 +128,11 @@ public record BillingConfig(
     return config;
   }
 
+  /** Per price unit of the meter, at the configured rate. */
+  public Map<MeterItem, Millisatoshis> prices() {
+    return pricing.atConfiguredRate();
+  }
+
   /** Reads every key; problems stay in the reader. */
   public static BillingConfig read(ConfigReader in) {
     return new BillingConfig(
@@ -138,7 +144,7 @@ public record BillingConfig(
             Namespaces.PREFIX,
             "prefix of project namespaces; only these are metered"),
         readDisk(in),
-        readPrices(in),
+        PriceSettings.read(in, readPrices(in)),
         new LedgerFiles(
             Path.of(
                 in.text(

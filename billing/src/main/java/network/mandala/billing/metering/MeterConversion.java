@@ -32,6 +32,9 @@ public record MeterConversion(
   /** Bytes become byte-seconds; a volume has at most 8 EiB. */
   public static final MeterConversion DISK = gauge(1000, 1L << 62);
 
+  /** Millicores become core-microseconds; a pod has at most 4096 cores. */
+  public static final MeterConversion MILLICORES = gauge(1, 4_096_000);
+
   /** Units become unit-milliseconds; a pod has at most 1024. */
   public static final MeterConversion UNITS = gauge(1, 1024);
 

@@ -23,8 +23,12 @@ public final class Usage {
   }
 
   void sampled(int count) {
-    series++;
-    samples += count;
+    sampled(1, count);
+  }
+
+  void sampled(int moreSeries, long moreSamples) {
+    series += moreSeries;
+    samples += moreSamples;
   }
 
   public String namespace() {

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import network.mandala.billing.metering.MeterConversion.Kind;
 import network.mandala.prometheus.Series;
 
@@ -266,13 +267,23 @@ public final class UsageAccumulator {
 
   /** What each namespace used; to be called once, at the end. */
   public List<Usage> result() {
+    return result(track -> track.item);
+  }
+
+  /** The same for each pod, whose name is the item. */
+  public List<Usage> resultByPod() {
+    return result(track -> track.pod);
+  }
+
+  private List<Usage> result(Function<Track, String> itemOf) {
     var usages = new HashMap<String, Map<String, Usage>>();
     for (var track : tracks.values()) {
       var usage =
           usages
               .computeIfAbsent(track.namespace, namespace -> new HashMap<>())
               .computeIfAbsent(
-                  track.item, item -> new Usage(track.namespace, item, windowRange.count()));
+                  itemOf.apply(track),
+                  item -> new Usage(track.namespace, item, windowRange.count()));
       for (var one = track; one != null; one = one.next) {
         begin(one);
         usage.sampled(one.samples);

@@ -25,6 +25,9 @@ final class Backfill {
   /** One query for scrape coverage and one for usage. */
   private static final int QUERIES = 2;
 
+  /** Reservations need the coverage, usage and earlier samples of the kubelets too. */
+  private static final int RESERVATION_QUERIES = QUERIES + 3;
+
   private final Debits debits;
   private final BillingConfig config;
   private final BillingMetrics metrics;
@@ -44,7 +47,7 @@ final class Backfill {
    * @return how many receipts are new
    */
   int run(UsageReader reader, QueryBudget questions, ProjectIndex directory, Instant now) {
-    if (questions.left() < QUERIES) {
+    if (questions.left() < RESERVATION_QUERIES) {
       return 0;
     }
     var open = debits.openMissing(LOOKED_AT);
@@ -68,7 +71,7 @@ final class Backfill {
     var metering = metering(missing);
     var windowRange = windowRange(missing);
     var health = health(metering, windowRange, reader);
-    if (health.hasAnyHole(windowRange.start(), windowRange.end())) {
+    if (reader.hasHole(metering, windowRange, 0, health)) {
       return 0;
     }
     int receipts = charge(metering, windowRange, Unseen.WAITS, reader, directory, health);
@@ -89,7 +92,11 @@ final class Backfill {
       ProjectIndex directory) {
     var together =
         open.stream().filter(one -> !one.window().end().isAfter(oldest.window().end())).toList();
-    if (questions.left() < QUERIES * together.size()) {
+    int needed =
+        together.stream()
+            .mapToInt(one -> metering(one).less() == null ? QUERIES : RESERVATION_QUERIES)
+            .sum();
+    if (questions.left() < needed) {
       return 0;
     }
     int receipts = 0;

@@ -14,28 +14,42 @@ import network.mandala.ledger.usage.Meter;
  * @param source whose scrapes are trusted
  * @param measure how a series becomes quanta
  * @param selectors of the series; what they tell is added up
+ * @param less the usage to take off, pod by pod, if the series are reservations; else null
  */
-record Metering(Meter meter, Source source, MeterConversion measure, List<String> selectors) {
+record Metering(
+    Meter meter, Source source, MeterConversion measure, List<String> selectors, Metering less) {
+  /**
+   * Database servers, the only pods of StatefulSets. They reach only their own project, so the
+   * other end of their traffic is charged already.
+   */
+  private static final String NO_DATABASE = "pod!~\".+-(mysql|mongo|redis|postgres)-0\"";
+
+  Metering(Meter meter, Source source, MeterConversion measure, List<String> selectors) {
+    this(meter, source, measure, selectors, null);
+  }
 
   /** All that is metered by Prometheus; tokens are not. */
   static List<Metering> all(Sources sources, String namespacePrefix, Disk disk) {
     var tenants = PromQl.startsWith("namespace", namespacePrefix, Namespaces.BUILDS_PREFIX);
     var pods = new String[] {sources.cadvisor(), sources.pods(), tenants};
     // Of the network namespace of a pod; its loopback costs nobody anything.
-    var interfaces = new String[] {sources.cadvisor(), "pod!=\"\"", "interface!=\"lo\"", tenants};
+    var interfaces =
+        new String[] {sources.cadvisor(), "pod!=\"\"", "interface!=\"lo\"", NO_DATABASE, tenants};
     var all = new ArrayList<Metering>();
-    all.add(
+    var cpu =
         new Metering(
             Meter.CPU,
             Source.CADVISOR,
             MeterConversion.CPU,
-            List.of(PromQl.selector("container_cpu_usage_seconds_total", pods))));
-    all.add(
+            List.of(PromQl.selector("container_cpu_usage_seconds_total", pods)));
+    var memory =
         new Metering(
             Meter.MEMORY,
             Source.CADVISOR,
             MeterConversion.MEMORY,
-            List.of(PromQl.selector("container_memory_working_set_bytes", pods))));
+            List.of(PromQl.selector("container_memory_working_set_bytes", pods)));
+    all.add(cpu);
+    all.add(memory);
     all.add(
         new Metering(
             Meter.NETWORK,
@@ -69,6 +83,26 @@ record Metering(Meter meter, Source source, MeterConversion measure, List<String
             Source.OPERATOR,
             MeterConversion.UNITS,
             List.of(PromQl.selector("mandala_tee_allocated", sources.operator()))));
+    all.add(
+        new Metering(
+            Meter.UNUSED_CPU,
+            Source.OPERATOR,
+            MeterConversion.MILLICORES,
+            List.of(PromQl.selector("mandala_cpu_requested_millicores", sources.operator())),
+            cpu));
+    all.add(
+        new Metering(
+            Meter.UNUSED_MEMORY,
+            Source.OPERATOR,
+            MeterConversion.MEMORY,
+            List.of(PromQl.selector("mandala_memory_requested_bytes", sources.operator())),
+            memory));
+    all.add(
+        new Metering(
+            Meter.REGISTRY,
+            Source.OPERATOR,
+            MeterConversion.DISK,
+            List.of(PromQl.selector("mandala_registry_bytes", sources.operator()))));
     return List.copyOf(all);
   }
 

@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 public final class MeteringRun {
 
   /** Queries per run, regardless of the number of projects. */
-  public static final int MAX_QUERIES = 12;
+  public static final int MAX_QUERIES = 24;
 
   private static final Logger log = LoggerFactory.getLogger(MeteringRun.class);
 
@@ -200,18 +200,26 @@ public final class MeteringRun {
     }
 
     private void readOne(Metering metering, WindowRange windowRange, ScrapeCoverage health) {
+      // Without a price only the cursor moves, so a price that is set later has nothing to catch
+      // up.
+      if (!metering.meter().isOptional() || config.pricing().charges(metering.meter())) {
+        collect(metering, windowRange, health);
+      }
+      readUpTo.put(metering.meter(), Instant.ofEpochMilli(windowRange.end()));
+    }
+
+    private void collect(Metering metering, WindowRange windowRange, ScrapeCoverage health) {
       if (health.targets() > 0) {
         charges.add(
             metering, windowRange, reader.usage(metering, windowRange, health), Unseen.WAITS);
       }
       if (metering.isGauge()) {
         for (int i = 0; i < windowRange.count(); i++) {
-          if (health.hasAnyHole(windowRange.start(i), windowRange.end(i))) {
+          if (reader.hasHole(metering, windowRange, i, health)) {
             missing.add(MissingWindow.ofEveryProject(metering.meter(), windowRange.window(i)));
           }
         }
       }
-      readUpTo.put(metering.meter(), Instant.ofEpochMilli(windowRange.end()));
     }
 
     private void failed(PrometheusFault fault) {

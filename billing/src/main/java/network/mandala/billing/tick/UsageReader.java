@@ -3,10 +3,14 @@ package network.mandala.billing.tick;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import network.mandala.billing.config.BillingConfig.Sources;
 import network.mandala.billing.config.BillingConfig.Windows;
 import network.mandala.billing.metering.MeterConversion;
+import network.mandala.billing.metering.Reservations;
 import network.mandala.billing.metering.ScrapeCoverage;
 import network.mandala.billing.metering.Usage;
 import network.mandala.billing.metering.UsageAccumulator;
@@ -31,6 +35,7 @@ final class UsageReader {
   private final Sources sources;
   private final Windows windows;
   private final BillingMetrics metrics;
+  private final Map<WindowRange, ScrapeCoverage> kubelets = new HashMap<>();
 
   UsageReader(Samples samples, Sources sources, Windows windows, BillingMetrics metrics) {
     this.samples = samples;
@@ -76,8 +81,50 @@ final class UsageReader {
     return found[0];
   }
 
-  /** What every namespace used. */
+  /** Whether a scrape that the meter needs is missing in one of the windows. */
+  boolean hasHole(Metering metering, WindowRange windowRange, int window, ScrapeCoverage health) {
+    long start = windowRange.start(window);
+    long end = windowRange.end(window);
+    return health.hasAnyHole(start, end)
+        || (metering.less() != null && kubelets(windowRange).hasAnyHole(start, end));
+  }
+
+  /** These windows are over by the operator's scrapes, so an answer that ends early is a hole. */
+  private ScrapeCoverage kubelets(WindowRange windowRange) {
+    return kubelets.computeIfAbsent(
+        windowRange,
+        range -> {
+          var health = health(Source.CADVISOR, range);
+          health.addScrape(range.end() + windows.staleness().toMillis());
+          return health;
+        });
+  }
+
+  /** What every namespace used, in the quanta of the meter. */
   List<Usage> usage(Metering metering, WindowRange windowRange, ScrapeCoverage health) {
+    var usages =
+        metering.less() == null
+            ? read(metering, windowRange, health, UsageAccumulator::result)
+            : Reservations.unused(
+                read(metering, windowRange, health, UsageAccumulator::resultByPod),
+                read(
+                    metering.less(),
+                    windowRange,
+                    kubelets(windowRange),
+                    UsageAccumulator::resultByPod),
+                windowRange.count());
+    return metering.meter().isOptional()
+        ? usages.stream()
+            .map(usage -> Reservations.inQuantaOf(metering.meter(), usage, windowRange.count()))
+            .toList()
+        : usages;
+  }
+
+  private List<Usage> read(
+      Metering metering,
+      WindowRange windowRange,
+      ScrapeCoverage health,
+      Function<UsageAccumulator, List<Usage>> result) {
     var usages = new ArrayList<Usage>();
     int things = 0;
     for (var selector : metering.selectors()) {
@@ -99,7 +146,7 @@ final class UsageReader {
       }
       things += accumulator.things();
       metrics.refused(accumulator.refused());
-      usages.addAll(accumulator.result());
+      usages.addAll(result.apply(accumulator));
     }
     metrics.things(metering.meter(), things);
     return usages;

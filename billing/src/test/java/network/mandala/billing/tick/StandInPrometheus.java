@@ -23,6 +23,7 @@ final class StandInPrometheus implements Samples {
       Pattern.compile("(last_over_time\\()?(\\w+)\\{(.*)}\\[(\\d+)ms]\\)?");
   private static final Pattern NEWEST = Pattern.compile("max\\(timestamp\\((\\w+)\\{(.*)}\\)\\)");
   private static final Pattern POD = Pattern.compile("pod=~\"(.*?)\"");
+  private static final Pattern NOT_POD = Pattern.compile("pod!~\"(.*?)\"");
   private static final Pattern JOB = Pattern.compile("job=\"(.*?)\"");
   private static final long LOOKBACK = 300_000;
 
@@ -98,6 +99,10 @@ final class StandInPrometheus implements Samples {
     }
     var job = JOB.matcher(matchers);
     if (job.find() && !job.group(1).equals(key.labels().get("job"))) {
+      return false;
+    }
+    var excluded = NOT_POD.matcher(matchers);
+    if (excluded.find() && key.labels().getOrDefault("pod", "").matches(excluded.group(1))) {
       return false;
     }
     var pod = POD.matcher(matchers);

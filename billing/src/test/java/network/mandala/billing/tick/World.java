@@ -73,9 +73,26 @@ final class World {
   private final List<LedgerProject> projects = new ArrayList<>();
   private final List<Runnable> unscraped = new ArrayList<>();
   private boolean scraping = true;
-  final BillingConfig config =
-      BillingConfig.read(
-          new ConfigReader("prometheus: {url: http://x, operator: 'job=\"operator\"'}", Map.of()));
+  private boolean kubeletDown;
+  BillingConfig config = configWith("");
+
+  private static BillingConfig configWith(String prices) {
+    return BillingConfig.read(
+        new ConfigReader(
+            "prometheus: {url: http://x, operator: 'job=\"operator\"'}\nprices: {%s}"
+                .formatted(prices),
+            Map.of()));
+  }
+
+  /** For processes that start from now on. */
+  void setPrices(String prices) {
+    config = configWith(prices);
+  }
+
+  /** The kubelet is not scraped, while the operator is. */
+  void setKubeletDown(boolean down) {
+    kubeletDown = down;
+  }
 
   void project(String id) {
     projects.add(
@@ -130,9 +147,23 @@ final class World {
 
   private void scrape(List<Pod> seen, Instant when, long at) {
     for (var job : List.of("cadvisor", "operator")) {
-      prometheus.scrape("up", Map.of("job", job, "instance", "n"), at, 1);
+      prometheus.scrape(
+          "up",
+          Map.of("job", job, "instance", "n"),
+          at,
+          kubeletDown && job.equals("cadvisor") ? 0 : 1);
     }
     for (var pod : seen) {
+      // Every pod requests a core and 2 GiB, and every project has 3 GiB of images.
+      var project = Map.of("job", "operator", "instance", "n", "namespace", pod.namespace());
+      var own = new HashMap<>(project);
+      own.put("pod", pod.name());
+      prometheus.scrape("mandala_cpu_requested_millicores", own, at, 1000);
+      prometheus.scrape("mandala_memory_requested_bytes", own, at, 2L << 30);
+      prometheus.scrape("mandala_registry_bytes", project, at, 3L << 30);
+      if (kubeletDown) {
+        continue;
+      }
       double seconds = Duration.between(pod.began(), when).toMillis() / 1000.0;
       var labels =
           Map.of(

@@ -22,6 +22,14 @@ final class ChargeMetadata {
               Meter.TEE, "teeCost",
               Meter.TOKENS_IN, "tokensInCost",
               Meter.TOKENS_OUT, "tokensOutCost"));
+  private static final Map<Meter, String> OPTIONAL_COSTS =
+      Map.of(
+          Meter.UNUSED_CPU,
+          "unusedCpuCost",
+          Meter.UNUSED_MEMORY,
+          "unusedMemCost",
+          Meter.REGISTRY,
+          "registryCost");
   private static final Map<Meter, String> RATES =
       new EnumMap<>(
           Map.of(
@@ -52,7 +60,10 @@ final class ChargeMetadata {
       }
     }
     var metadata = Json.object();
-    costs.forEach((meter, cost) -> metadata.put(COSTS.get(meter), Rates.plain(cost)));
+    costs.forEach(
+        (meter, cost) ->
+            metadata.put(
+                (meter.isOptional() ? OPTIONAL_COSTS : COSTS).get(meter), Rates.plain(cost)));
     var node = metadata.putObject("rates");
     rates.forEach((meter, rate) -> node.put(RATES.get(meter), Rates.plain(rate)));
     metadata.put("from", body.window().start().toString());

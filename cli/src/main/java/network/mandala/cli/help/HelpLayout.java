@@ -25,7 +25,8 @@ public final class HelpLayout {
           new Group(
               "Provider",
               List.of(
-                  "install", "server", "ledger", "image", "backup", "rotate", "migrate", "node")),
+                  "install", "server", "ledger", "prices", "image", "backup", "rotate", "migrate",
+                  "node")),
           new Group("Local cluster", List.of("up", "demo", "down", "status", "env")),
           new Group(
               "Signed protocols", List.of("spore", "mesh", "signing-key", "receipt", "fedai")));

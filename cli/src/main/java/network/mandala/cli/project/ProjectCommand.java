@@ -14,6 +14,7 @@ import picocli.CommandLine.Command;
       AdminCommand.class,
       ContactsCommand.class,
       ChangesCommand.class,
+      LimitCommand.class,
       DeleteCommand.class
     })
 public final class ProjectCommand {}

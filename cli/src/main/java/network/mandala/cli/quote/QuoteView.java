@@ -1,5 +1,6 @@
 package network.mandala.cli.quote;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.math.BigDecimal;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import network.mandala.cli.console.Table;
 import network.mandala.ledger.money.Millisatoshis;
 import network.mandala.ledger.money.Satoshis;
+import network.mandala.ledger.price.ExchangeRate;
 import network.mandala.ledger.price.PriceList;
 import network.mandala.ledger.quote.Affordability;
 import network.mandala.ledger.quote.Quote;
@@ -35,6 +37,10 @@ record QuoteView(
     long satoshisPerHourMin,
     long satoshisPerHourMax,
     Long networkMsatPerGib,
+    Long unusedCpuMsatPerCoreHour,
+    Long unusedMemoryMsatPerGibHour,
+    Long registryMsatPerGibHour,
+    @JsonIgnoreProperties("configuredSatoshisPerUnit") ExchangeRate currency,
     ProjectFunds funds) {
 
   /** What one part of an agent costs by one meter. */
@@ -102,21 +108,29 @@ record QuoteView(
    * @param awake of the same agents if none of them slept
    */
   static QuoteView of(Quote quote, Quote awake, PriceList prices, ProjectFunds funds) {
-    var idle =
-        new Quote(quote.lines().stream().filter(line -> line.item().meter() != Meter.CPU).toList());
+
     return new QuoteView(
         prices.version(),
         quote.lines().stream().map(QuoteView::line).toList(),
-        idle.perHourMin().value(),
+        quote.perHourIdle(prices).value(),
         awake.perHourMin().value(),
         quote.perHourMin().value(),
         quote.perHourMax().value(),
-        prices
-            .priceOf(MeterItem.of(Meter.NETWORK))
-            .map(Millisatoshis::value)
-            .filter(price -> price > 0)
-            .orElse(null),
+        price(prices, Meter.NETWORK),
+        price(prices, Meter.UNUSED_CPU),
+        price(prices, Meter.UNUSED_MEMORY),
+        price(prices, Meter.REGISTRY),
+        prices.rate(),
         funds);
+  }
+
+  /** Null if it is free. */
+  private static Long price(PriceList prices, Meter meter) {
+    return prices
+        .priceOf(MeterItem.of(meter))
+        .map(Millisatoshis::value)
+        .filter(price -> price > 0)
+        .orElse(null);
   }
 
   String text() {
@@ -152,8 +166,28 @@ record QuoteView(
           .append(" satoshis for each GiB");
     }
     text.append(
+            note(
+                "registry storage is not included: %s satoshis for each GiB-hour",
+                registryMsatPerGibHour))
+        .append(
+            note(
+                "CPU that is guaranteed but unused costs %s satoshis for each core-hour",
+                unusedCpuMsatPerCoreHour))
+        .append(
+            note(
+                "memory that is guaranteed but unused costs %s satoshis for each GiB-hour",
+                unusedMemoryMsatPerGibHour));
+    text.append(
         "\n\nsatoshis an hour: %d idle, %d usual, %d at most"
             .formatted(satoshisPerHourIdle, satoshisPerHourUsual, satoshisPerHourMax));
+    if (currency != null) {
+      text.append(
+          "\nthat is about %s idle, %s usual, %s at most"
+              .formatted(
+                  currency.approximately(satoshisPerHourIdle),
+                  currency.approximately(satoshisPerHourUsual),
+                  currency.approximately(satoshisPerHourMax)));
+    }
     if (funds != null) {
       text.append("\n\nproject ")
           .append(funds.project())
@@ -181,6 +215,10 @@ record QuoteView(
             funds.project(),
             Runway.words(Duration.ofSeconds(funds.wantedSeconds())),
             funds.missingSatoshis());
+  }
+
+  private static String note(String format, Long msat) {
+    return msat == null ? "" : "\n" + format.formatted(satoshis(msat));
   }
 
   private static Line line(QuoteLine line) {

@@ -25,6 +25,9 @@ public final class AgentActivity {
    */
   public static final String UNPAID = "mandala.network/unpaid";
 
+  /** Annotation beside {@link #UNPAID}, {@link #YES}: the cause is the daily spending limit. */
+  public static final String LIMIT_REACHED = "mandala.network/limit-reached";
+
   /** Annotation beside {@link #UNPAID}: where its owner can top it up; absent: nowhere to link. */
   public static final String TOP_UP_URL = "mandala.network/top-up-url";
 

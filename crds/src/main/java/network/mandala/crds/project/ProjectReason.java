@@ -44,6 +44,11 @@ public enum ProjectReason implements ConditionReason {
       Actor.TENANT,
       "The balance is below spec.funding.suspendBelowSatoshis.",
       "Top up the project."),
+  SPENDING_LIMIT_REACHED(
+      "SpendingLimitReached",
+      Actor.TENANT,
+      "The project has spent its daily limit.",
+      "Wait until 00:00 UTC, or raise the limit."),
   RECLAIMED(
       "Reclaimed",
       Actor.TENANT,

@@ -44,7 +44,8 @@ public final class PaidCalls {
               project, bounds.id(), max(bounds, model), clock.instant().plus(holdDuration(model)))
           .orElseThrow(() -> unpaid("the project is not registered in the ledger"));
     } catch (InsufficientFunds e) {
-      throw unpaid("the project needs " + e.missing() + " more");
+      throw unpaid(
+          e.isSpendingLimit() ? e.getMessage() : "the project needs " + e.missing() + " more");
     }
   }
 
@@ -55,7 +56,10 @@ public final class PaidCalls {
       return metering.reserve(
           key, bounds.id(), max(bounds, model), now, now.plus(holdDuration(model)));
     } catch (InsufficientFunds e) {
-      throw unpaid("the project %s needs %s more".formatted(key.project(), e.missing()));
+      throw unpaid(
+          e.isSpendingLimit()
+              ? e.getMessage()
+              : "the project %s needs %s more".formatted(key.project(), e.missing()));
     } catch (BudgetSpent e) {
       throw unpaid(e.getMessage());
     }

@@ -19,6 +19,8 @@ import network.mandala.ledger.hold.Holds;
 import network.mandala.ledger.hold.JdbiHolds;
 import network.mandala.ledger.journal.JdbiJournal;
 import network.mandala.ledger.journal.Journal;
+import network.mandala.ledger.limit.JdbiSpendingLimits;
+import network.mandala.ledger.limit.SpendingLimits;
 import network.mandala.ledger.price.JdbiPrices;
 import network.mandala.ledger.price.Prices;
 import network.mandala.ledger.project.JdbiProjects;
@@ -76,6 +78,10 @@ public final class Ledger implements AutoCloseable {
 
   public ApiKeys apiKeys() {
     return new JdbiApiKeys(database, new SecureRandom());
+  }
+
+  public SpendingLimits spendingLimits() {
+    return new JdbiSpendingLimits(database);
   }
 
   public Prices prices() {

@@ -10,6 +10,7 @@ import network.mandala.crds.condition.StatusConditions;
 import network.mandala.crds.job.InferenceJob;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectCondition;
+import network.mandala.crds.project.ProjectReason;
 import network.mandala.crds.runner.Runner;
 import network.mandala.kubernetes.runner.RunnerCandidates;
 import network.mandala.scheduler.job.RunnerCandidate;
@@ -53,6 +54,8 @@ public record ClusterState(
       var status = project.getStatus();
       if (!project.isMarkedForDeletion()
           && status.balance() != null
+          && status.conditions().stream()
+              .noneMatch(it -> ProjectReason.SPENDING_LIMIT_REACHED.word().equals(it.getReason()))
           && StatusConditions.isTrue(status.conditions(), ProjectCondition.FUNDED.word())) {
         balances.put(
             project.getMetadata().getName(),

@@ -13,6 +13,7 @@ import network.mandala.operator.build.BuildGrants;
 import network.mandala.operator.certificate.Certificates;
 import network.mandala.operator.controller.ControllerContext;
 import network.mandala.operator.domain.DomainProofs;
+import network.mandala.operator.funding.ReservationMetrics;
 import network.mandala.operator.reconcile.Controllers;
 import network.mandala.operator.registry.TagDigests;
 import network.mandala.operator.registry.Usage;
@@ -62,6 +63,8 @@ public final class AgentController {
               eventSources::claims,
               () -> Stream.concat(eventSources.pods(), otherPods.get()),
               config.tee().runtimeClassName()));
+      series.register(
+          new ReservationMetrics(() -> Stream.concat(eventSources.pods(), otherPods.get())));
     }
     proofs.onAnswer(eventSources::wake);
     tags.onAnswer(eventSources::wakeUsersOf);

@@ -33,8 +33,9 @@ public record FundingAssessment(
     return new FundingAssessment(null, null, null, null);
   }
 
+  /** Whether its pods are stopped, for lack of money or by its daily limit. */
   public boolean isSuspended() {
-    return state != null && state.isSuspended();
+    return state != null && (state.isSuspended() || state == FundingState.LIMITED);
   }
 
   public boolean isReclaimed() {
@@ -127,6 +128,9 @@ public record FundingAssessment(
       case LOW ->
           "The balance is low. The project is suspended below %d satoshis. Top it up.%s"
               .formatted(policy.terms().suspendBelowSatoshis(), settings.whereToPay(project));
+      case LIMITED ->
+          "Stopped: the daily spending limit of %d satoshis is reached. All data is kept. It resumes at 00:00 UTC, or when the limit is raised: see 'mandala project limit %s'."
+              .formatted(ledgerBalance.reachedLimit(), project);
       case SUSPENDED ->
           "Suspended: the balance of %d satoshis is insufficient. Pods are stopped and all data is kept%s. Top up %d satoshis to resume.%s"
               .formatted(

@@ -32,7 +32,7 @@ public record FundingPolicy(Funding terms, FundingSettings settings) {
       FundingState before, Instant suspendedSince, LedgerBalance balance, Instant now) {
     if (before.isSuspended()) {
       if (balance.satoshis() >= resumesAt()) {
-        return isLow(before, balance) ? FundingState.LOW : FundingState.FUNDED;
+        return withMoney(before, balance);
       }
       // Deleted volumes stay deleted, even if the terms change.
       return before == FundingState.RECLAIMED
@@ -42,6 +42,13 @@ public record FundingPolicy(Funding terms, FundingSettings settings) {
     }
     if (balance.satoshis() < terms.suspendBelowSatoshis()) {
       return FundingState.SUSPENDED;
+    }
+    return withMoney(before, balance);
+  }
+
+  private FundingState withMoney(FundingState before, LedgerBalance balance) {
+    if (balance.reachedLimit() != null) {
+      return FundingState.LIMITED;
     }
     return isLow(before, balance) ? FundingState.LOW : FundingState.FUNDED;
   }

@@ -11,6 +11,11 @@ public enum FundingState {
   /** Everything runs, but suspension is near. */
   LOW(ProjectReason.BALANCE_LOW),
 
+  /**
+   * No pods, because the day's limit is spent. Funded stays True, so this time never counts toward
+   * reclaiming volumes.
+   */
+  LIMITED(ProjectReason.SPENDING_LIMIT_REACHED),
   /** No pods, hosts answer 402; all data is kept. */
   SUSPENDED(ProjectReason.BALANCE_EXHAUSTED),
 
@@ -27,6 +32,7 @@ public enum FundingState {
     return reason;
   }
 
+  /** Whether it is stopped for lack of money. */
   public boolean isSuspended() {
     return this == SUSPENDED || this == RECLAIMED;
   }

@@ -9,10 +9,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectStatus;
 import network.mandala.ledger.Ledger;
@@ -54,6 +56,7 @@ public final class LedgerClient implements AutoCloseable {
   private final Map<String, LedgerProject> registered = new ConcurrentHashMap<>();
   private final Set<String> waiting = ConcurrentHashMap.newKeySet();
   private volatile Consumer<String> listener = projectId -> {};
+  private volatile Map<String, Long> reachedLimits = Map.of();
   private volatile boolean reachable;
   private volatile boolean closed;
   private boolean prepared;
@@ -141,7 +144,8 @@ public final class LedgerClient implements AutoCloseable {
         FundingAssessment.of(
             project.getMetadata().getName(),
             before,
-            Optional.ofNullable(balances.get(projectId)),
+            Optional.ofNullable(balances.get(projectId))
+                .map(balance -> balance.withReachedLimit(reachedLimits.get(projectId))),
             new FundingPolicy(terms, settings),
             clock.instant());
     if (assessment.state() != null) {
@@ -220,6 +224,8 @@ public final class LedgerClient implements AutoCloseable {
         ledger.projects().open().forEach(known -> registered.put(known.projectId(), known));
         prepared = true;
       }
+      // Before the balances: one without its limit would start a stopped project.
+      pollLimits();
       var changed = new ArrayList<String>();
       for (var funds : ledger.accounts().changedSince(newest.minus(OVERLAP))) {
         var now = balanceOf(funds);
@@ -240,6 +246,16 @@ public final class LedgerClient implements AutoCloseable {
         markUnavailable(e);
       }
     }
+  }
+
+  /** Asks each time, since a limit also lifts at midnight, when nothing is written. */
+  private void pollLimits() {
+    var before = reachedLimits;
+    var now = ledger.spendingLimits().reached();
+    reachedLimits = now;
+    Stream.concat(before.keySet().stream(), now.keySet().stream())
+        .filter(id -> !Objects.equals(before.get(id), now.get(id)))
+        .forEach(waiting::add);
   }
 
   private void wake(String projectId) {

@@ -27,6 +27,8 @@ public record ProjectFunds(Stage stage, Balance balance) {
     /** Pods run. */
     RUNNING,
 
+    /** No pods run, because the daily spending limit is reached. */
+    LIMITED,
     /** No pods run; all data is kept. */
     SUSPENDED,
 
@@ -44,7 +46,10 @@ public record ProjectFunds(Stage stage, Balance balance) {
 
   private static Stage stage(Condition funded) {
     return switch (funded.getStatus()) {
-      case Conditions.TRUE -> Stage.RUNNING;
+      case Conditions.TRUE ->
+          ProjectReason.SPENDING_LIMIT_REACHED.word().equals(funded.getReason())
+              ? Stage.LIMITED
+              : Stage.RUNNING;
       case Conditions.FALSE ->
           ProjectReason.RECLAIMED.word().equals(funded.getReason())
               ? Stage.RECLAIMED
@@ -54,7 +59,15 @@ public record ProjectFunds(Stage stage, Balance balance) {
   }
 
   public boolean isSuspended() {
-    return stage == Stage.SUSPENDED || stage == Stage.RECLAIMED;
+    return stage == Stage.SUSPENDED || stage == Stage.RECLAIMED || stage == Stage.LIMITED;
+  }
+
+  /** Why a workload is stopped: the daily limit if that is the cause, else the given text. */
+  public String explain(String project, String whenUnpaid) {
+    return stage == Stage.LIMITED
+        ? "Project %s has reached its daily spending limit. Data is kept, and it resumes at 00:00 UTC or when the limit is raised: see 'mandala project limit %1$s'."
+            .formatted(project)
+        : whenUnpaid;
   }
 
   /**

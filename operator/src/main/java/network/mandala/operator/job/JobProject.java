@@ -55,7 +55,8 @@ sealed interface JobProject {
       return new Closed(
           new Problem(
               InferenceJobReason.PROJECT_SUSPENDED,
-              "Project %s is suspended. Top it up to start the job.".formatted(name)));
+              funds.explain(
+                  name, "Project %s is suspended. Top it up to start the job.".formatted(name))));
     }
     if (funds.stage() == ProjectFunds.Stage.UNKNOWN) {
       return wait("The balance of project %s is not known yet.".formatted(name));

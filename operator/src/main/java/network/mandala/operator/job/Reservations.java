@@ -101,6 +101,9 @@ record Reservations(
   }
 
   private static Postponement unpaid(InsufficientFunds e) {
+    if (e.isSpendingLimit()) {
+      return Postponement.forFunds("The job waits, because " + e.getMessage() + ".", 0);
+    }
     return Postponement.forFunds(
         "The job must reserve %d satoshis, and the balance is %d short. Top up the project, or lower spec.budgetSatoshis or spec.maxTokens."
             .formatted(e.wanted().value(), e.missing().value()),

@@ -105,6 +105,9 @@ final class SessionCheckpoints implements Checkpoints {
   }
 
   static Postponement unpaid(InsufficientFunds e) {
+    if (e.isSpendingLimit()) {
+      return Postponement.forFunds("The job waits, because " + e.getMessage() + ".", 0);
+    }
     return Postponement.forFunds(
         "The next window needs %d satoshis, and the balance is %d short. Top up the project; the session resumes after its last window."
             .formatted(e.wanted().value(), e.missing().value()),

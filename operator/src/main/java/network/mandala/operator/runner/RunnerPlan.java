@@ -55,8 +55,12 @@ sealed interface RunnerPlan {
       return Optional.of(
           new Problem(
               RunnerReason.PROJECT_SUSPENDED,
-              "Project %s is suspended for insufficient balance. Top it up to resume this Runner; 'mandala project get %1$s' shows the amount."
-                  .formatted(project.name())));
+              project
+                  .funds()
+                  .explain(
+                      project.name(),
+                      "Project %s is suspended for insufficient balance. Top it up to resume this Runner; 'mandala project get %1$s' shows the amount."
+                          .formatted(project.name()))));
     }
     return observed.spec().endpoint() == null
             && Integer.valueOf(0).equals(observed.spec().scaling().replicas())

@@ -75,8 +75,12 @@ sealed interface Plan {
           project,
           SporeState.STOPPED,
           SporeReason.PROJECT_SUSPENDED,
-          "Project %s is suspended for insufficient balance. Top it up to resume this Spore; 'mandala project get %1$s' shows the amount."
-              .formatted(project.name()));
+          project
+              .funds()
+              .explain(
+                  project.name(),
+                  "Project %s is suspended for insufficient balance. Top it up to resume this Spore; 'mandala project get %1$s' shows the amount."
+                      .formatted(project.name())));
     }
     if (observed.spec().budget().maxInstances() == 0) {
       return stop(

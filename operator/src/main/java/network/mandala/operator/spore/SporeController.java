@@ -1,6 +1,9 @@
 package network.mandala.operator.spore;
 
+import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import network.mandala.operator.bundle.Bundles;
 import network.mandala.operator.bundle.Sboms;
 import network.mandala.operator.controller.ControllerContext;
@@ -11,7 +14,8 @@ public final class SporeController {
 
   private SporeController() {}
 
-  public static void register(ControllerContext context) throws IOException {
+  /** Registers the controller and returns the pods of all spores, for billing. */
+  public static Supplier<Stream<Pod>> register(ControllerContext context) throws IOException {
     var config = context.config();
     var platform = context.platform();
     var lifecycle = context.lifecycle();
@@ -38,5 +42,6 @@ public final class SporeController {
             context.ledger(),
             measurements,
             eventSources));
+    return eventSources::cachedPods;
   }
 }

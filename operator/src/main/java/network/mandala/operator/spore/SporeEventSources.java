@@ -2,7 +2,6 @@ package network.mandala.operator.spore;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.spore.Spore;
@@ -39,6 +39,7 @@ final class SporeEventSources {
   private final SimpleInboundEventSource<Spore> woken = new SimpleInboundEventSource<>("woken");
   private EventSourceContext<Spore> context;
   private InformerEventSource<Project, Spore> projects;
+  private volatile InformerEventSource<Pod, Spore> pods;
 
   SporeEventSources(StaleResources stale) {
     this.stale = stale;
@@ -137,19 +138,28 @@ final class SporeEventSources {
         context);
   }
 
-  /** Trims the spec of cached pods to the node name. */
+  /** All pods of spores; none before this replica leads. */
+  Stream<Pod> cachedPods() {
+    return pods == null || !pods.isRunning() ? Stream.empty() : pods.list();
+  }
+
+  /** Trims the spec of cached pods to the node name and the containers' resources. */
   private EventSource<?, Spore> pods() {
-    return Informers.ofChildren(
-        Pod.class,
-        Spore.class,
-        Labels.SPORE_CHILDREN_SELECTOR,
-        Labels.SPORE,
-        pod -> {
-          if (pod.getSpec() != null) {
-            pod.setSpec(new PodSpecBuilder().withNodeName(pod.getSpec().getNodeName()).build());
-          }
-        },
-        context);
+    pods =
+        Informers.ofChildren(
+            Pod.class,
+            Spore.class,
+            Labels.SPORE_CHILDREN_SELECTOR,
+            Labels.SPORE,
+            pod -> {
+              Informers.trimPod(pod);
+              if (pod.getSpec() != null) {
+                // Billing would take it for a confidential VM, which spores are not charged for.
+                pod.getSpec().setRuntimeClassName(null);
+              }
+            },
+            context);
+    return pods;
   }
 
   private InformerEventSource<Project, Spore> projects() {

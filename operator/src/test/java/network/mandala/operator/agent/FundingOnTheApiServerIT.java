@@ -14,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -268,6 +270,51 @@ class FundingOnTheApiServerIT {
                 api.client().leases().inNamespace(tenant.namespace()).withName("hello").get()
                     == null);
     awaitProjectEvents("dry", "Ready");
+  }
+
+  @Test
+  void theDailyLimitStopsAProjectUntilTheDayEnds() {
+    operate(Writes.unlimited());
+    var tenant = Tenant.withProject(api.client(), "capped");
+    tenant.run("hello", "{source: {image: a}, storage: {size: 1Gi}}");
+    var id = project("capped").getStatus().projectId();
+    // The day is the database's, and must not end during the test.
+    await()
+        .atMost(Duration.ofMinutes(4))
+        .until(() -> LocalTime.now(ZoneOffset.UTC).isBefore(LocalTime.of(23, 57)));
+    var hold = ledger.holds().reserve(id, sat(100), "call", Instant.now().plusSeconds(600));
+    ledger.holds().capture(hold.id(), sat(100), "a call", "test");
+
+    ledger.spendingLimits().set(id, 100L);
+
+    assertThat(tenant.awaitReason("hello", AgentReason.PROJECT_SUSPENDED))
+        .contains("daily spending limit");
+    assertThat(ready("capped").getReason()).isEqualTo("SpendingLimitReached");
+    await()
+        .atMost(SOON)
+        .untilAsserted(
+            () -> {
+              assertThat(replicas(tenant, "hello")).isZero();
+              assertThat(backend(tenant, "hello")).isEqualTo("hello-door");
+            });
+    assertThat(
+            api.client()
+                .leases()
+                .inNamespace(tenant.namespace())
+                .withName("hello")
+                .get()
+                .getMetadata()
+                .getAnnotations())
+        .containsKey(AgentActivity.LIMIT_REACHED);
+    assertThat(tenant.children("hello")).contains("PersistentVolumeClaim/hello-data");
+
+    ledger
+        .database()
+        .inTransaction(tx -> tx.execute("update account set spent_on = spent_on - interval 1 day"));
+
+    tenant.serveUntilReady("hello");
+    assertThat(replicas(tenant, "hello")).isEqualTo(1);
+    tenant.leave();
   }
 
   @Test

@@ -85,6 +85,20 @@ class FundingAssessmentTest {
   }
 
   @Test
+  void timeAtTheDailyLimitNeverCountsTowardReclaimingVolumes() {
+    var longAgo = reported("True", "SpendingLimitReached", "2020-01-01T00:00:00Z");
+
+    var limited = registerAndAssess(longAgo, new LedgerBalance(9000, null, NOW, 100L));
+    var alsoDry = registerAndAssess(longAgo, new LedgerBalance(-1, null, NOW, 100L));
+
+    assertThat(limited.isSuspended()).isTrue();
+    assertThat(limited.reclaimAt()).isNull();
+    assertThat(limited.funded().getStatus()).isEqualTo("True");
+    assertThat(alsoDry.state()).isEqualTo(FundingState.SUSPENDED);
+    assertThat(alsoDry.reclaimAt()).isEqualTo("2026-03-08T12:00:00Z");
+  }
+
+  @Test
   void whoWasUnknownIsJudgedByTheBalance() {
     var before = reported("Unknown", "LedgerUnavailable", "2026-02-01T00:00:00Z");
 

@@ -374,6 +374,10 @@ class TenantContractIT {
         .extracting(EntryView::satoshis)
         .containsExactly(77L);
     assertThat(billing.priceHistory()).isNotEmpty();
+    assertThat(project.limits().setLimit(2_000_000_000L).satoshisPerDay())
+        .isEqualTo(2_000_000_000L);
+    assertThat(project.limits().limit().reached()).isFalse();
+    assertThat(project.limits().setLimit(null).satoshisPerDay()).isNull();
     assertThat(PriceListJson.read(billing.prices()).prices()).isNotEmpty();
     TestCluster.await()
         .pollInterval(Duration.ofSeconds(3))

@@ -121,6 +121,9 @@ record ChargePlan(
                 var key = new Key(debit.projectId(), reading.item());
                 if (!isCharged(key, debit.window())) {
                   var line = line(reading, prices, key);
+                  if (lines.isEmpty() && prices.rate() != null) {
+                    line = line.withRate(prices.rate());
+                  }
                   carries.put(key, line.carryAfter());
                   charged.computeIfAbsent(key, k -> new ArrayList<>()).add(debit.window());
                   lines.add(line);

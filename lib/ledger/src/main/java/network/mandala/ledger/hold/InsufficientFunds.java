@@ -1,12 +1,14 @@
 package network.mandala.ledger.hold;
 
+import network.mandala.ledger.limit.SpendingLimit;
 import network.mandala.ledger.money.Satoshis;
 
-/** The balance is too low for a hold. Nothing was reserved. */
+/** The balance or the daily spending limit is too low for a hold. Nothing was reserved. */
 public final class InsufficientFunds extends RuntimeException {
   private final String projectId;
   private final Satoshis wanted;
   private final Satoshis missing;
+  private final boolean spendingLimit;
 
   /**
    * @param wanted how much should be reserved
@@ -25,6 +27,22 @@ public final class InsufficientFunds extends RuntimeException {
     this.projectId = projectId;
     this.wanted = wanted;
     this.missing = wanted.minus(balance);
+    this.spendingLimit = false;
+  }
+
+  InsufficientFunds(String projectId, Satoshis wanted, SpendingLimit limit) {
+    super(
+        "the project's daily spending limit of %d satoshis leaves %d, and %d must be reserved: wait until 00:00 UTC, or raise it with 'mandala project limit'"
+            .formatted(limit.satoshisPerDay(), limit.leftSatoshis(), wanted.value()));
+    this.projectId = projectId;
+    this.wanted = wanted;
+    this.missing = wanted.minus(Satoshis.of(limit.leftSatoshis()));
+    this.spendingLimit = true;
+  }
+
+  /** Whether the limit refused it, so that a top-up would not help. The message says what does. */
+  public boolean isSpendingLimit() {
+    return spendingLimit;
   }
 
   public String projectId() {

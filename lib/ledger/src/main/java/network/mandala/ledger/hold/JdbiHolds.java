@@ -18,6 +18,7 @@ import network.mandala.ledger.journal.EntryKind;
 import network.mandala.ledger.journal.JdbiPostings;
 import network.mandala.ledger.journal.KeyReused;
 import network.mandala.ledger.journal.Posting;
+import network.mandala.ledger.limit.JdbiSpendingLimits;
 import network.mandala.ledger.money.Satoshis;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.StatementContext;
@@ -52,6 +53,11 @@ public final class JdbiHolds implements Holds {
     if (balance.compareTo(amount) < 0) {
       return earlier(tx, projectId, amount, key)
           .orElseThrow(() -> new InsufficientFunds(projectId, amount, balance));
+    }
+    var limit = JdbiSpendingLimits.lock(tx, projectId);
+    if (limit.leftSatoshis() < amount.value()) {
+      return earlier(tx, projectId, amount, key)
+          .orElseThrow(() -> new InsufficientFunds(projectId, amount, limit));
     }
     long id;
     try {

@@ -1,9 +1,12 @@
 package network.mandala.ledger.price;
 
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Objects;
 import network.mandala.ledger.database.LedgerDatabase;
 import network.mandala.ledger.money.Millisatoshis;
 import network.mandala.ledger.usage.MeterItem;
@@ -26,40 +29,44 @@ public final class JdbiPrices implements Prices {
   public static PriceList at(Handle handle, Instant when) {
     return handle
         .createQuery(
-            "select version, effective_from from price_list where effective_from <= :when order by"
+            "select version from price_list where effective_from <= :when order by"
                 + " effective_from desc, version desc limit 1")
         .bind("when", when)
-        .map(
-            (row, context) ->
-                new Head(row.getLong("version"), row.getTimestamp("effective_from").toInstant()))
+        .mapTo(Long.class)
         .findOne()
-        .map(head -> list(handle, head))
+        .map(version -> list(handle, version))
         .orElseThrow(() -> new NoPriceList(when));
   }
 
   @Override
   public List<PriceList> history() {
-    return database.read(handle -> heads(handle).stream().map(head -> list(handle, head)).toList());
+    return database.read(handle -> lists(handle, 1, Long.MAX_VALUE));
   }
 
   @Override
   public PriceList publish(
-      Map<MeterItem, Millisatoshis> prices, Instant effectiveFrom, String reason) {
+      Map<MeterItem, Millisatoshis> prices,
+      ExchangeRate rate,
+      Instant effectiveFrom,
+      String reason) {
     if (prices.isEmpty()) {
       throw new IllegalArgumentException("a price list must have at least one price");
     }
-    var wanted = new PriceList(1, effectiveFrom, prices);
+    var wanted = new PriceList(1, effectiveFrom, prices, rate);
     return database.inTransaction(
         tx -> {
           tx.createQuery("select name from turn where name = 'prices' for update")
               .mapTo(String.class)
               .one();
-          var heads = heads(tx);
-          if (heads.isEmpty()) {
+          long last =
+              tx.createQuery("select coalesce(max(version), 0) from price_list")
+                  .mapTo(Long.class)
+                  .one();
+          if (last == 0) {
             return insert(tx, wanted, reason);
           }
-          var newest = list(tx, heads.getLast());
-          if (newest.prices().equals(wanted.prices())) {
+          var newest = list(tx, last);
+          if (newest.prices().equals(wanted.prices()) && Objects.equals(newest.rate(), rate)) {
             return newest;
           }
           if (effectiveFrom.isBefore(newest.effectiveFrom())) {
@@ -70,7 +77,9 @@ public final class JdbiPrices implements Prices {
                     + newest.effectiveFrom());
           }
           return insert(
-              tx, new PriceList(newest.version() + 1, effectiveFrom, wanted.prices()), reason);
+              tx,
+              new PriceList(newest.version() + 1, effectiveFrom, wanted.prices(), rate),
+              reason);
         });
   }
 
@@ -95,30 +104,72 @@ public final class JdbiPrices implements Prices {
                       .add());
       batch.execute();
     }
+    if (list.rate() != null) {
+      tx.createUpdate(
+              "insert into price_rate (version, currency, satoshis_per_unit, configured_satoshis_per_unit) values (:version, :code, :satoshis, :configured)")
+          .bind("version", list.version())
+          .bind("code", list.rate().code())
+          .bind("satoshis", list.rate().satoshisPerUnit())
+          .bind("configured", list.rate().configuredSatoshisPerUnit())
+          .execute();
+    }
     return list;
   }
 
-  private static List<Head> heads(Handle handle) {
-    return handle
-        .createQuery("select version, effective_from from price_list order by version")
-        .map(
-            (row, context) ->
-                new Head(row.getLong("version"), row.getTimestamp("effective_from").toInstant()))
-        .list();
-  }
-
-  private static PriceList list(Handle handle, Head head) {
-    var prices = new TreeMap<MeterItem, Millisatoshis>();
+  /** Two queries, however many lists a moving rate has made. */
+  private static List<PriceList> lists(Handle handle, long first, long last) {
+    var heads =
+        handle
+            .createQuery(
+                "select version, effective_from, currency, satoshis_per_unit, configured_satoshis_per_unit from price_list left join price_rate using (version) where version between :first and :last order by version")
+            .bind("first", first)
+            .bind("last", last)
+            .map(
+                (row, context) ->
+                    new PriceList(
+                        row.getLong("version"),
+                        row.getTimestamp("effective_from").toInstant(),
+                        Map.of(),
+                        rate(row)))
+            .list();
+    var prices = new HashMap<Long, Map<MeterItem, Millisatoshis>>();
     handle
-        .createQuery("select item, msat from price where version = :version")
-        .bind("version", head.version())
+        .createQuery("select version, item, msat from price where version between :first and :last")
+        .bind("first", first)
+        .bind("last", last)
         .map(
             (row, context) ->
-                Map.entry(
-                    MeterItem.parse(row.getString("item")), Millisatoshis.of(row.getLong("msat"))))
-        .forEach(price -> prices.put(price.getKey(), price.getValue()));
-    return new PriceList(head.version(), head.effectiveFrom(), prices);
+                new Row(
+                    row.getLong("version"),
+                    MeterItem.parse(row.getString("item")),
+                    Millisatoshis.of(row.getLong("msat"))))
+        .forEach(
+            row ->
+                prices
+                    .computeIfAbsent(row.version(), _ -> new HashMap<>())
+                    .put(row.item(), row.price()));
+    return heads.stream()
+        .map(
+            head ->
+                new PriceList(
+                    head.version(),
+                    head.effectiveFrom(),
+                    prices.getOrDefault(head.version(), Map.of()),
+                    head.rate()))
+        .toList();
   }
 
-  private record Head(long version, Instant effectiveFrom) {}
+  private static ExchangeRate rate(ResultSet row) throws SQLException {
+    var code = row.getString("currency");
+    return code == null
+        ? null
+        : new ExchangeRate(
+            code, row.getLong("satoshis_per_unit"), row.getLong("configured_satoshis_per_unit"));
+  }
+
+  private static PriceList list(Handle handle, long version) {
+    return lists(handle, version, version).getFirst();
+  }
+
+  private record Row(long version, MeterItem item, Millisatoshis price) {}
 }

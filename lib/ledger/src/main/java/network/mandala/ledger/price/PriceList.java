@@ -14,8 +14,15 @@ import network.mandala.ledger.usage.MeterItem;
  * @param version 1, 2, 3 and so on
  * @param effectiveFrom windows that start at this time or later, until the next list, cost this
  * @param prices millisatoshis per price unit of the meter, not negative; zero is free
+ * @param rate what the prices were computed with; null if the provider names no currency
  */
-public record PriceList(long version, Instant effectiveFrom, Map<MeterItem, Millisatoshis> prices) {
+public record PriceList(
+    long version, Instant effectiveFrom, Map<MeterItem, Millisatoshis> prices, ExchangeRate rate) {
+  /** Without a currency. */
+  public PriceList(long version, Instant effectiveFrom, Map<MeterItem, Millisatoshis> prices) {
+    this(version, effectiveFrom, prices, null);
+  }
+
   public PriceList {
     prices.forEach(
         (item, price) -> {

@@ -5,12 +5,15 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import network.mandala.ledger.money.Millisatoshis;
+import network.mandala.ledger.usage.Meter;
 import network.mandala.ledger.usage.MeterItem;
 
 /**
@@ -22,7 +25,9 @@ import network.mandala.ledger.usage.MeterItem;
  * </pre>
  *
  * <p>Prices are millisatoshis for the unit of their meter: an hour of a core, of a GiB, of a GPU,
- * of a VM; a GiB of network traffic; a thousand tokens.
+ * of a VM; a GiB of network traffic; a thousand tokens. Optional meters are in {@code
+ * optionalPrices}, because older readers refuse a meter in {@code prices} that they do not know. A
+ * list with a rate has {@code "currency":{"code":"USD","satoshisPerUnit":4000000}}.
  */
 public final class PriceListJson {
 
@@ -32,6 +37,7 @@ public final class PriceListJson {
   /** The key in it that has this text. */
   public static final String KEY = "prices.json";
 
+  private static final String OPTIONAL = "optionalPrices";
   private static final int LONGEST = 1 << 20;
 
   private static final JsonMapper JSON =
@@ -56,8 +62,19 @@ public final class PriceListJson {
     var document = JSON.createObjectNode();
     document.put("version", list.version());
     document.put("effectiveFrom", list.effectiveFrom().toString());
-    var map = document.putObject("prices");
-    prices.forEach(map::put);
+    document.putObject("prices");
+    prices.forEach(
+        (item, price) ->
+            document
+                .withObjectProperty(
+                    MeterItem.parse(item).meter().isOptional() ? OPTIONAL : "prices")
+                .put(item, price));
+    if (list.rate() != null) {
+      document
+          .putObject("currency")
+          .put("code", list.rate().code())
+          .put("satoshisPerUnit", list.rate().satoshisPerUnit());
+    }
     return document.toString();
   }
 
@@ -81,8 +98,26 @@ public final class PriceListJson {
     if (!document.path("prices").isObject()) {
       throw new IllegalArgumentException("the price list has no prices, which is an object");
     }
+    var prices = prices(document.path("prices"));
+    if (document.path(OPTIONAL) instanceof ObjectNode optional) {
+      prices.putAll(prices(optional.retain(Stream.of(Meter.values()).map(Meter::text).toList())));
+    }
     return new PriceList(
-        version.longValue(), effectiveFrom(document), prices(document.path("prices")));
+        version.longValue(), effectiveFrom(document), prices, rate(document.path("currency")));
+  }
+
+  /** The provider's configured rate is not published. */
+  private static ExchangeRate rate(JsonNode currency) {
+    if (currency.isMissingNode()) {
+      return null;
+    }
+    var satoshis = currency.path("satoshisPerUnit");
+    if (!satoshis.isIntegralNumber() || !satoshis.canConvertToLong()) {
+      throw new IllegalArgumentException(
+          "the currency has no satoshisPerUnit, which is an integer");
+    }
+    return new ExchangeRate(
+        currency.path("code").asText(), satoshis.longValue(), satoshis.longValue());
   }
 
   private static Instant effectiveFrom(JsonNode document) {

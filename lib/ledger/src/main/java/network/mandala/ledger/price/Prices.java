@@ -27,5 +27,19 @@ public interface Prices {
    * @param reason for display
    * @throws IllegalArgumentException for a negative price, no prices, or a time before the newest's
    */
-  PriceList publish(Map<MeterItem, Millisatoshis> prices, Instant effectiveFrom, String reason);
+  default PriceList publish(
+      Map<MeterItem, Millisatoshis> prices, Instant effectiveFrom, String reason) {
+    return publish(prices, null, effectiveFrom, reason);
+  }
+
+  /**
+   * The same with the rate that the prices were computed with. Another rate makes another list.
+   *
+   * @param rate null: there is no currency
+   */
+  PriceList publish(
+      Map<MeterItem, Millisatoshis> prices,
+      ExchangeRate rate,
+      Instant effectiveFrom,
+      String reason);
 }

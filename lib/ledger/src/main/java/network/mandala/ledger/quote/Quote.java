@@ -11,10 +11,13 @@ import network.mandala.crds.price.Estimate;
 import network.mandala.ledger.money.Millisatoshis;
 import network.mandala.ledger.money.Satoshis;
 import network.mandala.ledger.price.PriceList;
+import network.mandala.ledger.usage.Meter;
+import network.mandala.ledger.usage.MeterItem;
 
 /**
  * The hourly cost of agents, without network traffic. Rounded up, so the same usage never costs
- * more. Saturates on overflow.
+ * more. Unused capacity never costs more than used capacity, so both sums cover it. Saturates on
+ * overflow.
  *
  * @param lines how the sums come about; empty when nothing is charged
  */
@@ -64,6 +67,13 @@ public record Quote(List<QuoteLine> lines) {
   /** With the most pods, each using what its limits allow. */
   public Satoshis perHourMax() {
     return sum(QuoteLine::perHourMax);
+  }
+
+  /** With the fewest pods, which hold their memory and use none of the CPU that they reserve. */
+  public Satoshis perHourIdle(PriceList prices) {
+    var unused = prices.priceOf(MeterItem.of(Meter.UNUSED_CPU)).orElse(Millisatoshis.ZERO);
+    return sum(
+        line -> line.item().meter() == Meter.CPU ? cost(line.least(), unused) : line.perHourMin());
   }
 
   /** For the status of an agent. */

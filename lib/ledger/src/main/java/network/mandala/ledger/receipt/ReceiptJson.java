@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import network.mandala.ledger.money.Millisatoshis;
 import network.mandala.ledger.money.Satoshis;
+import network.mandala.ledger.usage.Meter;
 import network.mandala.ledger.usage.MeterItem;
 import network.mandala.ledger.usage.Window;
 
@@ -25,7 +26,28 @@ final class ReceiptJson {
   private static final int INITIAL_CAPACITY = 2048;
   private static final String FORMAT = "mandala-receipt-1";
 
+  /**
+   * Older verifiers refuse meters that they do not know, but accept any device. So optional meters
+   * are written as devices, and have the divisor of one.
+   */
+  private static final String AS_DEVICE = "gpu/mandala.network/";
+
   private ReceiptJson() {}
+
+  private static String nameOf(MeterItem item) {
+    return item.meter().isOptional() ? AS_DEVICE + item.text() : item.text();
+  }
+
+  private static MeterItem itemOf(String name) {
+    if (name.startsWith(AS_DEVICE)) {
+      for (var meter : Meter.values()) {
+        if (meter.isOptional() && name.equals(AS_DEVICE + meter.text())) {
+          return MeterItem.of(meter);
+        }
+      }
+    }
+    return MeterItem.parse(name);
+  }
 
   static String body(ReceiptBody body) {
     var json = new StringBuilder(INITIAL_CAPACITY);
@@ -111,7 +133,7 @@ final class ReceiptJson {
 
   private static ReceiptLine lineOf(Members members) {
     return new ReceiptLine(
-        MeterItem.parse(members.text("item")),
+        itemOf(members.text("item")),
         members.number("quantity"),
         Millisatoshis.of(members.number("price")),
         members.number("priceVersion"),
@@ -193,7 +215,7 @@ final class ReceiptJson {
     number(json, ",\"carryBefore\":", line.carryBefore());
     number(json, ",\"divisor\":", line.item().meter().divisor());
     text(json, ",\"evidence\":", line.evidence());
-    text(json, ",\"item\":", line.item().text());
+    text(json, ",\"item\":", nameOf(line.item()));
     number(json, ",\"msat\":", line.amount().value());
     number(json, ",\"price\":", line.price().value());
     number(json, ",\"priceVersion\":", line.priceVersion());

@@ -3,6 +3,7 @@ package network.mandala.ledger.receipt;
 import network.mandala.ledger.money.AmountOutOfRange;
 import network.mandala.ledger.money.Millisatoshis;
 import network.mandala.ledger.price.Cost;
+import network.mandala.ledger.price.ExchangeRate;
 import network.mandala.ledger.usage.MeterItem;
 import network.mandala.ledger.usage.Reading;
 
@@ -42,5 +43,17 @@ public record ReceiptLine(
         cost.amount(),
         cost.carry(),
         reading.evidence());
+  }
+
+  /** Adds the rate to the evidence, the one place where older verifiers accept something new. */
+  public ReceiptLine withRate(ExchangeRate rate) {
+    var members =
+        "{\"currency\":\"" + rate.code() + "\",\"satoshisPerUnit\":" + rate.satoshisPerUnit();
+    var rest =
+        evidence.startsWith("{\"")
+            ? "," + evidence.substring(1)
+            : evidence.isEmpty() ? "}" : ",\"source\":" + evidence + "}";
+    return new ReceiptLine(
+        item, quantity, price, priceVersion, carryBefore, amount, carryAfter, members + rest);
   }
 }

@@ -19,7 +19,13 @@ public enum Meter {
   /** Item: the model. Quantum: token read. Price unit: 1000 tokens. */
   TOKENS_IN(1000L, true, "tokens", "1000 tokens"),
   /** Item: the model. Quantum: token written. Price unit: 1000 tokens. */
-  TOKENS_OUT(1000L, true, "tokens", "1000 tokens");
+  TOKENS_OUT(1000L, true, "tokens", "1000 tokens"),
+  /** What pods request and do not use. Quantum: core-millisecond. Price unit: core-hour. */
+  UNUSED_CPU(3_600_000L, false, "core-milliseconds", "core-hour"),
+  /** What pods request and do not use. Quantum: GiB-millisecond. Price unit: GiB-hour. */
+  UNUSED_MEMORY(3_600_000L, false, "GiB-milliseconds", "GiB-hour"),
+  /** Images and artifacts. Quantum: GiB-millisecond. Price unit: GiB-hour. */
+  REGISTRY(3_600_000L, false, "GiB-milliseconds", "GiB-hour");
 
   private final long divisor;
   private final boolean items;
@@ -36,6 +42,13 @@ public enum Meter {
   /** How many quanta a price unit has. */
   public long divisor() {
     return divisor;
+  }
+
+  /**
+   * Whether it is charged only where the provider gives it a price. Older clients do not know it.
+   */
+  public boolean isOptional() {
+    return this == UNUSED_CPU || this == UNUSED_MEMORY || this == REGISTRY;
   }
 
   /** Whether it tells items apart, such as kinds of GPU. */

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import network.mandala.ledger.FirstSchema;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.apikey.KeyLimits;
 import network.mandala.ledger.debit.DebitWindow;
@@ -59,7 +60,9 @@ class BackupIT {
     try (var source = Ledger.open(mysql.another());
         var target = Ledger.open(mysql.another())) {
       source.database().recreate(1);
+      FirstSchema.extend(source);
       var project = fill(source);
+      FirstSchema.revert(source);
       var dump = new ByteArrayOutputStream();
       int version = new JdbiBackup(source.database()).dump(dump);
       target.database().migrate();

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
+import network.mandala.ledger.FirstSchema;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.debit.DebitWindow;
 import network.mandala.ledger.testing.MySqlServer;
@@ -53,12 +54,14 @@ class MigrationIT {
         .load()
         .migrate();
     try (var ledger = Ledger.open(settings)) {
+      FirstSchema.extend(ledger);
       var project = registered(ledger, "upgraded");
       ledger.prices().publish(PRICES, Instant.EPOCH, "first");
       ledger.journal().credit(project, sat(5000), "paid", "paid", "tenant");
       ledger.holds().reserve(project, sat(100), "job", NOON);
       var debit = new DebitWindow(project, window(0), List.of(Reading.of(CPU, 150_000_000)));
       ledger.debits(NODE_KEY).charge(List.of(debit));
+      FirstSchema.revert(ledger);
 
       ledger.database().migrate();
 

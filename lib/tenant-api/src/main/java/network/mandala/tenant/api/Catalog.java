@@ -24,6 +24,7 @@ public final class Catalog {
               Runners.class,
               Spores.class,
               Billing.class,
+              Limits.class,
               Credentials.class)
           .flatMap(group -> Stream.of(group.getMethods()))
           .map(Endpoint::new)

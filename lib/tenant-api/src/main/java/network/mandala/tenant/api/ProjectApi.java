@@ -68,6 +68,10 @@ public record ProjectApi(TenantApi api, String name) {
     return group(Billing.class);
   }
 
+  public Limits limits() {
+    return group(Limits.class);
+  }
+
   public Credentials credentials() {
     return group(Credentials.class);
   }

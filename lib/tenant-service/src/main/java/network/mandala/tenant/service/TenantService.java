@@ -63,6 +63,7 @@ public record TenantService(
                 RunnerService::new,
                 SporeService::new,
                 BillingService::new,
+                LimitService::new,
                 CredentialService::new,
                 in -> new RemovedData(client, manager, in.namespace()))
             .map(service -> service.apply(scope))

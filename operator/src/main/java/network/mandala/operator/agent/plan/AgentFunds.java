@@ -22,14 +22,18 @@ public final class AgentFunds {
   static Problem suspended(Observed observed, ProjectGate.Open project) {
     return new Problem(
         AgentReason.PROJECT_SUSPENDED,
-        "Project %s is suspended for insufficient balance: no pods run%s; %s. Top it up ('mandala project get %s' shows the amount). The agent then resumes automatically."
-            .formatted(
+        project
+            .funds()
+            .explain(
                 project.name(),
-                isUnpaid(observed) ? ", and its hosts answer with 402" : "",
-                project.funds().stage() == ProjectFunds.Stage.RECLAIMED
-                    ? "its volumes were deleted, its releases are kept"
-                    : "data and releases are kept",
-                project.name()));
+                "Project %s is suspended for insufficient balance: no pods run%s; %s. Top it up ('mandala project get %s' shows the amount). The agent then resumes automatically."
+                    .formatted(
+                        project.name(),
+                        isUnpaid(observed) ? ", and its hosts answer with 402" : "",
+                        project.funds().stage() == ProjectFunds.Stage.RECLAIMED
+                            ? "its volumes were deleted, its releases are kept"
+                            : "data and releases are kept",
+                        project.name())));
   }
 
   /** Whether the activator answers the agent's requests with 402. */
@@ -39,5 +43,10 @@ public final class AgentFunds {
         && !AgentReplicas.isSuspended(observed)
         && observed.wantsPort()
         && !observed.activatorAddress().isEmpty();
+  }
+
+  static boolean isLimited(Observed observed) {
+    return observed.project() instanceof ProjectGate.Open open
+        && open.funds().stage() == ProjectFunds.Stage.LIMITED;
   }
 }

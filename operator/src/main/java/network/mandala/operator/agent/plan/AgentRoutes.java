@@ -143,6 +143,9 @@ public final class AgentRoutes {
     var hosts = new ArrayList<>(AgentHosts.routed(observed));
     if (unpaid) {
       var funding = observed.settings().funding();
+      if (AgentFunds.isLimited(observed)) {
+        annotations.put(AgentActivity.LIMIT_REACHED, AgentActivity.YES);
+      }
       annotations.put(AgentActivity.UNPAID, observed.projectName());
       annotations.put(AgentActivity.TOP_UP_URL, funding.topUpUrlOf(observed.projectName()));
       annotations.put(AgentActivity.TOP_UP_TEXT, funding.topUpText());
