@@ -23,7 +23,7 @@ function DailyLimit() {
       title="Limit a day's spending"
       submit="Save"
       forbidden={needs('admin')}
-      command={`mandala project limit ${word} ${shellWord(limit.value.trim() || '--clear')}`}
+      command={`mandala project limit ${word} ${limit.value.trim() ? `--per-day ${shellWord(limit.value.trim())}` : '--clear'}`}
       work={() => call('billing.set-limit', { satoshisPerDay: numberIn(limit, 'The limit') })}
     >
       <Field label="Satoshis a day" kind="number" value={limit} placeholder="No limit" hint="At the limit, agents and model calls stop until 00:00 UTC. Data stays." />
