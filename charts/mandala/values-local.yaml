@@ -116,6 +116,8 @@ billing:
 # Straight through its Service, to which localhost:7777 is forwarded: payments in headers are larger than most proxies like.
 bridge:
   url: http://localhost:7777
+  project:
+    welcome: everyone
   # All callers come from one address here.
   limit:
     address: {perSecond: 0}

@@ -364,6 +364,8 @@ trust:
 network:
   # Blocked for tenants, in addition to private, link-local, CGNAT and unique-local ranges.
   deniedCidrs: []
+  # Tenants' outgoing ports 25, 465 and 587: open or closed. Empty: closed when new, and an upgrade keeps what it had.
+  mail: ""
   # Load balancers and host-network controllers that may connect to agents, on any port. Leave pod ranges out.
   loadBalancerCidrs: []
   dns:
@@ -686,6 +688,26 @@ bridge:
   project:
     # Projects per identity with no more than the welcome credit; 0 is unlimited.
     mostFree: 10
+    # Who gets funding.welcomeSatoshis: invited (one project per invitation) or everyone (each project of any new key).
+    welcome: invited
+    # Projects that await their first deposit, in all; 0 is unlimited.
+    mostUnpaid: 1000
+    # An empty one is deleted after this time; 0s is never.
+    unpaidLifetime: 7d
+    # For the projects that tenants create. Existing ones keep their settings.
+    template:
+      # GPUs come from gpu.defaultQuota.
+      quota: {cpu: "4", memory: 8Gi, storage: 20Gi, pods: 20}
+      # A sandbox, such as gvisor.
+      runtimeClassName: ""
+      # Labels of the nodes for all their pods.
+      nodeSelector: {}
+      # Suspension time after which volumes are deleted, such as 30d. Empty: never.
+      reclaimAfter: ""
+      # The balance that starts a project without welcome credit.
+      depositSatoshis: 100000
+  # Whether new keys may create projects: open, invited or closed (docs/providers/signup.md).
+  signUp: open
   payments:
     # arc, or trusted-test, which trusts any testnet transaction and rejects mainnet.
     verifier: arc

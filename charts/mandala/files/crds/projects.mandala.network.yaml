@@ -93,6 +93,9 @@ spec:
                       default: false
                       description: "Passes SERVER_PRIVATE_KEY and NETWORK to pods, and funds that key once. The bridge creates the key, then sets this. Default false."
                       type: boolean
+                    earlyNamespace:
+                      description: Creates the namespace before the first deposit. The bridge sets this to store a key or variables.
+                      type: boolean
                     revealSecrets:
                       default: false
                       description: Shows secret-looking variables to owners and admins in the signed API. Default false.
@@ -191,6 +194,18 @@ spec:
                         - internet
                         - none
                       type: string
+                    mail:
+                      description: "Outgoing ports 25, 465 and 587. Unset: the chart's network.mail."
+                      enum:
+                        - closed
+                        - open
+                      type: string
+                    nodeSelector:
+                      additionalProperties:
+                        type: string
+                      description: Labels that the nodes of all pods must have. Changes restart pods.
+                      maxProperties: 20
+                      type: object
                     podSecurity:
                       default: restricted
                       description: Pod Security Standard for new pods; baseline allows root. Default restricted.

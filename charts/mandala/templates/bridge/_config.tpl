@@ -99,6 +99,18 @@ audit:
 project:
   mostFree: {{ int .Values.bridge.project.mostFree }}
   freeBalance: {{ int64 .Values.funding.welcomeSatoshis }}
+  welcome: {{ .Values.bridge.project.welcome | default "invited" }}
+  mostUnpaid: {{ dig "mostUnpaid" 1000 .Values.bridge.project | int }}
+  unpaidLifetime: {{ .Values.bridge.project.unpaidLifetime | default "7d" | quote }}
+  template:
+    {{- with include "mandala.projectTemplate" . | fromJson }}
+    quota: {{- toYaml .quota | nindent 6 }}
+    runtimeClassName: {{ .runtimeClassName | quote }}
+    nodeSelector: {{ toJson .nodeSelector }}
+    reclaimAfter: {{ .reclaimAfter | quote }}
+    depositSatoshis: {{ int64 .depositSatoshis }}
+    {{- end }}
+signUp: {{ .Values.bridge.signUp | default "open" }}
 payments:
   {{- with .Values.bridge.payments }}
   verifier: {{ .verifier }}

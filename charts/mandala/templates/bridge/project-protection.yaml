@@ -1,4 +1,5 @@
 {{- if include "mandala.bridge.enabled" . }}
+{{- $template := include "mandala.projectTemplate" . | fromJson }}
 # RBAC lets the bridge write whole Projects. What limits a tenant is the provider's to set.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -20,11 +21,14 @@ spec:
     - expression: >-
         oldObject != null ||
         [string(object.spec.quota.cpu), string(object.spec.quota.memory), string(object.spec.quota.storage),
-        string(object.spec.quota.pods)] == ['4', '8Gi', '20Gi', '20'] &&
+        string(object.spec.quota.pods)] == {{ with $template.quota }}{{ toJson (list .cpu .memory .storage (toString .pods)) }}{{ end }} &&
         string(object.spec.quota.gpu) in ['0', '{{ int .Values.gpu.defaultQuota }}'] &&
-        object.spec.isolation.podSecurity == 'restricted' && !has(object.spec.isolation.runtimeClassName)
+        object.spec.isolation.podSecurity == 'restricted' && !has(object.spec.isolation.mail) &&
+        object.spec.isolation.?runtimeClassName.orValue('') == {{ toJson $template.runtimeClassName }} &&
+        object.spec.isolation.?nodeSelector.orValue({}) == {{ toJson $template.nodeSelector }} &&
+        object.spec.funding.?reclaimAfter.orValue('') == {{ toJson $template.reclaimAfter }}
       reason: Forbidden
-      message: only the provider creates a project without the default quota and isolation
+      message: only the provider creates a project with another quota, isolation or reclaim time than bridge.project.template
     - expression: >-
         oldObject == null ||
         object.spec.quota == oldObject.spec.quota && object.spec.isolation == oldObject.spec.isolation &&
@@ -32,6 +36,12 @@ spec:
         object.spec.funding.?reclaimAfter == oldObject.spec.funding.?reclaimAfter
       reason: Forbidden
       message: only the provider changes a project's quota, isolation and suspension
+    - expression: >-
+        oldObject == null ||
+        object.metadata.?annotations[?'mandala.network/first-deposit-satoshis'] ==
+        oldObject.metadata.?annotations[?'mandala.network/first-deposit-satoshis']
+      reason: Forbidden
+      message: only the provider changes a project's first deposit
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -126,6 +126,7 @@ network:
   loadBalancerCidrs: {{- toYaml . | nindent 4 }}
   {{- end }}
   deniedCidrs: {{- toYaml .Values.network.deniedCidrs | nindent 4 }}
+  mail: {{ include "mandala.mail" . }}
   dns:
     namespace: {{ .Values.network.dns.namespace }}
     podLabels: {{- toYaml .Values.network.dns.podLabels | nindent 6 }}

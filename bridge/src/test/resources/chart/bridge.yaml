@@ -70,6 +70,20 @@ audit:
 project:
   mostFree: 10
   freeBalance: 10000000
+  welcome: everyone
+  mostUnpaid: 1000
+  unpaidLifetime: "7d"
+  template:
+    quota:
+      cpu: "4"
+      memory: 8Gi
+      pods: 20
+      storage: 20Gi
+    runtimeClassName: ""
+    nodeSelector: {}
+    reclaimAfter: ""
+    depositSatoshis: 100000
+signUp: open
 payments:
   verifier: trusted-test
   prefixLife: "15m"

@@ -94,10 +94,18 @@ final class ApiV1Routes {
         .post(
             PROJECT + "/logs/deployment/:deploymentId",
             access.refusing("Not admin of project").reader(logs::deployment))
-        .post(PROJECT + "/deploy", access.refusing("Not admin of project").admin(deploys::open))
+        .post(
+            PROJECT + "/deploy",
+            access
+                .refusing("Not admin of project")
+                .admin(services.unpaid.onceStarted(deploys::open)))
         .post(PROJECT + "/deploys/list", access.reader(deploys::list))
-        .post(PROJECT + "/agent/config", access.admin(settings::config))
-        .post(PROJECT + "/settings/update", access.admin(settings::update))
+        .post(
+            PROJECT + "/agent/config",
+            access.admin(services.unpaid.withNamespace(settings::config)))
+        .post(
+            PROJECT + "/settings/update",
+            access.admin(services.unpaid.withNamespace(settings::update)))
         .post(PROJECT + "/service-links", access.admin(settings::links))
         .post(PROJECT + "/logs/resource/:resource", access.reader(pods::logs))
         .post(PROJECT + "/admin/status", access.reader(pods::status))

@@ -7,6 +7,7 @@ import network.mandala.bridge.route.Routes;
 import network.mandala.bridge.v2.AdminResource;
 import network.mandala.bridge.v2.AgentResource;
 import network.mandala.bridge.v2.BillingResource;
+import network.mandala.bridge.v2.CodeResource;
 import network.mandala.bridge.v2.DeploymentEvents;
 import network.mandala.bridge.v2.DeploymentResource;
 import network.mandala.bridge.v2.DomainResource;
@@ -22,10 +23,12 @@ import network.mandala.bridge.v2.RootResource;
 import network.mandala.bridge.v2.TransferResource;
 import network.mandala.bridge.v2.V2Access;
 import network.mandala.kubernetes.FieldManager;
+import network.mandala.ledger.code.CodeKind;
 import network.mandala.tenant.api.Catalog;
 import network.mandala.tenant.api.Effect;
 import network.mandala.tenant.api.request.TenantRole;
 import network.mandala.tenant.service.GitWebhooks;
+import network.mandala.tenant.service.ProviderCodes;
 
 /** The routes of /v2. A test checks that openapi.json lists the same ones. */
 final class ApiV2Routes {
@@ -72,11 +75,21 @@ final class ApiV2Routes {
     var provider =
         new ProviderResource(
             new ProviderReports(client, services.ledger, clock), store, services.ledger);
+    for (var kind : CodeKind.values()) {
+      var codes = new CodeResource(kind, new ProviderCodes(services.ledger, clock), tokens);
+      var path = API + "/provider/" + kind.word() + "s";
+      routes
+          .signed("GET", path, access.provider(codes::list))
+          .signed("POST", path, access.provider(codes::create))
+          .signed("DELETE", path + "/:id", access.provider(codes::revoke));
+    }
     for (var endpoint : Catalog.endpoints()) {
       routes.signed(
           "POST",
           endpoint.path(":id"),
-          access.like(endpoint.name(), new OperationResource(tenants, endpoint)));
+          access.like(
+              endpoint.name(),
+              services.unpaid.serving(endpoint, new OperationResource(tenants, endpoint))));
       if (endpoint.operation().effect() == Effect.READS) {
         routes.reading(endpoint.path(":id"));
       }
@@ -85,7 +98,9 @@ final class ApiV2Routes {
         .form(API + "/", Problem::form)
         .tokens(API + "/", services.tokenVerifier::verify)
         .signed(
-            "POST", PROJECT + "/uploads", access.like("artifact.register", transfers::createUpload))
+            "POST",
+            PROJECT + "/uploads",
+            access.like("artifact.register", services.unpaid.onceStarted(transfers::createUpload)))
         .open("POST", API + "/uploads/:ticket", transfers::upload)
         .signed(
             "POST", PROJECT + "/downloads", access.like("job.output", transfers::createDownload))
@@ -128,7 +143,9 @@ final class ApiV2Routes {
         .signed(
             "POST",
             DEPLOYMENTS,
-            access.like("push.apply", V2Access.createdHere(deployments::create)))
+            access.like(
+                "push.apply",
+                V2Access.createdHere(services.unpaid.onceStarted(deployments::create))))
         .signed("GET", DEPLOYMENTS, access.like("agent.list", deployments::list))
         .signed("GET", DEPLOYMENT, access.like("agent.get", deployments::get))
         .open("GET", DEPLOYMENT + "/events", events::stream)

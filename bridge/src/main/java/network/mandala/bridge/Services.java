@@ -28,12 +28,18 @@ import network.mandala.bridge.info.Offers;
 import network.mandala.bridge.log.JdbiProjectLogs;
 import network.mandala.bridge.model.GatewayModels;
 import network.mandala.bridge.project.JdbiNewProjects;
+import network.mandala.bridge.project.JdbiProjectHoldings;
 import network.mandala.bridge.project.JdbiServiceLinks;
+import network.mandala.bridge.project.ProjectBalances;
 import network.mandala.bridge.project.ProjectCreation;
 import network.mandala.bridge.project.ProjectRemoval;
 import network.mandala.bridge.project.ProjectRows;
 import network.mandala.bridge.project.ProjectStore;
+import network.mandala.bridge.project.SignUp;
 import network.mandala.bridge.project.UnfundedProjectQuota;
+import network.mandala.bridge.project.UnpaidExpiry;
+import network.mandala.bridge.project.UnpaidLimit;
+import network.mandala.bridge.project.UnpaidProjects;
 import network.mandala.bridge.session.SignedTokens;
 import network.mandala.bridge.settings.ProjectFunding;
 import network.mandala.bridge.tenant.ApiV1State;
@@ -52,6 +58,7 @@ import network.mandala.domain.ProofSearch;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.change.JdbiChanges;
+import network.mandala.ledger.code.JdbiCodes;
 import network.mandala.ledger.database.LedgerDatabase;
 import network.mandala.tenant.service.JdbiTokens;
 import network.mandala.tenant.service.TenantService;
@@ -73,6 +80,8 @@ final class Services implements AutoCloseable {
   final ProjectStore projects;
   final JdbiNewProjects newProjects;
   final ProjectCreation creation;
+  final UnpaidProjects unpaid;
+  final UnpaidExpiry expiry;
   final ProjectRemoval removal;
   final ProjectFunding funding;
   final JdbiServiceLinks links;
@@ -112,7 +121,21 @@ final class Services implements AutoCloseable {
     newProjects = new JdbiNewProjects(database);
     var quota =
         new UnfundedProjectQuota(config.mostFreeProjects(), config.freeBalance(), newProjects);
-    creation = new ProjectCreation(projects, logs, quota, random);
+    var signUp =
+        new SignUp(
+            config.signUp(),
+            config.freeBalance(),
+            config.providerKeys(),
+            new JdbiCodes(database, clock));
+    var unpaidLimit = new UnpaidLimit(config.signUp().mostUnpaid(), projects::unpaid);
+    creation = new ProjectCreation(projects, logs, signUp, quota, unpaidLimit, random);
+    unpaid = new UnpaidProjects(projects, new ProjectBalances(ledger.accounts()), unpaidLimit);
+    expiry =
+        new UnpaidExpiry(
+            projects,
+            config.signUp().unpaidLifetime(),
+            new JdbiProjectHoldings(database)::any,
+            clock);
     var fundings = new Fundings(database, config.wallet().funding());
     funding = new ProjectFunding(new ProjectKeys(client), projects, fundings, random);
     links = new JdbiServiceLinks(database);

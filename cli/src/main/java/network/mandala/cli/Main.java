@@ -7,6 +7,8 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import network.mandala.cli.agent.AgentCommand;
 import network.mandala.cli.browser.ConsoleCommand;
+import network.mandala.cli.code.InvitationCommand;
+import network.mandala.cli.code.VoucherCommand;
 import network.mandala.cli.connection.DefaultProject;
 import network.mandala.cli.connection.FolderLinks;
 import network.mandala.cli.connection.WhoamiCommand;
@@ -75,6 +77,8 @@ public final class Main {
           DatabaseCommand.class,
           DataCommand.class,
           LedgerCommand.class,
+          InvitationCommand.class,
+          VoucherCommand.class,
           QuoteCommand.class,
           PricingCommand.class,
           OfferCommand.class,

@@ -17,6 +17,7 @@ import network.mandala.bridge.limit.LimitSettings;
 import network.mandala.bridge.limit.Rate;
 import network.mandala.bridge.model.ModelSettings;
 import network.mandala.bridge.payment.PaymentSettings;
+import network.mandala.bridge.project.SignUpSettings;
 import network.mandala.bridge.upload.UploadSettings;
 import network.mandala.bridge.wallet.WalletSettings;
 import network.mandala.registry.artifact.Limits;
@@ -48,6 +49,7 @@ public record BridgeConfig(
     Duration auditKeep,
     int mostFreeProjects,
     long freeBalance,
+    SignUpSettings signUp,
     PublicFacts facts,
     ConsoleSettings console,
     OfferSettings offer,
@@ -126,6 +128,7 @@ public record BridgeConfig(
             0,
             "balance in satoshis up to which a project counts as unfunded; set it to the "
                 + "welcome credit"),
+        SignUpSettings.read(in),
         PublicFacts.read(in),
         ConsoleSettings.read(in, rate(in, "session", 200, 1000, "console calls per identity")),
         OfferSettings.read(in),

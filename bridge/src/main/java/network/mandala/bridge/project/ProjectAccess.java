@@ -54,7 +54,8 @@ public final class ProjectAccess {
     return guarded(Role.OWNER, handler);
   }
 
-  private Handler guarded(Role least, ProjectHandler handler) {
+  private Handler guarded(Role least, ProjectHandler given) {
+    var handler = UnpaidProjects.explained(given);
     return registered(
         call -> {
           var project =

@@ -3,15 +3,17 @@ package network.mandala.bridge.project;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import network.mandala.bridge.log.JdbiProjectLogs;
 import network.mandala.crds.project.Admin;
-import network.mandala.crds.project.Network;
+import network.mandala.crds.project.KeyHolders;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectSpec;
 import network.mandala.crds.project.Role;
 import network.mandala.identity.HexId;
 import network.mandala.identity.PublicKey;
+import network.mandala.kubernetes.tenant.FirstDeposit;
 
 /** Creates projects, with the caller as owner. */
 public final class ProjectCreation {
@@ -20,51 +22,82 @@ public final class ProjectCreation {
 
   private final ProjectStore projects;
   private final JdbiProjectLogs logs;
+  private final SignUp signUp;
   private final UnfundedProjectQuota quota;
+  private final UnpaidLimit unpaid;
   private final SecureRandom random;
 
   public ProjectCreation(
       ProjectStore projects,
       JdbiProjectLogs logs,
+      SignUp signUp,
       UnfundedProjectQuota quota,
+      UnpaidLimit unpaid,
       SecureRandom random) {
-    this.quota = quota;
     this.projects = projects;
     this.logs = logs;
+    this.signUp = signUp;
+    this.quota = quota;
+    this.unpaid = unpaid;
     this.random = random;
   }
 
-  /**
-   * @param name for display; null: none
-   */
-  public Project create(PublicKey owner, String name, Network network) {
-
-    return create(owner, name, network, HexId.random(random));
+  public Project create(ProjectRequest request) {
+    return create(request, HexId.random(random));
   }
 
   /** Idempotent: the same key gives the same project. */
-  public Project createOnce(PublicKey owner, String name, Network network, String key) {
-    var id = idOf(owner, key);
-    return projects.find(id).orElseGet(() -> create(owner, name, network, id));
+  public Project createOnce(ProjectRequest request, String key) {
+    var id = idOf(request.owner(), key);
+    return projects.find(id).orElseGet(() -> create(request, id));
   }
 
-  private Project create(PublicKey owner, String name, Network network, String id) {
-    var project = desired(id, name, network, owner.hex());
-    quota.createWithinQuota(owner, id, projects.of(owner), () -> projects.create(project));
+  private Project create(ProjectRequest request, String id) {
+    var known = projects.of(request.owner());
+    boolean isKnown = signUp.admit(request, known);
+    var project = desired(id, request, signUp.settings().template());
+    Runnable create =
+        () -> quota.createWithinQuota(request.owner(), id, known, () -> store(project, request));
+    // Strangers who fill the limit must not lock out the provider's tenants.
+    if (isKnown) {
+      create.run();
+    } else {
+      unpaid.addProject(create);
+    }
     logs.add(id, Optional.empty(), "Project created");
     return projects.find(id).orElse(project);
+  }
+
+  private void store(Project project, ProjectRequest request) {
+    var metadata = project.getMetadata();
+    var deposit = signUp.claimTerms(request.owner(), metadata.getName());
+    deposit.ifPresent(
+        satoshis ->
+            metadata.setAnnotations(Map.of(FirstDeposit.SATOSHIS, Long.toString(satoshis))));
+    if (deposit.isPresent() && request.storesKey()) {
+      unpaid.addNamespace(() -> projects.create(project));
+    } else {
+      projects.create(project);
+    }
   }
 
   static String idOf(PublicKey owner, String key) {
     return HexId.derive("mandala project", owner.hex(), key);
   }
 
-  static Project desired(String id, String displayName, Network network, String owner) {
+  static Project desired(String id, ProjectRequest request, ProjectTemplate template) {
     var project = new Project();
     project.setMetadata(new ObjectMetaBuilder().withName(id).build());
     project.setSpec(
         new ProjectSpec(
-            displayName, network, List.of(new Admin(owner, Role.OWNER)), null, null, null, null));
+            request.name(),
+            request.network(),
+            List.of(new Admin(request.owner().hex(), Role.OWNER)),
+            template.quota(),
+            template.funding(),
+            template.isolation(),
+            null,
+            request.storesKey() ? new KeyHolders(null, null, true) : null));
     return project;
   }
 }

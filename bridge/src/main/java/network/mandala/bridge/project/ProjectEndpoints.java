@@ -57,13 +57,19 @@ public final class ProjectEndpoints {
       throw Refusal.of(
           400, "Invalid name: must have at most " + ProjectCreation.LONGEST_NAME + " characters");
     }
+    boolean isFunded = call.body().path("requiresBlockchainFunding").asBoolean(false);
     var project =
         creation.create(
-            call.identity(),
-            name.isBlank() ? null : name,
-            call.body().path("network").asText("").equals("testnet") ? Network.TEST : Network.MAIN);
+            new ProjectRequest(
+                call.identity(),
+                name.isBlank() ? null : name,
+                call.body().path("network").asText("").equals("testnet")
+                    ? Network.TEST
+                    : Network.MAIN,
+                call.body().path("invitation").textValue(),
+                key.isPresent() || isFunded));
     key.ifPresent(given -> keyring.keep(project, given));
-    if (call.body().path("requiresBlockchainFunding").asBoolean(false)) {
+    if (isFunded) {
       keyring.begin(project);
     }
     return Reply.ok(

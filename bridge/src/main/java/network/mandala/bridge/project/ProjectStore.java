@@ -5,12 +5,14 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.project.Admin;
@@ -22,6 +24,7 @@ import network.mandala.identity.HexId;
 import network.mandala.identity.PublicKey;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.kubernetes.OptimisticUpdate;
+import network.mandala.kubernetes.tenant.FirstDeposit;
 import network.mandala.runtime.http.Refusal;
 
 /**
@@ -30,6 +33,7 @@ import network.mandala.runtime.http.Refusal;
  */
 public final class ProjectStore implements AutoCloseable {
   private static final String BY_KEY = "admin";
+  private static final String UNPAID = "unpaid";
   private static final Duration CACHE_DELAY = Duration.ofSeconds(5);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
   private static final int UNPROCESSABLE = 422;
@@ -51,6 +55,8 @@ public final class ProjectStore implements AutoCloseable {
                 project.getSpec() == null
                     ? List.of()
                     : project.getSpec().admins().stream().map(Admin::identityKey).toList()));
+    informer.addIndexers(
+        Map.of(UNPAID, project -> FirstDeposit.isAwaited(project) ? List.of(UNPAID) : List.of()));
     informer.run();
     return new ProjectStore(client, informer);
   }
@@ -91,12 +97,49 @@ public final class ProjectStore implements AutoCloseable {
         .toList();
   }
 
+  /** The projects that await their first deposit. */
+  public List<Project> unpaid() {
+    return projects.getIndexer().byIndex(UNPAID, UNPAID);
+  }
+
+  /** The project once the condition holds, or as it is when the time is up. */
+  Project await(Project project, Predicate<Project> condition, Duration timeout) {
+    long end = System.nanoTime() + timeout.toNanos();
+    while (true) {
+      var now = projects.getStore().getByKey(project.getMetadata().getName());
+      if (now == null) {
+        return project;
+      }
+      if (condition.test(now) || System.nanoTime() - end > 0) {
+        return now;
+      }
+      pause();
+    }
+  }
+
+  /** False if it has changed since it was read. */
+  boolean deleteIfUnchanged(Project read) {
+    try {
+      return !client
+          .resources(Project.class)
+          .withName(read.getMetadata().getName())
+          .lockResourceVersion(read.getMetadata().getResourceVersion())
+          .delete()
+          .isEmpty();
+    } catch (KubernetesClientException e) {
+      if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
+        return false;
+      }
+      throw e;
+    }
+  }
+
   /** Afterwards {@link #of} has it, in this process. */
   public void create(Project project) {
     var manifest =
         client.getKubernetesSerialization().convertValue(project, GenericKubernetesResource.class);
     // The API server fills in the installation's default, which the Java type does not know.
-    manifest.<Map<String, Object>>get("spec").remove("quota");
+    manifest.<Map<String, Object>>get("spec", "quota").remove("gpu");
     client
         .genericKubernetesResources(ResourceDefinitionContext.fromResourceType(Project.class))
         .resource(manifest)

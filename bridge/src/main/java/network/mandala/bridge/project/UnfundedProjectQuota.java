@@ -10,10 +10,11 @@ import java.util.Set;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.Role;
 import network.mandala.identity.PublicKey;
+import network.mandala.kubernetes.tenant.FirstDeposit;
 import network.mandala.runtime.http.Refusal;
 
 /**
- * Limits unfunded projects per identity, because each costs a namespace. Reservations make it exact
+ * Limits unfunded projects per identity, because each costs the cluster. Reservations make it exact
  * across replicas; that of a crashed replica counts for some minutes.
  */
 public final class UnfundedProjectQuota {
@@ -76,7 +77,7 @@ public final class UnfundedProjectQuota {
     return project.getSpec().admins().stream()
             .anyMatch(
                 admin -> admin.role() == Role.OWNER && admin.identityKey().equals(owner.hex()))
-        && balance(project) <= freeBalance;
+        && (balance(project) <= freeBalance || FirstDeposit.isAwaited(project));
   }
 
   /** Zero before the project has an account. */

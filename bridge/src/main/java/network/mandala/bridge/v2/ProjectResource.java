@@ -8,12 +8,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import network.mandala.bridge.project.ProjectCreation;
 import network.mandala.bridge.project.ProjectRemoval;
+import network.mandala.bridge.project.ProjectRequest;
 import network.mandala.bridge.project.ProjectStore;
 import network.mandala.bridge.route.Call;
 import network.mandala.bridge.session.SignedTokens;
 import network.mandala.bridge.user.Users;
 import network.mandala.crds.project.Network;
 import network.mandala.crds.project.Project;
+import network.mandala.ledger.code.Code;
 import network.mandala.runtime.http.Reply;
 
 /** The projects of the caller. */
@@ -45,12 +47,14 @@ public final class ProjectResource {
     var fields = new Fields(call.body());
     var name = fields.text("name", ProjectCreation.LONGEST_NAME).orElse(null);
     var network = fields.choice("network", NETWORKS).orElse(Network.MAIN);
+    var invitation = fields.text("invitation", Code.LONGEST_INPUT).orElse(null);
     fields.failIfAnythingIsWrong();
     users.register(call.identity());
+    var request = new ProjectRequest(call.identity(), name, network, invitation, false);
     var project =
         IdempotencyKey.of(call)
-            .map(key -> creation.createOnce(call.identity(), name, network, key))
-            .orElseGet(() -> creation.create(call.identity(), name, network));
+            .map(key -> creation.createOnce(request, key))
+            .orElseGet(() -> creation.create(request));
     if (project.getSpec().network() != network
         || !Objects.equals(project.getSpec().displayName(), name)) {
       throw Problem.of(

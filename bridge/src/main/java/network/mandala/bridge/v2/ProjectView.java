@@ -8,6 +8,7 @@ import network.mandala.crds.project.Balance;
 import network.mandala.crds.project.Network;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectStatus;
+import network.mandala.kubernetes.tenant.FirstDeposit;
 import network.mandala.tenant.api.request.TenantRole;
 
 /**
@@ -31,6 +32,7 @@ record ProjectView(
 
   enum State {
     PREPARING,
+    UNPAID,
     READY,
     DELETING
   }
@@ -48,7 +50,7 @@ record ProjectView(
             ? State.DELETING
             : ready.filter(c -> c.getStatus().equals("True")).isPresent()
                 ? State.READY
-                : State.PREPARING,
+                : FirstDeposit.isAwaited(project) ? State.UNPAID : State.PREPARING,
         ready.map(c -> c.getMessage()).orElse(null),
         status.agents() == null ? 0 : status.agents(),
         status.balance(),

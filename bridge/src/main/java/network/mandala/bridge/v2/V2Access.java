@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import network.mandala.bridge.project.ProjectHandler;
 import network.mandala.bridge.project.ProjectStore;
+import network.mandala.bridge.project.UnpaidProjects;
 import network.mandala.bridge.route.Call;
 import network.mandala.bridge.route.Handler;
 import network.mandala.bridge.route.TokenCaller;
@@ -37,7 +38,8 @@ public record V2Access(ProjectStore projects, Set<String> providerKeys) {
     return from(Catalog.get(operation).operation().role(), handler);
   }
 
-  public Handler from(TenantRole least, ProjectHandler handler) {
+  public Handler from(TenantRole least, ProjectHandler given) {
+    var handler = UnpaidProjects.explained(given);
     return call -> {
       var id = call.variable("id");
       var token = call.token();

@@ -77,7 +77,7 @@ class UnfundedProjectQuotaIT {
   void whatIsPaidForOrSomebodyElsesDoesNotCount() {
     var quota = quota(1, 1000);
     quota.createWithinQuota(OWNER, id(0), all, () -> all.add(paid(make(OWNER), 1001)));
-    all.add(ProjectCreation.desired(id(1), null, Network.MAIN, OTHER.hex()));
+    all.add(desired(id(1), OTHER));
 
     quota.createWithinQuota(OWNER, id(2), all, this::make);
     assertThatThrownBy(() -> quota.createWithinQuota(OWNER, id(3), all, this::make))
@@ -171,7 +171,14 @@ class UnfundedProjectQuotaIT {
   }
 
   private Project make(PublicKey owner) {
-    return ProjectCreation.desired(id(all.size()), null, Network.MAIN, owner.hex());
+    return desired(id(all.size()), owner);
+  }
+
+  private static Project desired(String id, PublicKey owner) {
+    return ProjectCreation.desired(
+        id,
+        new ProjectRequest(owner, null, Network.MAIN, null, false),
+        new ProjectTemplate(null, null, null, 0));
   }
 
   private static Project paid(Project project, long satoshis) {

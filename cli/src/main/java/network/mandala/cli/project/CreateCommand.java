@@ -8,6 +8,7 @@ import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.SizeConverter;
 import network.mandala.cli.console.TimeoutOption;
+import network.mandala.crds.project.Project;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -64,6 +65,12 @@ final class CreateCommand implements Runnable {
   private Integer pods;
 
   @Option(
+      names = "--invitation",
+      paramLabel = "CODE",
+      description = "The provider's invitation, where sign-up needs one.")
+  private String invitation;
+
+  @Option(
       names = "--wait",
       negatable = true,
       defaultValue = "true",
@@ -76,15 +83,26 @@ final class CreateCommand implements Runnable {
     if (gpu != null && gpu < 0) {
       throw new Failure("--gpu is a number of GPUs, 0 or more");
     }
+    if (invitation != null && !spec().isEmpty()) {
+      throw new Failure(
+          "the provider sets an invited project's quota: use --invitation without other settings");
+    }
     var console = output.console();
     try (var at = place.open()) {
       var projects = new ProjectWaiter(at, console);
-      var applied = at.api().createProject(name, spec());
+      var applied =
+          invitation == null
+              ? at.api().createProject(name, spec())
+              : at.api().createInvitedProject(name, invitation);
       var project = wait ? projects.awaitReady(applied, timeout.duration()) : applied;
-      console.answer(
-          () -> wait ? "project " + name + " is ready" : "project " + name + " is applied",
-          project);
+      console.answer(() -> "project " + name + (wait ? outcome(project) : " is applied"), project);
     }
+  }
+
+  private static String outcome(Project project) {
+    return ProjectWaiter.awaitedDeposit(project)
+        .map(how -> " is created. " + how)
+        .orElse(" is ready");
   }
 
   /** Only what was said: the rest is left to the defaults and to other writers. */

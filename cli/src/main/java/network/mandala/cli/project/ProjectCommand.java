@@ -15,6 +15,7 @@ import picocli.CommandLine.Command;
       ContactsCommand.class,
       ChangesCommand.class,
       LimitCommand.class,
+      RedeemCommand.class,
       DeleteCommand.class
     })
 public final class ProjectCommand {}

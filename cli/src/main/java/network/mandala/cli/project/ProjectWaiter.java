@@ -3,12 +3,14 @@ package network.mandala.cli.project;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import network.mandala.cli.connection.Target;
 import network.mandala.cli.console.Console;
 import network.mandala.cli.follow.Polling;
 import network.mandala.cli.follow.Progress;
 import network.mandala.crds.condition.StatusConditions;
 import network.mandala.crds.project.Project;
+import network.mandala.crds.project.ProjectReason;
 
 /** Waits for projects. */
 public record ProjectWaiter(Target target, Console console) {
@@ -26,6 +28,13 @@ public record ProjectWaiter(Target target, Console console) {
             timeout);
   }
 
+  /** What its owner must pay first; waiting would not help. */
+  static Optional<String> awaitedDeposit(Project project) {
+    return StatusConditions.find(project.getStatus().conditions(), "Ready")
+        .filter(ready -> ProjectReason.AWAITING_DEPOSIT.word().equals(ready.getReason()))
+        .map(ready -> ready.getMessage());
+  }
+
   static Progress progress(Project project, long generation) {
     if (project == null || project.isMarkedForDeletion()) {
       return new Progress.Stuck("the project was deleted during the wait");
@@ -36,7 +45,8 @@ public record ProjectWaiter(Target target, Console console) {
         || status.observedGeneration() < generation) {
       return new Progress.Underway("waiting for the operator to see the project");
     }
-    if (StatusConditions.isTrue(status.conditions(), "Ready")) {
+    if (StatusConditions.isTrue(status.conditions(), "Ready")
+        || awaitedDeposit(project).isPresent()) {
       return new Progress.Arrived();
     }
     return new Progress.Underway(

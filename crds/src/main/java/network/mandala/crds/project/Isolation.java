@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Size;
+import java.util.Map;
 import network.mandala.crds.format.Formats;
 
 /** How the pods of a project are kept apart from the others and from the node. */
@@ -25,10 +26,22 @@ public record Isolation(
         @JsonPropertyDescription(
             "Allowed beyond DNS and the namespace. internet excludes private, link-local,"
                 + " metadata and cluster addresses. Default internet.")
-        Egress egress) {
+        Egress egress,
+    @Size(max = 20)
+        @JsonPropertyDescription(
+            "Labels that the nodes of all pods must have. Changes restart pods.")
+        Map<String, String> nodeSelector,
+    @JsonPropertyDescription("Outgoing ports 25, 465 and 587. Unset: the chart's network.mail.")
+        Mail mail) {
   public Isolation {
     podSecurity = podSecurity == null ? PodSecurity.RESTRICTED : podSecurity;
     egress = egress == null ? Egress.INTERNET : egress;
+    nodeSelector = nodeSelector == null ? Map.of() : Map.copyOf(nodeSelector);
+  }
+
+  /** On any node, with the installation's rule for mail. */
+  public Isolation(PodSecurity podSecurity, String runtimeClassName, Egress egress) {
+    this(podSecurity, runtimeClassName, egress, null, null);
   }
 
   /** The isolation of a project that names none. */

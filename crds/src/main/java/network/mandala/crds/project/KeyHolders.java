@@ -18,10 +18,18 @@ public record KeyHolders(
         @JsonPropertyDescription(
             "Passes SERVER_PRIVATE_KEY and NETWORK to pods, and funds that key once. The"
                 + " bridge creates the key, then sets this. Default false.")
-        Boolean blockchainFunding) {
+        Boolean blockchainFunding,
+    @JsonPropertyDescription(
+            "Creates the namespace before the first deposit. The bridge sets this to store a key or variables.")
+        Boolean earlyNamespace) {
   public KeyHolders {
     revealSecrets = revealSecrets != null && revealSecrets;
     blockchainFunding = blockchainFunding != null && blockchainFunding;
+  }
+
+  /** Without asking for an early namespace. One that exists stays. */
+  public KeyHolders(Boolean revealSecrets, Boolean blockchainFunding) {
+    this(revealSecrets, blockchainFunding, null);
   }
 
   /** Nothing is shown or paid. */

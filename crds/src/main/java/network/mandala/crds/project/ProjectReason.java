@@ -37,6 +37,11 @@ public enum ProjectReason implements ConditionReason {
       Actor.PROVIDER,
       "The API server rejected a child object.",
       "Remove the policy or object that blocks it."),
+  AWAITING_DEPOSIT(
+      "AwaitingDeposit",
+      Actor.TENANT,
+      "A new project has not received its first deposit.",
+      "Top up the project."),
   FUNDED("Funded", Actor.NOBODY, "The balance is sufficient.", "Nothing to do."),
   BALANCE_LOW("BalanceLow", Actor.TENANT, "The balance will run out soon.", "Top up the project."),
   BALANCE_EXHAUSTED(

@@ -7,7 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import network.mandala.crds.project.Mail;
 import network.mandala.runtime.config.ConfigProblems;
 import network.mandala.runtime.config.ConfigReader;
 import network.mandala.webhook.WebhookConfig;
@@ -145,7 +147,8 @@ public record OperatorConfig(
       boolean enabled, int atOnce, int atOncePerProject, long diskBytes, int processes) {}
 
   /** Network rules for tenants. */
-  public record Network(List<String> deniedCidrs, List<String> loadBalancerCidrs, Dns dns) {}
+  public record Network(
+      List<String> deniedCidrs, List<String> loadBalancerCidrs, Mail mail, Dns dns) {}
 
   /** The cluster's name servers. */
   public record Dns(String namespace, Map<String, String> podLabels, List<String> cidrs) {}
@@ -322,6 +325,13 @@ public record OperatorConfig(
             in.cidrs(
                 "network.loadBalancerCidrs",
                 "CIDRs of load balancers that connect to agents directly"),
+            Mail.valueOf(
+                in.oneOf(
+                        "network.mail",
+                        List.of("open", "closed"),
+                        "open",
+                        "outgoing mail ports of projects without spec.isolation.mail")
+                    .toUpperCase(Locale.ROOT)),
             new Dns(
                 in.text("network.dns.namespace", "kube-system", "namespace of the name servers"),
                 in.map(

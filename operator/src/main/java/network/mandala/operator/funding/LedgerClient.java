@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectStatus;
+import network.mandala.kubernetes.tenant.FirstDeposit;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.account.Funds;
 import network.mandala.ledger.apikey.ApiKeys;
@@ -136,7 +137,10 @@ public final class LedgerClient implements AutoCloseable {
     }
     var terms = project.getSpec().funding();
     if (reachable) {
-      register(LedgerProjects.of(project, projectId, namespace), before);
+      register(
+          LedgerProjects.of(project, projectId, namespace),
+          before,
+          FirstDeposit.appliesTo(project) ? 0 : settings.welcome());
     } else {
       waiting.add(projectId);
     }
@@ -155,7 +159,7 @@ public final class LedgerClient implements AutoCloseable {
   }
 
   /** The status gets a balance only after the welcome credit, so a balance proves the credit. */
-  private void register(LedgerProject project, ProjectStatus before) {
+  private void register(LedgerProject project, ProjectStatus before, long welcomeSatoshis) {
     var id = project.projectId();
     try {
       if (!project.equals(registered.get(id))) {
@@ -163,8 +167,8 @@ public final class LedgerClient implements AutoCloseable {
         registered.put(id, project);
         log.info("Registered project {} in the ledger", project.name());
       }
-      if (before.balance() == null && settings.welcome() > 0) {
-        ledger.journal().welcome(id, Satoshis.of(settings.welcome()));
+      if (before.balance() == null && welcomeSatoshis > 0) {
+        ledger.journal().welcome(id, Satoshis.of(welcomeSatoshis));
       }
       if (before.balance() == null || !balances.containsKey(id)) {
         balances.put(id, balanceOf(ledger.accounts().funds(id)));

@@ -5,6 +5,7 @@ import network.mandala.crds.job.InferenceJobReason;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectStatus;
 import network.mandala.crds.project.Quota;
+import network.mandala.kubernetes.tenant.FirstDeposit;
 import network.mandala.operator.funding.ProjectFunds;
 import network.mandala.operator.project.ProjectGate;
 import network.mandala.operator.reconcile.Problem;
@@ -47,7 +48,7 @@ sealed interface JobProject {
       return new Closed(
           new Problem(InferenceJobReason.QUEUED, NamespaceRules.deleting(name).text()));
     }
-    if (status.projectId() == null) {
+    if (status.projectId() == null || FirstDeposit.isAwaited(project)) {
       return wait("Project %s is not ready.".formatted(name));
     }
     var funds = ProjectFunds.of(status);

@@ -15,7 +15,10 @@ final class ProjectEvents {
 
   private static final Set<String> NORMAL_REASONS =
       Set.of(
-          ProjectReason.READY.word(), ProjectReason.FUNDED.word(), ProjectReason.DELETING.word());
+          ProjectReason.READY.word(),
+          ProjectReason.FUNDED.word(),
+          ProjectReason.DELETING.word(),
+          ProjectReason.AWAITING_DEPOSIT.word());
 
   private ProjectEvents() {}
 

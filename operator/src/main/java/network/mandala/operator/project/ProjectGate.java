@@ -95,6 +95,14 @@ public sealed interface ProjectGate {
   static boolean changes(WorkloadKind kind, Project now, Project before) {
     var gate = of(kind, "", now);
     var former = of(kind, "", before);
+    if (gate instanceof Open
+        && former instanceof Open
+        && !now.getSpec()
+            .isolation()
+            .nodeSelector()
+            .equals(before.getSpec().isolation().nodeSelector())) {
+      return true;
+    }
     return gate instanceof Open open && former instanceof Open old
         ? !open.with(old.funds()).equals(old) || open.funds().changesWorkloads(old.funds())
         : !gate.equals(former);

@@ -61,7 +61,8 @@ sealed interface ProjectPlan {
           "spec.isolation.runtimeClassName: the cluster has no RuntimeClass %s. Change or remove the field, or ask the provider to install it."
               .formatted(observed.spec().isolation().runtimeClassName()));
     }
-    return new Run(children(observed, credentials, settings));
+    return new Run(
+        children(observed, credentials, settings.overriddenBy(observed.spec().isolation())));
   }
 
   /**

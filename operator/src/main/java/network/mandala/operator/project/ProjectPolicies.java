@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import network.mandala.crds.project.Egress;
+import network.mandala.crds.project.Mail;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.operator.config.OperatorConfig;
 import network.mandala.operator.reconcile.Labels;
@@ -66,12 +67,14 @@ final class ProjectPolicies {
   private final String namespace;
   private final OperatorConfig config;
   private final int tokenPort;
+  private final Mail mail;
 
   private ProjectPolicies(String project, String namespace, ProjectSettings settings) {
     this.project = project;
     this.namespace = namespace;
     this.config = settings.config();
     this.tokenPort = settings.tokenPort();
+    this.mail = settings.mail();
   }
 
   static List<NetworkPolicy> desired(String project, Egress egress, ProjectSettings settings) {
@@ -323,6 +326,7 @@ final class ProjectPolicies {
         .withTo(
             block("0.0.0.0/0", Stream.concat(SPECIAL_IPV4.stream(), denied4).distinct().toList()),
             block(GLOBAL_IPV6, Stream.concat(SPECIAL_IPV6.stream(), denied6).distinct().toList()))
+        .withPorts(MailPorts.allowed(mail))
         .build();
   }
 

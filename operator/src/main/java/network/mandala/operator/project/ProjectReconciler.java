@@ -32,6 +32,7 @@ import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectReason;
 import network.mandala.crds.project.ProjectStatus;
+import network.mandala.kubernetes.tenant.FirstDeposit;
 import network.mandala.kubernetes.tenant.ProjectCopy;
 import network.mandala.operator.canary.Canary;
 import network.mandala.operator.funding.FundingAssessment;
@@ -105,6 +106,14 @@ final class ProjectReconciler implements Reconciler<Project>, Cleaner<Project> {
       return UpdateControl.noUpdate();
     }
     var observed = observer.observe(project, context);
+    if (FirstDeposit.isAwaitedEmpty(project)
+        && observed.namespace() instanceof Observed.NamespaceState.Absent) {
+      var funding = assess(project);
+      if (DepositStatus.isShort(project, funding)) {
+        report(project, DepositStatus.awaiting(project, null, funding, now), context);
+        return after(settings.config().reconcile().driftCheck());
+      }
+    }
     var credentials =
         issuer.keepOrMint(observed.name(), observed.uid(), secrets(observed.name(), context));
     var plan = ProjectPlan.decide(observed, credentials, settings);
@@ -113,15 +122,13 @@ final class ProjectReconciler implements Reconciler<Project>, Cleaner<Project> {
         var configMaps =
             run.children().stream().collect(Collectors.partitioningBy(ConfigMap.class::isInstance));
         platform.children().apply(project, context, configMaps.get(false), CHILDREN);
-        var funding =
-            ledgerClient.registerAndAssess(
-                project,
-                ProjectStatuses.projectId(project),
-                Namespaces.ofProject(observed.name()),
-                ProjectStatuses.ours(project.getStatus()));
+        var funding = assess(project);
         var ready =
-            ProjectStatuses.ready(
-                project, settings.config().registry().host(), observed.agents(), funding, now);
+            DepositStatus.isShort(project, funding)
+                ? DepositStatus.awaiting(
+                    project, Namespaces.ofProject(observed.name()), funding, now)
+                : ProjectStatuses.ready(
+                    project, settings.config().registry().host(), observed.agents(), funding, now);
         // Before the status, so that a project that is ready can be used.
         platform
             .children()
@@ -151,6 +158,14 @@ final class ProjectReconciler implements Reconciler<Project>, Cleaner<Project> {
         yield after(SOON);
       }
     };
+  }
+
+  private FundingAssessment assess(Project project) {
+    return ledgerClient.registerAndAssess(
+        project,
+        ProjectStatuses.projectId(project),
+        Namespaces.ofProject(project.getMetadata().getName()),
+        ProjectStatuses.ours(project.getStatus()));
   }
 
   @Override
@@ -240,6 +255,9 @@ final class ProjectReconciler implements Reconciler<Project>, Cleaner<Project> {
 
   private ProjectStatus notReady(
       Project project, Context<Project> context, ProjectReason reason, String message) {
+    if (FirstDeposit.isAwaited(project)) {
+      return DepositStatus.failing(project, reason, message, platform.clock().instant());
+    }
     return ProjectStatuses.notReady(
         project,
         settings.config().registry().host(),

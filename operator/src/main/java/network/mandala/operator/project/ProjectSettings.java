@@ -1,5 +1,7 @@
 package network.mandala.operator.project;
 
+import network.mandala.crds.project.Isolation;
+import network.mandala.crds.project.Mail;
 import network.mandala.operator.config.OperatorConfig;
 
 /**
@@ -7,5 +9,16 @@ import network.mandala.operator.config.OperatorConfig;
  *
  * @param trustBundle PEM certificates; empty if none are configured
  * @param tokenPort the port that the token endpoint has bound
+ * @param mail the installation's rule, unless a project has its own
  */
-record ProjectSettings(OperatorConfig config, String trustBundle, int tokenPort) {}
+record ProjectSettings(OperatorConfig config, String trustBundle, int tokenPort, Mail mail) {
+  ProjectSettings(OperatorConfig config, String trustBundle, int tokenPort) {
+    this(config, trustBundle, tokenPort, config.network().mail());
+  }
+
+  ProjectSettings overriddenBy(Isolation isolation) {
+    return isolation.mail() == null
+        ? this
+        : new ProjectSettings(config, trustBundle, tokenPort, isolation.mail());
+  }
+}

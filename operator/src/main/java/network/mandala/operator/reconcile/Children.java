@@ -16,10 +16,12 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import network.mandala.crds.project.Project;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -108,6 +110,7 @@ public final class Children {
       }
       prepare(child);
       GpuPod.hideUnrequested(child);
+      NodePlacement.confine(child, this::project);
       var desired = asMap(child);
       var hash = Hashes.of(desired);
       child.getMetadata().getAnnotations().put(Labels.DESIRED_HASH, hash);
@@ -154,6 +157,16 @@ public final class Children {
           k ->
               context.getSecondaryResources(kind).stream()
                   .collect(Collectors.toMap(ResourceID::fromResource, Function.identity())));
+    }
+
+    /** From the controller's own cache, so that it is the project that the plan was made for. */
+    private Optional<Project> project(String name) {
+      for (var source : context.eventSourceRetriever().getEventSourcesFor(Project.class)) {
+        if (source instanceof InformerEventSource<Project, P> informer) {
+          return informer.get(new ResourceID(name));
+        }
+      }
+      return Optional.ofNullable(client.resources(Project.class).withName(name).get());
     }
 
     /** By owner reference, or by labels if an earlier owner had the same name. */

@@ -58,8 +58,15 @@ record PolicyEvaluator(List<NetworkPolicy> policies, Map<String, String> podLabe
 
   private static boolean hasPort(List<NetworkPolicyPort> ports, String protocol, int port) {
     return ports.isEmpty()
-        || ports.stream()
-            .anyMatch(it -> it.getProtocol().equals(protocol) && it.getPort().getIntVal() == port);
+        || ports.stream().anyMatch(it -> it.getProtocol().equals(protocol) && covers(it, port));
+  }
+
+  private static boolean covers(NetworkPolicyPort range, int port) {
+    if (range.getPort() == null) {
+      return true;
+    }
+    int first = range.getPort().getIntVal();
+    return port >= first && port <= (range.getEndPort() == null ? first : range.getEndPort());
   }
 
   private static boolean hasPeer(NetworkPolicy policy, List<NetworkPolicyPeer> rules, Peer peer) {

@@ -373,6 +373,11 @@ class TenantContractIT {
     assertThat(billing.entries(null, null, Set.of("top-up"), null, null))
         .extracting(EntryView::satoshis)
         .containsExactly(77L);
+    var voucher =
+        mandala("voucher", "create", "55", "--output", "json")
+            .ok()
+            .replaceAll("(?s).*\"code\" ?: ?\"([^\"]+).*", "$1");
+    assertThat(project.vouchers().redeem(voucher).satoshis()).isEqualTo(55);
     assertThat(billing.priceHistory()).isNotEmpty();
     assertThat(project.limits().setLimit(2_000_000_000L).satoshisPerDay())
         .isEqualTo(2_000_000_000L);

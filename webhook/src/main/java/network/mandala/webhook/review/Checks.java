@@ -62,6 +62,7 @@ final class Checks {
       Warnings.noAdminsLeft(project, before).ifPresent(findings::warn);
       return;
     }
+    NamespaceRules.reserved(name).ifPresent(findings::reject);
     cluster
         .findNamespace(Namespaces.ofProject(name))
         .filter(

@@ -1,6 +1,7 @@
 package network.mandala.webhook.rule;
 
 import io.fabric8.kubernetes.api.model.Namespace;
+import java.util.Optional;
 import network.mandala.crds.Api;
 import network.mandala.crds.project.Namespaces;
 
@@ -32,6 +33,16 @@ public final class NamespaceRules {
     return labels != null
         && MANDALA.equals(labels.get(MANAGED_BY))
         && project.equals(labels.get(PROJECT));
+  }
+
+  /** The console's host would be the parent of such a project's hosts. */
+  public static Optional<Violation> reserved(String project) {
+    return project.equals("console")
+        ? Optional.of(
+            new Violation(
+                "metadata.name",
+                "The name console is reserved for the browser console. Choose another name."))
+        : Optional.empty();
   }
 
   public static Violation taken(String project) {

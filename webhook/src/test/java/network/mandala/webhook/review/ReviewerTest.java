@@ -43,6 +43,16 @@ class ReviewerTest {
   }
 
   @Test
+  void theNameConsoleIsReservedForNewProjectsOnly() {
+    var console = parse("metadata: {name: console}, spec: {}", Project.class);
+
+    assertThat(reviewer.review(console, null).violations())
+        .singleElement()
+        .satisfies(violation -> assertThat(violation.text()).contains("reserved"));
+    assertThat(reviewer.review(console, console).violations()).isEmpty();
+  }
+
+  @Test
   void aQuotaThatTheCacheHasNotSeenCounts() {
     cached.add(parse(SHOP, Project.class));
     live.add(parse("metadata: {name: shop}, spec: {quota: {gpu: 1}}", Project.class));

@@ -25,6 +25,7 @@ public final class Catalog {
               Spores.class,
               Billing.class,
               Limits.class,
+              Vouchers.class,
               Credentials.class)
           .flatMap(group -> Stream.of(group.getMethods()))
           .map(Endpoint::new)

@@ -72,6 +72,10 @@ public record ProjectApi(TenantApi api, String name) {
     return group(Limits.class);
   }
 
+  public Vouchers vouchers() {
+    return group(Vouchers.class);
+  }
+
   public Credentials credentials() {
     return group(Credentials.class);
   }

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import network.mandala.crds.project.Project;
+import network.mandala.tenant.api.error.ErrorCode;
+import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.exec.ExecSession;
 import network.mandala.tenant.api.request.Blob;
 
@@ -23,6 +25,13 @@ public interface TenantApi {
    * @param spec fields that only the provider may set
    */
   Project createProject(String name, Map<String, Object> spec);
+
+  /** Creates a project unless it exists, at a provider that asks for an invitation. */
+  default Project createInvitedProject(String name, String invitation) {
+    throw new TenantError(
+        ErrorCode.INVALID,
+        "an invitation is for a provider's bridge: add --remote URL, or leave --invitation out");
+  }
 
   /** Starts to delete a project. */
   void deleteProject(String project);

@@ -66,7 +66,16 @@ public final class TenantClient implements TenantApi {
     TenantError.require(
         spec.isEmpty(),
         "the provider sets a project's quota: leave --cpu, --memory, --storage, --gpu, --pods and --display-name out");
-    var project = find(name).orElseGet(() -> project(bridge.post(PROJECTS, Map.of("name", name))));
+    return findOrCreate(name, Map.of("name", name));
+  }
+
+  @Override
+  public Project createInvitedProject(String name, String invitation) {
+    return findOrCreate(name, Map.of("name", name, "invitation", invitation));
+  }
+
+  private Project findOrCreate(String name, Map<String, String> request) {
+    var project = find(name).orElseGet(() -> project(bridge.post(PROJECTS, request)));
     ids.put(name, project.getMetadata().getName());
     return project;
   }

@@ -64,6 +64,7 @@ public record TenantService(
                 SporeService::new,
                 BillingService::new,
                 LimitService::new,
+                VoucherService::new,
                 CredentialService::new,
                 in -> new RemovedData(client, manager, in.namespace()))
             .map(service -> service.apply(scope))

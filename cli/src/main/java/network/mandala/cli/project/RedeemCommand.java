@@ -1,0 +1,46 @@
+package network.mandala.cli.project;
+
+import java.util.List;
+import network.mandala.cli.console.OutputOption;
+import network.mandala.cli.ledger.LedgerTargetOption;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Turns a voucher into balance. */
+@Command(
+    name = "redeem",
+    description =
+        "Credits a voucher from the provider to a project. Repeating it credits nothing more.",
+    mixinStandardHelpOptions = true)
+final class RedeemCommand implements Runnable {
+  @Mixin private OutputOption output;
+  @Mixin private LedgerTargetOption target;
+  @Mixin private ProjectOption project;
+
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "CODE",
+      description = "The voucher's code. Case, dashes and spaces do not matter.")
+  private List<String> code;
+
+  @Override
+  public void run() {
+    target.use(
+        at -> {
+          var redeemed = at.project(project.name()).vouchers().redeem(String.join(" ", code));
+          output
+              .console()
+              .answer(
+                  () ->
+                      "voucher %d gave %d sat to %s at %s, for a balance of %d sat"
+                          .formatted(
+                              redeemed.voucherId(),
+                              redeemed.satoshis(),
+                              project.name(),
+                              redeemed.redeemedAt(),
+                              redeemed.balanceAfterSatoshis()),
+                  redeemed);
+        });
+  }
+}

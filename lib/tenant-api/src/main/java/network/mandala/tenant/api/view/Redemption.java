@@ -1,0 +1,9 @@
+package network.mandala.tenant.api.view;
+
+/**
+ * A redeemed voucher.
+ *
+ * @param balanceAfterSatoshis right after the credit, also when the call is repeated later
+ */
+public record Redemption(
+    long voucherId, long satoshis, long balanceAfterSatoshis, String redeemedAt) {}
