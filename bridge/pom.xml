@@ -134,6 +134,8 @@
             <configuration>
               <includes>
                 <include>network/mandala/bridge/testing/**</include>
+                <include>network/mandala/bridge/chain/StandIn*</include>
+                <include>network/mandala/bridge/chain/FakeArc*</include>
               </includes>
             </configuration>
           </execution>

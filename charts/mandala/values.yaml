@@ -717,13 +717,22 @@ bridge:
     most: 2100000000000000
     # Wait for a miner before responding, at most 30s.
     waitTime: 10s
-    # ARC or Arcade, and block header source. Empty: no mainnet payments.
-    main: {arcUrl: "", headersUrl: ""}
+    # public: free public services fill the URLs that are empty.
+    preset: ""
+    # ARC or Arcade, block header source, and WhatsOnChain's API for deposits. Empty: no mainnet payments.
+    main: {arcUrl: "", headersUrl: "", indexUrl: ""}
     # The same for testnet.
-    test: {arcUrl: "", headersUrl: ""}
+    test: {arcUrl: "", headersUrl: "", indexUrl: ""}
+    deposits:
+      # How often each address is asked about, if the rate allows it.
+      interval: 1m
+      # The rate that the index allows.
+      requestsPerSecond: 3
+      # From this sum on, a deposit needs six confirmations instead of one.
+      largeSatoshis: 100000000
     # Identity keys that may pay with testnet coins, which are free, or "*" for all.
     testPayers: []
-    # Secret with main-arc, main-headers, test-arc and test-headers; values may be empty.
+    # Secret with main-arc, main-headers, test-arc and test-headers, and optionally main-index and test-index; values may be empty.
     tokensSecret: ""
   wallet:
     # Address or public key to sweep to. Empty: no sweep.

@@ -113,6 +113,11 @@ bridge:
     labels: {severity: warning}
     annotations:
       summary: A payment has not reached the {{ $labels.network }} network for an hour. Check ARC.
+  - alert: MandalaDepositsDelayed
+    expr: sum by (network) (increase(mandala_bridge_deposit_errors_total[30m])) > 20
+    labels: {severity: warning}
+    annotations:
+      summary: Deposits on the {{ $labels.network }} network are delayed. Run "mandala payments check".
   - alert: MandalaSweepsRefused
     expr: sum by (network) (increase(mandala_bridge_wallet_spends_total{state="refused"}[1d])) > 2
     labels: {severity: warning}

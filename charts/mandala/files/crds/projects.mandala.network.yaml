@@ -389,6 +389,10 @@ spec:
                       description: Time of the last change.
                       type: string
                       format: date-time
+                    depositAddress:
+                      description: BSV sent here tops it up. Unset if the provider offers none.
+                      maxLength: 40
+                      type: string
                     runway:
                       description: "Time left at current usage, such as 12d."
                       maxLength: 20

@@ -126,13 +126,20 @@ payments:
   bucketFolder: /etc/mandala-bucket
   {{- end }}
   {{- $tokens := .tokensSecret }}
-  {{- range $network, $services := dict "main" .main "test" .test }}
+  {{- $payments := . }}
+  {{- with .deposits }}
+  deposits:
+    interval: {{ .interval | default "1m" | quote }}
+    requestsPerSecond: {{ .requestsPerSecond | default 3 | int }}
+    largeSatoshis: {{ .largeSatoshis | default 100000000 | int64 }}
+  {{- end }}
+  {{- range $network := list "main" "test" }}
   {{ $network }}:
-    arcUrl: {{ $services.arcUrl | quote }}
-    headersUrl: {{ $services.headersUrl | quote }}
+    {{- include "mandala.payments.services" (list $payments $network) | trim | nindent 4 }}
     {{- if $tokens }}
     arcTokenFile: /etc/mandala-bridge-payments/{{ $network }}-arc
     headersTokenFile: /etc/mandala-bridge-payments/{{ $network }}-headers
+    indexTokenFile: /etc/mandala-bridge-payments/{{ $network }}-index
     {{- end }}
   {{- end }}
   {{- end }}

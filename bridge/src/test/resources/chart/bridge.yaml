@@ -91,16 +91,24 @@ payments:
   waitTime: "10s"
   testPayers: ["*"]
   bucketFolder: /etc/mandala-bucket
+  deposits:
+    interval: "1m"
+    requestsPerSecond: 3
+    largeSatoshis: 100000000
   main:
     arcUrl: ""
     headersUrl: ""
+    indexUrl: ""
     arcTokenFile: /etc/mandala-bridge-payments/main-arc
     headersTokenFile: /etc/mandala-bridge-payments/main-headers
+    indexTokenFile: /etc/mandala-bridge-payments/main-index
   test:
     arcUrl: ""
     headersUrl: ""
+    indexUrl: ""
     arcTokenFile: /etc/mandala-bridge-payments/test-arc
     headersTokenFile: /etc/mandala-bridge-payments/test-headers
+    indexTokenFile: /etc/mandala-bridge-payments/test-index
 wallet:
   main:
     sweepTo: ""

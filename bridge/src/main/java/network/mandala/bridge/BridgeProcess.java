@@ -16,6 +16,7 @@ import network.mandala.bridge.auth.Handshake;
 import network.mandala.bridge.config.BridgeConfig;
 import network.mandala.bridge.config.BridgeSecrets;
 import network.mandala.bridge.deploy.DeploymentLogWriter;
+import network.mandala.bridge.deposit.Deposits;
 import network.mandala.bridge.info.HealthChecks;
 import network.mandala.bridge.info.InfoEndpoints;
 import network.mandala.bridge.limit.Limits;
@@ -27,6 +28,8 @@ import network.mandala.bridge.payment.Verifiers;
 import network.mandala.bridge.route.RequestPipeline;
 import network.mandala.bridge.route.Routes;
 import network.mandala.bridge.session.Sessions;
+import network.mandala.bridge.v2.DepositResource;
+import network.mandala.bridge.v2.V2Access;
 import network.mandala.bridge.wallet.ArchiveTask;
 import network.mandala.bridge.wallet.WalletJobs;
 import network.mandala.ledger.change.JdbiChanges;
@@ -66,6 +69,7 @@ public final class BridgeProcess implements Running {
   private final BridgeMetrics metrics;
   private final MoneyMetrics money;
   private final Verifiers verifiers;
+  private final Deposits deposits;
   private final ArchiveTask archive;
   private final HealthServer health;
   private final CountDownLatch closing = new CountDownLatch(1);
@@ -97,6 +101,7 @@ public final class BridgeProcess implements Running {
     money = new MoneyMetrics(registry);
     verifiers = Verifiers.open(config.payments());
     database = LedgerDatabase.open(secrets.ledger());
+    deposits = Deposits.open(config.payments(), secrets.walletKeys(), database, money, clock);
 
     archive =
         new ArchiveTask(config.payments().bucketFolder(), secrets.walletKeys(), database, registry);
@@ -169,8 +174,10 @@ public final class BridgeProcess implements Running {
             config.payments().most(),
             ACCOUNT_WAIT,
             config.payments()::acceptsTestCoinsOf);
-    return ApiV2Routes.add(
-        ApiV1Routes.create(services, info, pay), services, config.http().mostBodyBytes());
+    var routes = ApiV1Routes.create(services, info, pay);
+    new DepositResource(ledger, deposits.check(verifiers, config.wallet()))
+        .addTo(routes, new V2Access(services.projects, services.providerKeys));
+    return ApiV2Routes.add(routes, services, config.http().mostBodyBytes());
   }
 
   Routes routes() {
@@ -199,6 +206,8 @@ public final class BridgeProcess implements Running {
             services.removal::sweep)
         .every(SOON, "deployments", services.applier::finishAbandoned, progress::publish)
         .every(SOON, "payments", tasks.draining(payments.due()))
+        .every(SOON, "deposits", tasks.draining(deposits::step))
+        .every(SOON, "payment-checks", deposits.check(verifiers, config.wallet())::answerRequest)
         .every(SOON, "commands", services.commands::endOverdue)
         .every(config.wallet().every(), "wallets", () -> wallet.runOnce(archive::recoverSpends))
         .every(SOON, "archive", archive)
@@ -241,6 +250,7 @@ public final class BridgeProcess implements Running {
       }
     }
     client.close();
+    deposits.close();
     verifiers.close();
     database.close();
     health.close();

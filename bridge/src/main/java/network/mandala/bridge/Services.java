@@ -155,7 +155,7 @@ final class Services implements AutoCloseable {
     uploads = uploads(config, addresses);
 
     models = new GatewayModels(client, config.models(), ledger.apiKeys(), clock);
-    offers = new Offers(config.offer(), config.facts(), ledger, models, clock);
+    offers = new Offers(config.offer(), config.facts(), config.signUp(), ledger, models, clock);
     commands = new Commands(config.exec(), command -> PodSession.start(client, command), logs);
     replicas = new ReplicaForwarder(tokens, clock, config.http().port());
     var receiptKeys =

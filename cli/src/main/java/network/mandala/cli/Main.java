@@ -29,6 +29,7 @@ import network.mandala.cli.infer.ReceiptCommand;
 import network.mandala.cli.job.JobCommand;
 import network.mandala.cli.key.KeyCommand;
 import network.mandala.cli.ledger.LedgerCommand;
+import network.mandala.cli.ledger.PaymentsCommand;
 import network.mandala.cli.mcp.McpCommand;
 import network.mandala.cli.model.ModelCommand;
 import network.mandala.cli.network.OfferCommand;
@@ -79,6 +80,7 @@ public final class Main {
           LedgerCommand.class,
           InvitationCommand.class,
           VoucherCommand.class,
+          PaymentsCommand.class,
           QuoteCommand.class,
           PricingCommand.class,
           OfferCommand.class,

@@ -140,9 +140,10 @@ final class UpCommand implements Runnable {
                 "Tenants log in with: mandala login --remote " + bridge,
                 "Your settings go into %s; run this command again to apply them."
                     .formatted(Server.VALUES)));
-    if (values.text("bridge.payments.main.arcUrl").isEmpty()) {
+    if (values.text("bridge.payments.main.arcUrl").isEmpty()
+        && values.text("bridge.payments.preset").isEmpty()) {
       lines.add(
-          "Payments are off until you set bridge.payments.main. Until then: mandala ledger credit PROJECT SATOSHIS --reason TEXT");
+          "Payments are off until you set bridge.payments.preset to public. Until then: mandala ledger credit PROJECT SATOSHIS --reason TEXT");
     }
     return String.join("\n", lines);
   }

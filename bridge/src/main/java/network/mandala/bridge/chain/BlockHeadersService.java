@@ -73,7 +73,7 @@ public final class BlockHeadersService implements BlockHeaders, AutoCloseable {
     return gateway.get(TIP).status() != NOT_FOUND;
   }
 
-  private long tip() {
+  long tip() {
     var height = answered(gateway.get(TIP)).path("height");
     if (!height.isIntegralNumber()) {
       throw new ChainServiceUnavailable(

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import network.mandala.bridge.chain.ChainServiceUnavailable.Reason;
 import network.mandala.http.HttpClients;
 
 /** A JSON client for blockchain services, bounded in time and size. */
@@ -31,6 +32,7 @@ final class ChainServiceClient implements AutoCloseable {
   private final URI url;
   private final String token;
   private final Duration time;
+  private final int maxBytes;
   private final HttpClient http;
 
   /** What it said; an empty object where that was no JSON. */
@@ -38,10 +40,15 @@ final class ChainServiceClient implements AutoCloseable {
 
   /**
    * @param name for display
-   * @param token sent as a bearer token; empty: none is sent
+   * @param token empty: none is sent
    * @param time for the whole of a call
    */
   ChainServiceClient(String name, URI url, String token, Duration time) {
+    this(name, url, token, time, MAX_BYTES);
+  }
+
+  ChainServiceClient(String name, URI url, String token, Duration time, int maxBytes) {
+    this.maxBytes = maxBytes;
     this.name = name;
     this.url = url;
     this.token = token;
@@ -72,19 +79,26 @@ final class ChainServiceClient implements AutoCloseable {
                 URI.create(
                     (base.endsWith("/") ? base.substring(0, base.length() - 1) : base) + path))
             .header("accept", "application/json");
-    return token.isEmpty() ? request : request.header("authorization", "Bearer " + token);
+    return token.isEmpty() ? request : request.header("authorization", authorization());
+  }
+
+  /** WhatsOnChain, known by its paths, takes the bare key. */
+  private String authorization() {
+    return url.getPath().matches(".*/v1/bsv/(main|test)/?") ? token : "Bearer " + token;
   }
 
   private Answer call(HttpRequest.Builder request, Map<String, String> headers) {
     headers.forEach(request::header);
-    var future = http.sendAsync(request.build(), HttpClients.boundedBody(MAX_BYTES));
+    var future = http.sendAsync(request.build(), HttpClients.boundedBody(maxBytes));
     try {
       return answer(future.get(time.toMillis(), TimeUnit.MILLISECONDS));
     } catch (TimeoutException e) {
       future.cancel(true);
-      throw new ChainServiceUnavailable(name + " does not answer in time");
+      throw new ChainServiceUnavailable(
+          Reason.UNREACHABLE, name + " does not answer in time", null);
     } catch (ExecutionException e) {
-      throw new ChainServiceUnavailable(name + " cannot be reached", e.getCause());
+      throw new ChainServiceUnavailable(
+          Reason.UNREACHABLE, name + " cannot be reached", e.getCause());
     } catch (InterruptedException e) {
       future.cancel(true);
       Thread.currentThread().interrupt();
@@ -95,14 +109,20 @@ final class ChainServiceClient implements AutoCloseable {
   private Answer answer(HttpResponse<byte[]> response) {
     int status = response.statusCode();
     if (status == 401 || status == 403) {
-      throw new ChainServiceUnavailable(name + " denied access: check its token");
+      throw new ChainServiceUnavailable(
+          Reason.DENIED, name + " denied access: check its token", null);
     }
-    if (status == 429 || status >= 500 || status / 100 == 3) {
+    if (status == 429) {
+      throw new ChainServiceUnavailable(
+          Reason.RATE_LIMITED, name + " answers with status 429", null);
+    }
+    if (status >= 500 || status / 100 == 3) {
       throw new ChainServiceUnavailable(name + " answers with status " + status);
     }
     try {
       var body = JSON.readTree(response.body());
-      return new Answer(status, body == null || !body.isObject() ? JSON.createObjectNode() : body);
+      return new Answer(
+          status, body == null || !body.isContainerNode() ? JSON.createObjectNode() : body);
     } catch (IOException e) {
       return new Answer(status, JSON.createObjectNode());
     }

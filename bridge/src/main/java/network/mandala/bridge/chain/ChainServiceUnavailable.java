@@ -2,11 +2,26 @@ package network.mandala.bridge.chain;
 
 /** A blockchain service gave no usable response; retry later. The message has no secrets. */
 public final class ChainServiceUnavailable extends RuntimeException {
-  public ChainServiceUnavailable(String message) {
-    super(message);
+  /** The kinds that have different remedies. */
+  public enum Reason {
+    UNREACHABLE,
+    DENIED,
+    RATE_LIMITED,
+    UNEXPECTED
   }
 
-  ChainServiceUnavailable(String message, Throwable cause) {
+  private final Reason reason;
+
+  public ChainServiceUnavailable(String message) {
+    this(Reason.UNEXPECTED, message, null);
+  }
+
+  ChainServiceUnavailable(Reason reason, String message, Throwable cause) {
     super(message, cause);
+    this.reason = reason;
+  }
+
+  public Reason reason() {
+    return reason;
   }
 }

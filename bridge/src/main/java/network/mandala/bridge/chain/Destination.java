@@ -2,6 +2,7 @@ package network.mandala.bridge.chain;
 
 import java.math.BigInteger;
 import java.util.Arrays;
+import java.util.Optional;
 import network.mandala.crds.project.Network;
 import network.mandala.identity.InvalidKey;
 import network.mandala.identity.PublicKey;
@@ -39,6 +40,26 @@ public final class Destination {
 
   public static Destination of(PublicKey key) {
     return new Destination(PaymentKeys.lockingScript(key));
+  }
+
+  /** The address that a locking script pays; empty unless it is P2PKH. */
+  public static Optional<String> addressOf(byte[] script, Network network) {
+    if (!PublicKeyHash.is(script)) {
+      return Optional.empty();
+    }
+    var address = new byte[BYTES];
+    address[0] = (byte) (network == Network.TEST ? TEST : MAIN);
+    System.arraycopy(script, 3, address, 1, HASH);
+    var sum = Hash256.of(Arrays.copyOf(address, BYTES - CHECK));
+    System.arraycopy(sum, 0, address, BYTES - CHECK, CHECK);
+    var text = new StringBuilder();
+    for (var rest = new BigInteger(1, address); rest.signum() > 0; rest = rest.divide(BASE)) {
+      text.append(DIGITS.charAt(rest.mod(BASE).intValue()));
+    }
+    for (int i = 0; i < BYTES && address[i] == 0; i++) {
+      text.append(DIGITS.charAt(0));
+    }
+    return Optional.of(text.reverse().toString());
   }
 
   /** The locking script. */

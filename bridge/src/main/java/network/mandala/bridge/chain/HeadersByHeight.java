@@ -20,22 +20,20 @@ final class HeadersByHeight implements BlockHeaders, AutoCloseable {
   private static final List<String> PATHS =
       List.of("/chaintracks/v2/header/height/%d", "/block/%d/header");
 
-  /** A short cache lifetime, because the chain can reorganize. */
-  private static final Duration CACHE_TTL = Duration.ofMinutes(10);
-
   private static final int MAX_KEPT = 10_000;
 
   private final ChainServiceClient gateway;
-  private final Cache<ChainRoot, Boolean> seen =
-      Caffeine.newBuilder().maximumSize(MAX_KEPT).expireAfterWrite(CACHE_TTL).build();
+  private final Cache<ChainRoot, Boolean> seen;
 
   /** The one of this source; null: it has answered nothing yet. */
   private volatile String path;
 
   /**
    * @param token of the source; empty if it needs none
+   * @param cacheTtl how long a root counts as confirmed
    */
-  HeadersByHeight(URI url, String token, Duration time) {
+  HeadersByHeight(URI url, String token, Duration time, Duration cacheTtl) {
+    this.seen = Caffeine.newBuilder().maximumSize(MAX_KEPT).expireAfterWrite(cacheTtl).build();
     this.gateway = new ChainServiceClient("the source of block headers", url, token, time);
   }
 
@@ -58,6 +56,23 @@ final class HeadersByHeight implements BlockHeaders, AutoCloseable {
     return verdict;
   }
 
+  /** The height of the newest block. */
+  long tip() {
+    var height = gateway.get("/chaintracks/v2/tip").body().path("height");
+    if (!height.isIntegralNumber()) {
+      height = gateway.get("/chain/info").body().path("blocks");
+    }
+    if (!height.isIntegralNumber()) {
+      throw unsupported();
+    }
+    return height.longValue();
+  }
+
+  private static ChainServiceUnavailable unsupported() {
+    return new ChainServiceUnavailable(
+        "the server at headersUrl is not a supported source of block headers");
+  }
+
   /** Empty where the chain is not that high yet. */
   private Optional<String> root(long height) {
     for (var candidate : path == null ? PATHS : List.of(path)) {
@@ -73,8 +88,7 @@ final class HeadersByHeight implements BlockHeaders, AutoCloseable {
       }
     }
     if (path == null) {
-      throw new ChainServiceUnavailable(
-          "the server at headersUrl is not a supported source of block headers");
+      throw unsupported();
     }
     return Optional.empty();
   }

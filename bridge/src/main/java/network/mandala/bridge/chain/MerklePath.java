@@ -46,6 +46,30 @@ public final class MerklePath {
     return path;
   }
 
+  /**
+   * From a proof in the TSC format.
+   *
+   * @param siblings from the leaves upward, written like transaction IDs; * for a duplicate
+   * @throws InvalidChainData if it is malformed
+   */
+  static MerklePath ofBranch(long height, TxId transaction, long index, List<String> siblings) {
+    if (height < 0 || siblings.size() >= HIGHEST_TREE || index >>> siblings.size() != 0) {
+      throw new InvalidChainData("a leaf is outside its tree");
+    }
+    var levels = new ArrayList<Map<Long, byte[]>>();
+    levels.add(new HashMap<>(Map.of(index, transaction.bytes())));
+    for (int level = 0; level < siblings.size(); level++) {
+      if (level > 0) {
+        levels.add(new HashMap<>());
+      }
+      var sibling = siblings.get(level);
+      levels
+          .get(level)
+          .put((index >> level) ^ 1, sibling.equals("*") ? DUPLICATE : new TxId(sibling).bytes());
+    }
+    return new MerklePath(height, levels);
+  }
+
   static MerklePath read(ByteReader in) {
     long height = in.number(Integer.MAX_VALUE, "the height of a block");
     int tree = in.uint8();

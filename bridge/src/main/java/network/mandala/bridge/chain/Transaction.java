@@ -78,6 +78,11 @@ public final class Transaction {
     return lockTime;
   }
 
+  /** Whether it is a block's reward, which cannot be spent for 100 blocks. */
+  public boolean isCoinbase() {
+    return inputs.getFirst().source().hex().equals("00".repeat(TxId.BYTES));
+  }
+
   /** Whether it has a lock time, and an input that makes it count. */
   boolean isLocked() {
     return lockTime != 0 && inputs.stream().anyMatch(input -> input.sequence() != TxInput.FINAL);

@@ -49,7 +49,28 @@ final class PaymentsSection {
             "payments.testPayers", "identity keys that may pay with testnet coins, or * for all"),
         in.pathOrNull(
             "payments.bucketFolder",
-            "directory with the settings of the bucket that archives payments"));
+            "directory with the settings of the bucket that archives payments"),
+        deposits(in));
+  }
+
+  private static PaymentSettings.Deposits deposits(ConfigReader in) {
+    return new PaymentSettings.Deposits(
+        in.duration(
+            "payments.deposits.interval",
+            Duration.ofMinutes(1),
+            "how often each deposit address is asked about, if the rate allows it"),
+        in.intBetween(
+            "payments.deposits.requestsPerSecond",
+            1,
+            1000,
+            3,
+            "the rate that the address index allows"),
+        in.longBetween(
+            "payments.deposits.largeSatoshis",
+            1,
+            ALL_SATOSHIS,
+            100_000_000,
+            "deposits of this sum or more need six confirmations instead of one"));
   }
 
   private static Services services(ConfigReader in, String key, String network) {
@@ -64,14 +85,34 @@ final class PaymentsSection {
     var headersToken =
         in.pathOrNull(
             prefix + "headersTokenFile", "file with the token for the headers of " + network);
+    var index =
+        in.text(prefix + "indexUrl", "", "URL of WhatsOnChain's API, for deposits on " + network);
+    var indexToken =
+        in.pathOrNull(prefix + "indexTokenFile", "file with the key for the index of " + network);
+    in.require(isUrl(index), prefix + "indexUrl: must be a URL that begins with http");
+    in.require(
+        index.isEmpty() || !arc.isEmpty(), prefix + "indexUrl: needs arcUrl and headersUrl too");
+    in.require(
+        index.isEmpty() || !server(index).equalsIgnoreCase(server(headers)),
+        prefix + "headersUrl: must be another party than indexUrl, whose proofs it checks");
     in.require(
         arc.isEmpty() == headers.isEmpty(),
         prefix + "arcUrl: must be given together with " + prefix + "headersUrl, or neither");
     in.require(isUrl(arc), prefix + "arcUrl: must be a URL that begins with http");
     in.require(isUrl(headers), prefix + "headersUrl: must be a URL that begins with http");
-    return arc.isEmpty() || !isUrl(arc) || !isUrl(headers)
+    return arc.isEmpty() || !isUrl(arc) || !isUrl(headers) || !isUrl(index)
         ? null
-        : new Services(URI.create(arc), arcToken, URI.create(headers), headersToken);
+        : new Services(
+            URI.create(arc),
+            arcToken,
+            URI.create(headers),
+            headersToken,
+            index.isEmpty() ? null : URI.create(index),
+            indexToken);
+  }
+
+  private static String server(String url) {
+    return url.replaceFirst("^https?://([^/]*).*", "$1");
   }
 
   private static boolean isUrl(String text) {

@@ -6,8 +6,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import network.mandala.bridge.model.GatewayModels;
+import network.mandala.bridge.project.SignUpSettings;
 import network.mandala.http.Json;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.price.NoPriceList;
@@ -25,10 +27,10 @@ public final class Offers {
   private final Memoized<ObjectNode> offer;
 
   public Offers(
-      OfferSettings settings, PublicFacts facts, Ledger ledger, GatewayModels models, Clock clock) {
+      OfferSettings settings, PublicFacts facts, SignUpSettings signUp, Ledger ledger, GatewayModels models, Clock clock) {
     offer =
         new Memoized<>(
-            () -> offer(settings, facts, prices(ledger, clock), models.shared()), KEPT, clock);
+            () -> offer(settings, facts, signUp, prices(ledger, clock), models.shared()), KEPT, clock);
   }
 
   public Reply get(IncomingRequest request, Map<String, String> variables) {
@@ -36,13 +38,13 @@ public final class Offers {
   }
 
   private static ObjectNode offer(
-      OfferSettings settings, PublicFacts facts, JsonNode prices, List<ModelView> models) {
+      OfferSettings settings, PublicFacts facts, SignUpSettings signUp, JsonNode prices, List<ModelView> models) {
     var offer =
         Json.object()
             .put("name", settings.name().isEmpty() ? facts.domain() : settings.name())
             .put("domain", facts.domain())
             .put("topUpUrl", settings.topUpUrl().isEmpty() ? null : settings.topUpUrl())
-            .put("signUp", "open");
+            .put("signUp", signUp.mode().name().toLowerCase(Locale.ROOT));
     offer.set("priceList", prices);
     var shared = offer.putArray("models");
     models.forEach(model -> shared.add(Json.PLAIN.<ObjectNode>valueToTree(model).removeNulls()));

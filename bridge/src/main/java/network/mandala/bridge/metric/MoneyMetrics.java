@@ -28,6 +28,7 @@ public final class MoneyMetrics {
     for (var network : List.of("main", "test")) {
       credited(network, 0);
       reversed(network, 0);
+      registry.counter("mandala.bridge.deposit.errors", NETWORK, network);
     }
   }
 
@@ -48,6 +49,11 @@ public final class MoneyMetrics {
     registry
         .counter("mandala.bridge.payment.credited.satoshis", NETWORK, network)
         .increment(satoshis);
+  }
+
+  /** The address index or the header source failed the deposit watcher. */
+  public void depositError(String network) {
+    registry.counter("mandala.bridge.deposit.errors", NETWORK, network).increment();
   }
 
   /** A credit was undone. */

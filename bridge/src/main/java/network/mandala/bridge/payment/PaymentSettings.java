@@ -25,7 +25,8 @@ public record PaymentSettings(
     Services main,
     Services test,
     List<String> testPayers,
-    Path bucketFolder) {
+    Path bucketFolder,
+    Deposits deposits) {
 
   /** Testnet coins are free, so they count only where the provider says so. */
   public boolean acceptsTestCoinsOf(PublicKey payer) {
@@ -37,6 +38,17 @@ public record PaymentSettings(
    *
    * @param arcToken file with the token of ARC; null: it needs none
    * @param headersToken file with the token of the block headers service; null: it needs none
+   * @param index WhatsOnChain's API; null: no deposits are taken
+   * @param indexToken file with its key; null or missing: it needs none
    */
-  public record Services(URI arc, Path arcToken, URI headers, Path headersToken) {}
+  public record Services(
+      URI arc, Path arcToken, URI headers, Path headersToken, URI index, Path indexToken) {}
+
+  /**
+   * How deposit addresses are watched.
+   *
+   * @param interval between two questions about an address, if the rate allows it
+   * @param largeSatoshis from this sum on, a transaction needs six confirmations
+   */
+  public record Deposits(Duration interval, int requestsPerSecond, long largeSatoshis) {}
 }

@@ -70,7 +70,8 @@ public final class Verifiers implements AutoCloseable {
     return new Verifier.Chain(arc, headers);
   }
 
-  private static String token(Path file) throws IOException {
+  /** Empty for null. */
+  public static String token(Path file) throws IOException {
     return file == null ? "" : Files.readString(file).strip();
   }
 

@@ -1,10 +1,12 @@
 package network.mandala.bridge.wallet;
 
 import java.io.IOException;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import network.mandala.bridge.chain.Transaction;
 import network.mandala.bridge.chain.WalletKeys;
 import network.mandala.bridge.wallet.JdbiArchive.Kind;
 import network.mandala.bridge.wallet.JdbiArchive.PaymentRow;
@@ -13,6 +15,7 @@ import network.mandala.bucket.Bucket;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.http.Json;
 import network.mandala.ledger.database.LedgerDatabase;
+import network.mandala.ledger.deposit.JdbiDeposits;
 import network.mandala.ledger.project.Contacts;
 import network.mandala.ledger.project.JdbiProjects;
 import network.mandala.ledger.project.LedgerProject;
@@ -54,6 +57,13 @@ final class WalletArchive {
       // Spends first, so that no recovered output is spent a second time.
       for (var object : missing(Kind.SPEND)) {
         missingSpends.put(object, Json.PLAIN.readValue(bucket.read(object), SpendRow.class));
+      }
+      // A deposit that was swept is no longer listed at its address.
+      for (var spend : missingSpends.values()) {
+        for (var input : Transaction.parse(HexFormat.of().parseHex(spend.raw())).inputs()) {
+          new JdbiDeposits(rows.database())
+              .recover(JdbiArchive.network(spend.network()), input.source().hex());
+        }
       }
       for (var object : missing(Kind.PAYMENT)) {
         recover(Json.PLAIN.readValue(bucket.read(object), PaymentRow.class));

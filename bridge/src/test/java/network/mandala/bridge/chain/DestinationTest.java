@@ -21,7 +21,9 @@ class DestinationTest {
     "MAIN, 1A1zP1eP5QGefi2DMPTfTL5SLmv7DivfNa, 62e907b15cbf27d5425399ebf6f0fb50ebb88f18",
     "MAIN, 1111111111111111111114oLvT2, 0000000000000000000000000000000000000000"
   })
-  void addressesAreRead(Network network, String address, String hash) {
+  void addressesAreReadAndWritten(Network network, String address, String hash) {
+    assertThat(Destination.addressOf(HexFormat.of().parseHex("76a914" + hash + "88ac"), network))
+        .contains(address);
     assertThat(HexFormat.of().formatHex(Destination.parse(address, network).script()))
         .isEqualTo("76a914" + hash + "88ac");
   }

@@ -16,4 +16,12 @@ public record Balance(
     @Pattern(Formats.TIME) @JsonPropertyDescription("Time of the last change.") String asOf,
     @Size(max = 20) @JsonPropertyDescription("Time left at current usage, such as 12d.")
         String runway,
-    @Min(0) @JsonPropertyDescription("Recent usage.") Long satoshisPerHour) {}
+    @Min(0) @JsonPropertyDescription("Recent usage.") Long satoshisPerHour,
+    @Size(max = 40)
+        @JsonPropertyDescription("BSV sent here tops it up. Unset if the provider offers none.")
+        String depositAddress) {
+  /** Without a deposit address. */
+  public Balance(Long satoshis, String asOf, String runway, Long satoshisPerHour) {
+    this(satoshis, asOf, runway, satoshisPerHour, null);
+  }
+}

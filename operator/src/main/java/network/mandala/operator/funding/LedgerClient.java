@@ -55,6 +55,7 @@ public final class LedgerClient implements AutoCloseable {
   private final Map<String, LedgerBalance> balances = new ConcurrentHashMap<>();
   private final Map<String, FundingState> states = new ConcurrentHashMap<>();
   private final Map<String, LedgerProject> registered = new ConcurrentHashMap<>();
+  private final DepositAddresses addresses = new DepositAddresses();
   private final Set<String> waiting = ConcurrentHashMap.newKeySet();
   private volatile Consumer<String> listener = projectId -> {};
   private volatile Map<String, Long> reachedLimits = Map.of();
@@ -155,7 +156,7 @@ public final class LedgerClient implements AutoCloseable {
     if (assessment.state() != null) {
       states.put(projectId, assessment.state());
     }
-    return assessment;
+    return addresses.addTo(assessment, projectId);
   }
 
   /** The status gets a balance only after the welcome credit, so a balance proves the credit. */
@@ -240,6 +241,7 @@ public final class LedgerClient implements AutoCloseable {
           newest = funds.changedAt();
         }
       }
+      changed.addAll(addresses.poll(ledger));
       markAvailable();
       changed.forEach(listener);
       waiting.stream().toList().forEach(this::wake);

@@ -133,6 +133,32 @@ class FundingOnTheApiServerIT {
   }
 
   @Test
+  void theStatusShowsTheDepositAddressWhileTheBridgeOffersIt() {
+    operate(Writes.unlimited());
+    var tenant = Tenant.withProject(api.client(), "paid");
+    var sql = ledger.database().jdbi();
+
+    sql.useHandle(
+        tx ->
+            tx.execute(
+                "insert into deposit_address values ('1Address', ?, 'main', '02', true, true, now(), null, now(), utc_timestamp(6))",
+                project("paid").getStatus().projectId()));
+    await()
+        .atMost(SOON)
+        .ignoreExceptions()
+        .until(() -> project("paid").getStatus().balance().depositAddress().equals("1Address"));
+
+    sql.useHandle(
+        tx ->
+            tx.execute(
+                "update deposit_address set offered = false, changed_at = utc_timestamp(6)"));
+    await()
+        .atMost(SOON)
+        .until(() -> project("paid").getStatus().balance().depositAddress() == null);
+    tenant.leave();
+  }
+
+  @Test
   void theLedgerKnowsEachProjectAsItIsAndWelcomesItOnce() {
     operate(Writes.unlimited());
     var tenant = Tenant.withProject(api.client(), "known");

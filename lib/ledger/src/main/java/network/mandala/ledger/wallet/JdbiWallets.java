@@ -20,7 +20,9 @@ public final class JdbiWallets implements Wallets {
         from bridge_coin where spend_id is null group by network) c on c.network = w.network
       left join (
         select network, sum(satoshis) as unconfirmed
-        from bridge_payment where state = 'SEEN' group by network) p on p.network = w.network
+        from (select network, satoshis from bridge_payment where state = 'SEEN' union all
+          select network, satoshis from deposit where state = 'OPEN' and credit_entry is not null) u
+        group by network) p on p.network = w.network
       left join (
         select network,
           sum(if(state not in ('MINED', 'REFUSED'), satoshis + fee, 0)) as leaving,

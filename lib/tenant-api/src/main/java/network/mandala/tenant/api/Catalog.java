@@ -23,6 +23,7 @@ public final class Catalog {
               Jobs.class,
               Runners.class,
               Spores.class,
+              Deposits.class,
               Billing.class,
               Limits.class,
               Vouchers.class,

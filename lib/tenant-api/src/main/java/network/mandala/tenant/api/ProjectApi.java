@@ -64,6 +64,10 @@ public record ProjectApi(TenantApi api, String name) {
     return group(Spores.class);
   }
 
+  public Deposits deposits() {
+    return group(Deposits.class);
+  }
+
   public Billing billing() {
     return group(Billing.class);
   }

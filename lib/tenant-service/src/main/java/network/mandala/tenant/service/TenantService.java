@@ -62,6 +62,7 @@ public record TenantService(
                 JobService::new,
                 RunnerService::new,
                 SporeService::new,
+                DepositService::new,
                 BillingService::new,
                 LimitService::new,
                 VoucherService::new,

@@ -1,0 +1,26 @@
+package network.mandala.bridge.config;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.Map;
+import network.mandala.runtime.config.ConfigReader;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PaymentsSectionTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "indexUrl: 'https://i/v1' | indexUrl: needs arcUrl and headersUrl",
+        "arcUrl: 'https://a', headersUrl: 'https://h', indexUrl: i | indexUrl: must be a URL",
+        "arcUrl: 'https://a', headersUrl: 'https://I/x', indexUrl: 'https://i/v1' | must be another party"
+      })
+  void anIndexNeedsHeadersOfAnotherParty(String services, String problem) {
+    var in = new ConfigReader("{payments: {main: {" + services + "}}}", Map.of());
+
+    PaymentsSection.read(in);
+
+    assertThatThrownBy(in::failIfAnyProblem).hasMessageContaining(problem);
+  }
+}

@@ -1,0 +1,28 @@
+package network.mandala.tenant.api.view;
+
+import java.util.List;
+
+/**
+ * Where a project is paid.
+ *
+ * @param network main or test
+ * @param uri the payment URI, for a link or a QR code
+ * @param pending payments that are seen and not yet credited, the 50 largest
+ */
+public record DepositView(String address, String network, String uri, List<Pending> pending) {
+  public DepositView {
+    pending = pending == null ? List.of() : List.copyOf(pending);
+  }
+
+  /**
+   * What one transaction pays to the project.
+   *
+   * @param confirmations 0 until it is in a block
+   */
+  public record Pending(String txid, long satoshis, int confirmations, int neededConfirmations) {}
+
+  /** The parameter sv tells wallets that it is not an address of BTC, which looks the same. */
+  public static String uriOf(String address) {
+    return "bitcoin:" + address + "?sv";
+  }
+}

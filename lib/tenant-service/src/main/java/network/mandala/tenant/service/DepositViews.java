@@ -1,0 +1,23 @@
+package network.mandala.tenant.service;
+
+import network.mandala.ledger.deposit.JdbiDeposits;
+import network.mandala.ledger.project.LedgerProject;
+import network.mandala.tenant.api.view.DepositView;
+
+/** Shows a project's deposits. */
+public final class DepositViews {
+  private DepositViews() {}
+
+  public static DepositView load(JdbiDeposits deposits, LedgerProject project, String address) {
+    return new DepositView(
+        address,
+        JdbiDeposits.word(project.network()),
+        DepositView.uriOf(address),
+        deposits.pending(project.projectId()).stream()
+            .map(
+                one ->
+                    new DepositView.Pending(
+                        one.txid(), one.satoshis(), one.confirmations(), one.needed()))
+            .toList());
+  }
+}
