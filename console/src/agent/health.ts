@@ -67,7 +67,7 @@ export function lastGoodRelease({ spec, status }: Agent): string | undefined {
 
 /** Where on the agent's page, or the project's, a failure is mended. */
 export function remedy(reason: string): { label: string; path: string; ofProject?: boolean } {
-  if (/Balance|ProjectSuspended|Limit$|LimitReached/.test(reason)) return { label: 'Open billing', path: 'billing', ofProject: true };
+  if (/Balance|ProjectSuspended/.test(reason)) return { label: 'Open billing', path: 'billing', ofProject: true };
   if (/Domain|Host|Certificate|OutOfMemory|Quota|Unschedulable|^Suspended/.test(reason)) return { label: 'Open settings', path: 'settings' };
   if (/Database|Storage|Volume/.test(reason)) return { label: 'Open data', path: 'data' };
   if (/Configuration/.test(reason)) return { label: 'Open variables', path: 'variables' };

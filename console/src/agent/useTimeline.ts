@@ -26,7 +26,7 @@ export function useTimeline(agent: Agent, tail: number) {
       while (!stopped) {
         try {
           if (!cursor || isAttended()) {
-            const page = await call('log.read', { agent: name, filter: cursor ? { cursor, tail: MOST_LINES } : { tail } });
+            const page = await call('log.read', { agent: name, filter: cursor ? { cursor, tail: -1 } : { tail } });
             const added = linesOf(page);
             if (!cursor) complete.current = added.length < tail;
             cursor = page.cursor ?? {};

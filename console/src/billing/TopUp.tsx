@@ -44,7 +44,7 @@ function Voucher() {
     code.value = '';
   });
   return (
-    <Form action={redeem} submit="Redeem" forbidden={needs('deployer')} command={`mandala project redeem CODE -p ${word}`}>
+    <Form action={redeem} submit="Redeem" forbidden={needs('admin')} command={`mandala project redeem CODE -p ${word}`}>
       <Field label="Voucher" value={code} required placeholder="The code from your provider" />
       {credited.value !== undefined && !redeem.error && <Notice tone="ok">{satoshis(credited.value)} were credited.</Notice>}
     </Form>

@@ -26,10 +26,14 @@ async function signIn(wallet: WalletInterface, millis: number, failure: string):
   return resultOf<Session>(await within(millis, new AuthFetch(wallet).fetch(`${location.origin}/v2/sessions`, request), failure));
 }
 
-export async function signInWithWallet(): Promise<Session> {
+export async function findWallet(): Promise<WalletInterface> {
   const wallet = new WalletClient('auto');
   await within(APPROVAL_MILLIS, wallet.connectToSubstrate(), NO_WALLET);
-  return signIn(wallet, APPROVAL_MILLIS, 'The wallet did not sign you in. Approve its requests, check your connection, then try again.');
+  return wallet;
+}
+
+export async function signInWithWallet(): Promise<Session> {
+  return signIn(await findWallet(), APPROVAL_MILLIS, 'The wallet did not sign you in. Approve its requests, check your connection, then try again.');
 }
 
 /** @param key 64 hexadecimal digits; it never leaves the page */
