@@ -30,7 +30,7 @@ unmount_below() { # folder: only what a start of an older version or a killed sc
 something_is_left() { [ -e "$STATE/checkout" ] || [ -e /run/netns/"$NETNS" ] || [ -d "$RUN/pids" ] || ip link show "$HOST_LINK" >/dev/null 2>&1; }
 
 clean_up() {
-  end watch-images "${DAEMONS[@]}"
+  end watch-images watch-volumes "${DAEMONS[@]}"
   kill_leftovers
   remove_cgroups
   unmount_below "$STATE"; unmount_below "$RUN"

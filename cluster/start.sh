@@ -71,6 +71,7 @@ start_cluster() {
 
 # In a subshell, because at_exit ends the jobs of this one.
 watch_images() (is_server || ensure watch-images launch watch-images env -u MANDALA_COMMAND_PID -u MANDALA_LATER_STEPS "$HERE/watch-images.sh")
+watch_volumes() (ensure watch-volumes launch watch-volumes env -u MANDALA_COMMAND_PID -u MANDALA_LATER_STEPS "$HERE/watch-volumes.sh")
 
 # However this ends: what was not finished is taken back, and who could not even begin leaves nothing.
 at_exit() {
@@ -90,7 +91,7 @@ if is_of_earlier_release; then
   link_earlier_clients
 fi
 export PATH=$BIN:$PATH:/usr/sbin:/sbin KUBECONFIG=$KUBECONFIG_FILE
-if runs; then watch_images; say "the cluster runs already"; exit 0; fi
+if runs; then watch_images; watch_volumes; say "the cluster runs already"; exit 0; fi
 is_server || check_space # a server must start on a disk that has filled up
 "$HERE/packages.sh"
 if is_of_earlier_release; then check_earlier_programs; else
@@ -119,5 +120,6 @@ if ! is_of_earlier_release; then
   if is_server || [ ! -f "$STATE/facts.properties" ]; then write_facts "${files[@]}"; fi
 fi
 watch_images
+watch_volumes
 unfinished=""
 say "the cluster runs; its kubeconfig is $KUBECONFIG_FILE"

@@ -66,9 +66,24 @@ groups:
     about: Tenants with keys, charges, models, jobs and the market on the cluster
     minutes: 7
     sources: [bridge, billing, gateway, market, runner-image, cli, lib/ledger]
-    classes: ["tests.e2e.{Bridge,BridgeOperations,CarsCli,RemoteCli,Exec,Charges,Money,Deposits,AgentModels,Infer,Jobs,Programs,OpenNetwork}IT"]
+    classes: ["tests.e2e.{Bridge,BridgeOperations,CarsCli,RemoteCli,Exec,Charges,Money,AgentModels,Infer,Jobs,Programs,OpenNetwork}IT"]
     cluster: installed
     images: ["node:22-build", "nginx:1", "mongo:8", "redis:8"]
+
+  - name: strangers
+    about: A new key pays an address, runs dry and pays again; a withdrawal; a block
+    minutes: 7
+    sources: [bridge, lib/ledger, activator, operator/src/main/java/network/mandala/operator/funding]
+    classes: ["tests.e2e.{Deposits,Block}IT"]
+    cluster: installed
+
+  - name: console
+    about: A newcomer and the provider in Chromium, with axe and passkeys
+    minutes: 7
+    sources: [console, bridge, lib/tenant-api, lib/tenant-service]
+    prepare: [cluster/packages.sh chromium]
+    script: console/test.sh
+    cluster: installed
 
   - name: gpu
     about: Quota, placement, queueing, release and charges of GPUs that the node only advertises

@@ -143,6 +143,12 @@ operator:
   podLabels: {}
   podAnnotations: {}
 
+diskLimits:
+  # enforce: refuse pushes over the registry quota, and stop agents with overfull volumes. measure: neither. auto: enforce on a new installation; an upgrade changes nothing.
+  mode: auto
+  # Registry quota of a project without spec.quota.registry.
+  registryGiB: 20
+
 reconcile:
   # Concurrent reconciles.
   threads: 32
@@ -582,6 +588,12 @@ billing:
     interval: 10s
     # Older threshold crossings are dropped.
     oldest: 1d
+    provider:
+      # Who is told of the installation's own problems, such as a full disk. Emails need mail.host.
+      emails: []
+      webhooks: []
+      # How often the rules in files/alerts.yaml are evaluated.
+      interval: 1m
     mail:
       # SMTP server. Empty: no email.
       host: ""
@@ -620,6 +632,8 @@ bridge:
   url: ""
   # Identity keys that may credit and block projects and see all earnings, in the console and at /v2/provider.
   providerKeys: []
+  # Identity keys whose requests and tokens are refused. Their projects run until you block them.
+  refusedKeys: []
   replicas: 2
   session:
     # Session lifetime and replay window.

@@ -41,6 +41,7 @@ metadata: {name: local-path, annotations: {storageclass.kubernetes.io/is-default
 provisioner: rancher.io/local-path
 volumeBindingMode: WaitForFirstConsumer
 reclaimPolicy: Delete
+allowVolumeExpansion: true # measure-volumes.sh completes it
 ---
 apiVersion: v1
 kind: ConfigMap

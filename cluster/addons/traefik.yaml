@@ -70,6 +70,12 @@ spec:
         #server - --certificatesResolvers.acme.acme.keyType=EC256
         #server - --certificatesResolvers.acme.acme.tlsChallenge=true
         #server - --log.noColor=true
+        #server - --accessLog.format=json
+        #server - --accessLog.fields.defaultMode=drop # paths and queries may hold secrets
+        #server - --accessLog.fields.names.StartUTC=keep
+        #server - --accessLog.fields.names.RequestHost=keep
+        #server - --accessLog.fields.names.ServiceName=keep
+        #server - --accessLog.fields.names.DownstreamStatus=keep
         #server env: [{name: SSL_CERT_FILE, value: /acme/roots.pem}]
         readinessProbe: {httpGet: {path: /ping, port: 9110, host: 127.0.0.1}, periodSeconds: 1, timeoutSeconds: 10}
         volumeMounts:

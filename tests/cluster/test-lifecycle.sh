@@ -39,6 +39,7 @@ our_processes() {
   [ ! -e /run/netns/"$NETNS" ] || ip netns pids "$NETNS"
   pod_processes
   if pid=$(pid_of watch-images); then echo "$pid"; fi
+  if pid=$(pid_of watch-volumes); then echo "$pid"; fi
   pgrep -f "^socat TCP-LISTEN:($HTTP_PORT|$HTTPS_PORT|$BRIDGE_PORT),.*TCP:($NODE_IP:|$BRIDGE)" || true
 }
 

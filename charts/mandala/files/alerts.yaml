@@ -143,37 +143,71 @@ gateway:
     labels: {severity: warning}
     annotations:
       summary: Model requests fail or time out. Read the gateway's log.
-# These read kube-state-metrics. The chart puts in the release's namespace and backup.alertAfterHours.
+# The chart puts in billing.prometheus.cadvisor and the release's namespace.
+nodes:
+  - alert: MandalaNodeDown
+    expr: max by (instance) (up{job="cadvisor"}) == 0
+    for: 5m
+    labels: {severity: critical}
+    annotations:
+      summary: The kubelet of node {{ $labels.instance }} does not answer. Check the machine.
+  - alert: MandalaDiskFilling
+    expr: max by (instance) (container_fs_usage_bytes{job="cadvisor",id="/"} / (container_fs_limit_bytes{job="cadvisor",id="/"} > 4e9)) > 0.8
+    for: 10m
+    labels: {severity: warning}
+    annotations:
+      summary: A disk of node {{ $labels.instance }} is over 80% full. Collect the registry's garbage, or add space.
+  - alert: MandalaDiskFull
+    expr: max by (instance) (container_fs_usage_bytes{job="cadvisor",id="/"} / (container_fs_limit_bytes{job="cadvisor",id="/"} > 4e9)) > 0.92
+    for: 1m
+    labels: {severity: critical}
+    annotations:
+      summary: A disk of node {{ $labels.instance }} is over 92% full. Free space now, before pods are evicted and the ledger stops.
+  - alert: MandalaNodeMemoryLow
+    expr: >-
+      max by (instance) (container_memory_working_set_bytes{job="cadvisor",id="/"})
+      / max by (instance) (machine_memory_bytes{job="cadvisor"}) > 0.95
+    for: 15m
+    labels: {severity: warning}
+    annotations:
+      summary: Node {{ $labels.instance }} uses over 95% of its memory. Lower quotas, or add a node.
+  - alert: MandalaVolumeFilling
+    expr: >-
+      max by (persistentvolumeclaim) (kubelet_volume_stats_used_bytes{namespace="mandala-system"}
+      / kubelet_volume_stats_capacity_bytes{namespace="mandala-system"}) > 0.8
+    for: 10m
+    labels: {severity: warning}
+    annotations:
+      summary: The installation's volume {{ $labels.persistentvolumeclaim }} is over 80% full. Expand it.
+  - alert: MandalaVolumesOverfull
+    expr: max(mandala_volumes_overfull) > 0
+    for: 10m
+    labels: {severity: warning}
+    annotations:
+      summary: A tenant's volume holds more than its size. Compare the claims' sizes with their annotation mandala.network/used-mib.
+# The chart puts in backup.alertAfterHours and backup.ledger.alertAfterHours.
 backup:
   - alert: MandalaBackupOverdue
-    expr: >-
-      time() - (max(kube_cronjob_status_last_successful_time{namespace="mandala-system", cronjob="mandala-backup"})
-      or max(kube_cronjob_created{namespace="mandala-system", cronjob="mandala-backup"})) > 30 * 3600
+    expr: time() - max(mandala_backup_last_success_timestamp_seconds{cronjob="mandala-backup"}) > 30 * 3600
     for: 5m
     labels: {severity: critical}
     annotations:
       summary: The last successful backup is too old. Read the log of the last Job of the CronJob mandala-backup.
   - alert: MandalaBackupIncomplete
-    expr: >-
-      max by (cronjob) (kube_cronjob_status_last_schedule_time{namespace="mandala-system", cronjob=~"mandala-backup(-ledger)?"})
-      > (max by (cronjob) (kube_cronjob_status_last_successful_time{namespace="mandala-system"})
-      or max by (cronjob) (kube_cronjob_created{namespace="mandala-system"}))
-      and max by (cronjob) (kube_cronjob_status_active{namespace="mandala-system"}) == 0
+    expr: max by (cronjob) (mandala_backup_failed) > 0
     for: 5m
     labels: {severity: warning}
     annotations:
       summary: The last run of this CronJob failed, or stored an incomplete backup. The log of its Job names what is missing.
   - alert: MandalaLedgerBackupOverdue
-    expr: >-
-      time() - (max(kube_cronjob_status_last_successful_time{namespace="mandala-system", cronjob="mandala-backup-ledger"})
-      or max(kube_cronjob_created{namespace="mandala-system", cronjob="mandala-backup-ledger"})) > 3600 * 3
+    expr: time() - max(mandala_backup_last_success_timestamp_seconds{cronjob="mandala-backup-ledger"}) > 3600 * 3
     for: 5m
     labels: {severity: critical}
     annotations:
       summary: The last backup of the ledger and keys is too old. Read the log of the last Job of the CronJob mandala-backup-ledger.
   - alert: MandalaBackupUnmonitored
-    expr: absent(kube_cronjob_created{namespace="mandala-system", cronjob="mandala-backup"})
+    expr: absent(mandala_backup_last_success_timestamp_seconds{cronjob="mandala-backup"})
     for: 30m
     labels: {severity: warning}
     annotations:
-      summary: The CronJob mandala-backup is gone, or kube-state-metrics is not scraped, so a missed backup would go unnoticed.
+      summary: The CronJob mandala-backup is gone, or the operator is not scraped, so a missed backup would go unnoticed.

@@ -83,6 +83,17 @@ spec:
                   x-kubernetes-list-map-keys:
                     - identityKey
                   x-kubernetes-list-type: map
+                block:
+                  description: "Set by the provider: stops workloads, routes, API keys and tokens, and keeps the data. Unset: not blocked."
+                  properties:
+                    reason:
+                      description: "Shown to the project's members, not to visitors."
+                      maxLength: 500
+                      minLength: 1
+                      type: string
+                  required:
+                    - reason
+                  type: object
                 bridge:
                   default:
                     revealSecrets: false
@@ -277,6 +288,17 @@ spec:
                       maximum: 10000
                       minimum: 0
                       type: integer
+                    registry:
+                      description: "Size in the registry from which pushes are refused. Unset: the chart's diskLimits.registryGiB."
+                      maxLength: 30
+                      pattern: "^[0-9]{1,15}(\\.[0-9]{1,9})?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$"
+                      anyOf:
+                        - type: integer
+                        - type: string
+                      x-kubernetes-int-or-string: true
+                      x-kubernetes-validations:
+                        - message: "quota.registry is in bytes, and less than 1Mi is too little: write 512Mi or 2Gi, not 512m, 512 or 2GB"
+                          rule: isQuantity(string(self)) && (quantity(string(self)).compareTo(quantity('0')) == 0 || !quantity(string(self)).isLessThan(quantity('1Mi')))
                     storage:
                       default: 20Gi
                       description: Volume requests. Default 20Gi.

@@ -101,6 +101,11 @@ alerts:
   node: {{ .node | default $.Values.domain | quote }}
   interval: {{ .interval | quote }}
   oldest: {{ .oldest | quote }}
+  provider:
+    emails: {{ toJson ((.provider).emails | default list) }}
+    webhooks: {{ toJson ((.provider).webhooks | default list) }}
+    interval: {{ (.provider).interval | default "1m" | quote }}
+    rulesFile: /etc/mandala/rules.json
   {{- with .mail }}
   mail:
     host: {{ .host | quote }}

@@ -7,6 +7,7 @@ metadata:
 data:
   billing.yaml: |
     {{- include "mandala.billing.config" . | nindent 4 }}
+  rules.json: {{ include "mandala.alertRules" . | fromYaml | toJson | quote }}
 ---
 # Billing needs no cluster permissions: it reads Prometheus and the ledger.
 apiVersion: apps/v1
@@ -28,7 +29,7 @@ spec:
     metadata:
       labels: {{- include "mandala.selector" (list . "billing") | nindent 8 }}
       annotations:
-        mandala.network/config-checksum: {{ include "mandala.billing.config" . | sha256sum }}
+        mandala.network/config-checksum: {{ print (include "mandala.billing.config" .) (include "mandala.alertRules" .) | sha256sum }}
         {{- if .Values.metrics.annotations }}
         prometheus.io/scrape: "true"
         prometheus.io/port: "8081"

@@ -20,6 +20,7 @@
 {{- define "mandala.bridge.config" -}}
 url: {{ include "mandala.bridge.url" . | quote }}
 providerKeys: {{ toJson (.Values.bridge.providerKeys | default list) }}
+refusedKeys: {{ toJson (.Values.bridge.refusedKeys | default list) }}
 domain: {{ include "mandala.domain" . | quote }}
 domains:
   dns:

@@ -197,6 +197,7 @@ prometheus:
   {{- end }}
   edge: {{ printf "namespace=\"%s\",pod=~\"mandala-activator-.*\"" .Release.Namespace | quote }}
 {{- end }}
+diskLimits: {{- include "mandala.diskLimits" . | nindent 2 }}
 reconcile:
   threads: {{ int .Values.reconcile.threads }}
   rolloutTimeout: {{ .Values.reconcile.rolloutTimeout | quote }}

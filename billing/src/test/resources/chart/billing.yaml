@@ -48,6 +48,11 @@ alerts:
   node: "localhost"
   interval: "10s"
   oldest: "1d"
+  provider:
+    emails: []
+    webhooks: []
+    interval: "1m"
+    rulesFile: /etc/mandala/rules.json
   mail:
     host: "mail.example.com"
     port: 587

@@ -1,5 +1,6 @@
 url: "https://node.example.com"
 providerKeys: []
+refusedKeys: []
 domain: "localhost"
 domains:
   dns:

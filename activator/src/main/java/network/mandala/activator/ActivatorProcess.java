@@ -12,6 +12,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeoutException;
 import network.mandala.activator.edge.Edge;
 import network.mandala.proxy.ConnectionListener;
+import network.mandala.proxy.ConnectionShares;
 import network.mandala.runtime.HealthServer;
 import network.mandala.runtime.Running;
 import network.mandala.runtime.telemetry.OtlpExport;
@@ -50,7 +51,13 @@ final class ActivatorProcess implements Running {
       agents.start(CACHE_SYNC_TIMEOUT);
       var queue = new ColdStartQueue(agents, settings.longestHold(), settings.mostHeld());
       metrics.gauge("mandala.activator.held", queue, ColdStartQueue::total);
-      var exchange = new Exchange(agents::find, activity, queue, metrics);
+      var exchange =
+          new Exchange(
+              agents::find,
+              activity,
+              queue,
+              metrics,
+              new ConnectionShares(settings.mostConnections()));
       listener =
           new ConnectionListener(
               settings.port(),

@@ -7,6 +7,7 @@ import java.net.SocketTimeoutException;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import network.mandala.proxy.ConnectionShares;
 import network.mandala.proxy.ErrorResponse;
 import network.mandala.proxy.HttpHead;
 import network.mandala.proxy.Relay;
@@ -21,12 +22,15 @@ final class Exchange {
   private final Activity activity;
   private final ColdStartQueue waiting;
   private final MeterRegistry metrics;
+  private final ConnectionShares shares;
 
   /** The result, as a metric label. */
   enum Outcome {
     PASSED,
     TURNED_AWAY,
     UNPAID,
+    BLOCKED,
+    OVER_SHARE,
     UNKNOWN_HOST,
     MALFORMED,
     FAILED,
@@ -37,7 +41,9 @@ final class Exchange {
       Function<String, Optional<ScaledToZeroAgent>> directory,
       Activity activity,
       ColdStartQueue waiting,
-      MeterRegistry metrics) {
+      MeterRegistry metrics,
+      ConnectionShares shares) {
+    this.shares = shares;
     this.metrics = metrics;
     this.directory = directory;
     this.activity = activity;
@@ -71,11 +77,23 @@ final class Exchange {
     if (agent.isEmpty()) {
       return answer(downstream, "404 Not Found", "no agent serves this host", Outcome.UNKNOWN_HOST);
     }
+    if (agent.get().blocked()) {
+      ErrorResponse.of("403 Forbidden", "This project is blocked by its provider.")
+          .with("Cache-Control", "no-store")
+          .send(downstream, request);
+      return Outcome.BLOCKED;
+    }
     if (agent.get().unpaid() != null) {
       ErrorResponse.send(downstream, PaymentPage.answer(request, agent.get().unpaid()));
       return Outcome.UNPAID;
     }
-    try (var use = activity.begin(agent.get());
+    var share = shares.take(agent.get().namespace());
+    if (share.isEmpty()) {
+      ConnectionShares.REFUSAL.send(downstream, request);
+      return Outcome.OVER_SHARE;
+    }
+    try (var _ = share.get();
+        var use = activity.begin(agent.get());
         var relay = new Relay(downstream, Relay.LONGEST_SILENCE)) {
       return pass(agent.get(), request, relay);
     }

@@ -13,6 +13,7 @@ import network.mandala.crds.agent.AgentActivity;
  * @param lease name of that Lease
  * @param idle after how long without a request it sleeps
  * @param unpaid why its requests are answered with 402; null: they are let through
+ * @param blocked whether the provider has blocked its project
  */
 record ScaledToZeroAgent(
     String namespace,
@@ -20,9 +21,21 @@ record ScaledToZeroAgent(
     String lease,
     Duration idle,
     Unpaid unpaid,
-    boolean sessionAffinity) {
+    boolean sessionAffinity,
+    boolean blocked) {
 
   private static final Duration SHORTEST_IDLE = Duration.ofSeconds(10);
+
+  /** Of a project that is not blocked. */
+  ScaledToZeroAgent(
+      String namespace,
+      String name,
+      String lease,
+      Duration idle,
+      Unpaid unpaid,
+      boolean sessionAffinity) {
+    this(namespace, name, lease, idle, unpaid, sessionAffinity, false);
+  }
 
   static ScaledToZeroAgent of(Lease lease) {
     var metadata = lease.getMetadata();
@@ -33,7 +46,8 @@ record ScaledToZeroAgent(
         metadata.getName(),
         seconds == null ? SHORTEST_IDLE : Duration.ofSeconds(seconds),
         Unpaid.of(lease),
-        annotation(lease, AgentActivity.SESSION_AFFINITY).isPresent());
+        annotation(lease, AgentActivity.SESSION_AFFINITY).isPresent(),
+        annotation(lease, AgentActivity.BLOCKED).isPresent());
   }
 
   /** The hosts that lead to the agent of a Lease. */

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +19,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import network.mandala.proxy.ConnectionListener;
+import network.mandala.proxy.ConnectionShares;
 import network.mandala.proxy.Endpoint;
 import network.mandala.proxy.HttpHead;
 import org.junit.jupiter.api.AfterEach;
@@ -270,6 +272,52 @@ class ProxyTest {
     closing.get();
   }
 
+  @Test
+  void aProjectThatHoldsItsShareIsRefusedAndOthersAreServed() throws IOException {
+    listener.close();
+    waiting = new ColdStartQueue(new OnePod(), Duration.ofMinutes(1), 100);
+    var exchange =
+        new Exchange(
+            host ->
+                Optional.of(
+                    host.equals("hello.example")
+                        ? HELLO
+                        : new ScaledToZeroAgent(
+                            "other", "shop", "shop", Duration.ofSeconds(10), null, false)),
+            activity,
+            waiting,
+            metrics,
+            new ConnectionShares(4));
+    listener =
+        new ConnectionListener(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+            4,
+            Duration.ZERO,
+            exchange::serve);
+    var first = CompletableFuture.supplyAsync(() -> ask(REQUEST), BACKGROUND);
+    var second = CompletableFuture.supplyAsync(() -> ask(REQUEST), BACKGROUND);
+    await().until(() -> waiting.total() == 2);
+
+    assertThat(ask(REQUEST)).startsWith("HTTP/1.1 503 ").contains("too many open requests");
+
+    var other =
+        CompletableFuture.supplyAsync(() -> ask(REQUEST.replace("hello", "shop")), BACKGROUND);
+    await().until(() -> waiting.total() == 3);
+    start("HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok");
+    assertThat(List.of(first.join(), second.join(), other.join()))
+        .allMatch(it -> it.endsWith("ok"));
+    await().until(() -> ask(REQUEST).endsWith("ok"));
+  }
+
+  @Test
+  void aBlockedProjectAsksForNoMoney() {
+    assertThat(ask(REQUEST.replace("hello", "blocked")))
+        .startsWith("HTTP/1.1 403 Forbidden")
+        .contains("blocked")
+        .doesNotContainIgnoringCase("pay");
+    assertThat(asked).isEmpty();
+  }
+
   private void open(Duration longestHold) throws IOException {
     waiting = new ColdStartQueue(new OnePod(), longestHold, 2);
     listener =
@@ -282,12 +330,23 @@ class ProxyTest {
                         switch (host) {
                           case "hello.example" -> Optional.of(HELLO);
                           case "poor.example" -> Optional.of(UNPAID);
+                          case "blocked.example" ->
+                              Optional.of(
+                                  new ScaledToZeroAgent(
+                                      "ns",
+                                      "spam",
+                                      "spam",
+                                      Duration.ofSeconds(10),
+                                      UNPAID.unpaid(),
+                                      false,
+                                      true));
                           case "quiz.example" -> Optional.of(STICKY);
                           default -> Optional.empty();
                         },
                     activity,
                     waiting,
-                    metrics)
+                    metrics,
+                    new ConnectionShares(100))
                 ::serve,
             "mandala.activator.connections",
             metrics);

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import network.mandala.billing.alert.Alerts;
+import network.mandala.billing.alert.ProviderAlerts;
 import network.mandala.billing.config.BillingConfig;
 import network.mandala.billing.config.LedgerSecrets;
 import network.mandala.billing.pricing.PriceUpdates;
@@ -44,6 +45,7 @@ public final class BillingProcess implements Running {
   private final PriceUpdates prices;
   private final MeteringLoop ticks;
   private final Alerts alerts;
+  private final ProviderAlerts providerAlerts;
   private final AuditJob audit;
   private final HealthServer health;
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -93,6 +95,14 @@ public final class BillingProcess implements Running {
     alerts =
         Alerts.create(
             config.alerts(), ledger.database(), ledger.projects(), nodeKey, registry, clock);
+    providerAlerts =
+        new ProviderAlerts(
+            config.providerAlerts(),
+            config.alerts(),
+            prometheus,
+            ledger.database(),
+            nodeKey,
+            clock);
     var signers =
         Stream.concat(
                 Stream.of(secrets.nodeKey()),
@@ -111,6 +121,7 @@ public final class BillingProcess implements Running {
   /** Waits for the ledger, then starts the background work. */
   @Override
   public void start() {
+    providerAlerts.start();
     if (LedgerWait.retry(this::prepareLedger, closed)) {
       ready = true;
       prices.start();
@@ -167,6 +178,7 @@ public final class BillingProcess implements Running {
     prices.close();
     ticks.close();
     alerts.close();
+    providerAlerts.close();
     audit.close();
     prometheus.close();
     ledger.close();

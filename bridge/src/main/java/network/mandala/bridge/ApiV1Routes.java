@@ -60,6 +60,7 @@ final class ApiV1Routes {
     var settings = new SettingsEndpoints(variables, services.funding, services.links);
 
     return new Routes()
+        .checkingActors(services.refusedKeys::requireAllowed)
         .reading(
             API + "/project/list",
             PROJECT + "/info",

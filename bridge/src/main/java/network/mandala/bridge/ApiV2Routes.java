@@ -8,6 +8,7 @@ import network.mandala.bridge.v2.AdminResource;
 import network.mandala.bridge.v2.AgentResource;
 import network.mandala.bridge.v2.BillingResource;
 import network.mandala.bridge.v2.CodeResource;
+import network.mandala.bridge.v2.BlockResource;
 import network.mandala.bridge.v2.DeploymentEvents;
 import network.mandala.bridge.v2.DeploymentResource;
 import network.mandala.bridge.v2.DomainResource;
@@ -56,6 +57,7 @@ final class ApiV2Routes {
     var projects =
         new ProjectResource(store, services.creation, services.removal, services.users, tokens);
     var admins = new AdminResource(store);
+    var blocks = new BlockResource(store, client);
     var tenants = services.tenants;
     var agents = new AgentResource(store, tenants, new AgentSecrets(client), tokens);
     var exec =
@@ -116,6 +118,8 @@ final class ApiV2Routes {
         .signed("GET", PROJECTS, projects::list)
         .signed("GET", PROJECT, access.like("project.get", projects::get))
         .signed("DELETE", PROJECT, access.from(TenantRole.OWNER, projects::delete))
+        .signed("PUT", API + "/provider/projects/:id/block", access.provider(blocks::put))
+        .signed("DELETE", API + "/provider/projects/:id/block", access.provider(blocks::delete))
         .signed("GET", PROJECT + "/admins", access.like("member.list", admins::list))
         .signed("PUT", ADMIN, access.like("member.put", admins::put))
         .signed("DELETE", ADMIN, access.like("member.remove", admins::delete))

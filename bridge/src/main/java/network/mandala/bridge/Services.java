@@ -36,6 +36,7 @@ import network.mandala.bridge.project.ProjectRemoval;
 import network.mandala.bridge.project.ProjectRows;
 import network.mandala.bridge.project.ProjectStore;
 import network.mandala.bridge.project.SignUp;
+import network.mandala.bridge.project.RefusedKeys;
 import network.mandala.bridge.project.UnfundedProjectQuota;
 import network.mandala.bridge.project.UnpaidExpiry;
 import network.mandala.bridge.project.UnpaidLimit;
@@ -72,6 +73,7 @@ final class Services implements AutoCloseable {
   final KubernetesClient client;
   final Clock clock;
   final Set<String> providerKeys;
+  final RefusedKeys refusedKeys;
   final Ledger ledger;
   final SignedTokens tokens;
   final Users users;
@@ -110,6 +112,7 @@ final class Services implements AutoCloseable {
     this.client = client;
     this.clock = clock;
     providerKeys = config.providerKeys();
+    refusedKeys = new RefusedKeys(config.refusedKeys());
     var random = new SecureRandom();
     ledger = Ledger.on(database, clock);
     tokens = new SignedTokens(secrets.sessions());
@@ -174,7 +177,8 @@ final class Services implements AutoCloseable {
               new BridgeInstallation(ledger, receiptKeys, project, older, models, uploads, clock),
               clock);
         };
-    tokenVerifier = new TokenVerifier(projects, new JdbiTokens(database, clock), client, clock);
+    tokenVerifier =
+        new TokenVerifier(projects, new JdbiTokens(database, clock), client, clock, refusedKeys);
     removal = new ProjectRemoval(client, projects, rowsOfProjects(), REMOVAL_WAIT);
   }
 

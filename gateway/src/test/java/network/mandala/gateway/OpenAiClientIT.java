@@ -27,6 +27,7 @@ import network.mandala.ledger.apikey.NewApiKey;
 import network.mandala.ledger.money.Millisatoshis;
 import network.mandala.ledger.money.Satoshis;
 import network.mandala.ledger.project.Contacts;
+import network.mandala.ledger.project.JdbiProjectBlocks;
 import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.testing.MySqlServer;
 import network.mandala.ledger.usage.Meter;
@@ -149,6 +150,20 @@ class OpenAiClientIT {
     await()
         .untilAsserted(
             () -> assertRaised(ask("chat", HELLO), "AuthenticationError", 401, "invalid_api_key"));
+  }
+
+  @Test
+  void theKeyOfABlockedProjectIsRefusedUntilTheBlockIsLifted() {
+    var blocks = new JdbiProjectBlocks(ledger.database());
+    var secret = key.secret().reveal();
+
+    blocks.add(projectId);
+    var refused = post("/v1/chat/completions", HELLO, secret);
+    blocks.remove(projectId);
+
+    assertThat(refused.statusCode()).isEqualTo(403);
+    assertThat(refused.body()).contains("project_blocked");
+    await().until(() -> post("/v1/chat/completions", HELLO, secret).statusCode() == 200);
   }
 
   /** A client of Anthropic's knows no other form, and sends its key in a header of its own. */

@@ -35,14 +35,18 @@ import network.mandala.operator.reconcile.Children;
 import network.mandala.operator.reconcile.Events;
 import network.mandala.operator.reconcile.Platform;
 import network.mandala.operator.registry.ProjectDirectory;
+import network.mandala.operator.registry.PushRule;
 import network.mandala.operator.registry.RegistryCleaner;
 import network.mandala.operator.registry.RegistryGrants;
+import network.mandala.operator.registry.RegistryQuota;
+import network.mandala.operator.registry.RegistrySizes;
 import network.mandala.operator.registry.RegistrySweep;
 import network.mandala.operator.registry.TokenEndpoint;
 import network.mandala.operator.registry.TokenKey;
 import network.mandala.operator.registry.Usage;
 import network.mandala.operator.runner.RunnerController;
 import network.mandala.operator.spore.SporeController;
+import network.mandala.operator.telemetry.BackupMetrics;
 import network.mandala.operator.telemetry.ReconcileMetrics;
 import network.mandala.operator.telemetry.StaleResources;
 import network.mandala.runtime.HealthServer;
@@ -157,17 +161,23 @@ public final class OperatorProcess implements Running {
     var certificates = new Certificates(client, config.acme(), config.ingress().className(), clock);
     var threads = new ReconcilerThreads(config.reconcile().threads());
 
+    var cleaner = createCleaner(grants);
+    var quota =
+        new RegistryQuota(new RegistrySizes(cleaner, clock), projects::find, config.diskLimits());
+    metrics.getPrometheusRegistry().register(quota);
+
     // Every replica serves.
     health = lifecycle.closeOnShutdown(serveHealth(canary));
-    tokens = lifecycle.closeOnShutdown(serveTokensAndChallenges(grants, certificates));
+    tokens = lifecycle.closeOnShutdown(serveTokensAndChallenges(grants, quota, certificates));
 
     // Only the leader reconciles. It releases the Lease after everything below has stopped.
     leadership = prepareLeaderElection(inputs);
     operator = new Operator(overrider -> configure(overrider, threads, inputs.startedAt()));
-    var context = createContext(inputs.identity(), stale, grants);
+    var context = createContext(inputs.identity(), stale, grants, cleaner);
     projects.register(context, canary, tokens.port());
     var usage = registerWorkloads(context, lifecycle.closeOnShutdown(certificates), threads);
     scheduleBackgroundTasks(context, canary, usage);
+    scheduleMeasurements(quota.sizes());
 
     // Every replica serves this too. It stops before the caches that it reads.
     if (config.webhook().enabled()) {
@@ -189,14 +199,14 @@ public final class OperatorProcess implements Running {
         () -> ready ? Optional.empty() : Optional.of("waiting for caches to sync"));
   }
 
-  private HttpServer serveTokensAndChallenges(RegistryGrants grants, Certificates certificates)
-      throws IOException {
+  private HttpServer serveTokensAndChallenges(
+      RegistryGrants grants, PushRule pushes, Certificates certificates) throws IOException {
     return HttpServer.start(
         HttpSettings.standard("0.0.0.0", config.http().tokenPort()),
         new PathRouter(
             Map.of(
                 TokenEndpoint.PATH,
-                new TokenEndpoint(grants, metrics),
+                new TokenEndpoint(grants, pushes, metrics),
                 ChallengeEndpoint.PATH,
                 certificates.challenges())));
   }
@@ -234,7 +244,8 @@ public final class OperatorProcess implements Running {
   }
 
   private ControllerContext createContext(
-      String identity, StaleResources stale, RegistryGrants grants) throws IOException {
+      String identity, StaleResources stale, RegistryGrants grants, RegistryCleaner cleaner)
+      throws IOException {
     var events = new Events(client, clock, identity);
     var platform = new Platform(client, new Children(client, metrics), events, metrics, clock);
     var ledger = new LedgerClient(config.money(), config.leaderElection().namespace(), platform);
@@ -242,7 +253,7 @@ public final class OperatorProcess implements Running {
     lifecycle.onLeading(ledger::start);
     var registry = InstallationRegistry.of(config, grants);
     return new ControllerContext(
-        operator, platform, config, lifecycle, stale, ledger, registry, createCleaner(grants));
+        operator, platform, config, lifecycle, stale, ledger, registry, cleaner);
   }
 
   private RegistryCleaner createCleaner(RegistryGrants grants) throws IOException {
@@ -288,6 +299,14 @@ public final class OperatorProcess implements Running {
       lifecycle.closeOnShutdown(canary);
       lifecycle.onLeading(canary::start);
     }
+  }
+
+  private void scheduleMeasurements(RegistrySizes sizes) {
+    var backups = new BackupMetrics(client, config.leaderElection().namespace(), metrics);
+    lifecycle.onShutdown(
+        new PeriodicTasks().every(RegistrySizes.INTERVAL, "registry-sizes", sizes)::cancel);
+    lifecycle.onShutdown(
+        new PeriodicTasks().every(BackupMetrics.INTERVAL, "backup-metrics", backups)::cancel);
   }
 
   private void requireFilledCaches() {

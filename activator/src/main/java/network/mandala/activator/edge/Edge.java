@@ -7,6 +7,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 import network.mandala.proxy.ConnectionListener;
+import network.mandala.proxy.ConnectionShares;
 import network.mandala.proxy.Endpoint;
 import network.mandala.runtime.telemetry.OtlpExport;
 
@@ -63,7 +64,8 @@ public final class Edge implements AutoCloseable {
               metrics,
               new EdgeTelemetry(export),
               settings.longestAnswer(),
-              Clock.systemUTC());
+              Clock.systemUTC(),
+              new ConnectionShares(settings.mostConnections()));
       return new Edge(
           routes,
           new ConnectionListener(

@@ -10,6 +10,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.function.Function;
+import network.mandala.proxy.ConnectionShares;
 import network.mandala.proxy.EdgeRequest;
 import network.mandala.proxy.ErrorResponse;
 import network.mandala.proxy.HttpHead;
@@ -30,6 +31,7 @@ final class EdgeExchange {
   private final EdgeTelemetry telemetry;
   private final Duration longestAnswer;
   private final Clock clock;
+  private final ConnectionShares shares;
 
   /**
    * @param routes finds a spore's route by name
@@ -41,7 +43,9 @@ final class EdgeExchange {
       EdgeMetrics metrics,
       EdgeTelemetry telemetry,
       Duration longestAnswer,
-      Clock clock) {
+      Clock clock,
+      ConnectionShares shares) {
+    this.shares = shares;
     this.routes = routes;
     this.connector = connector;
     this.metrics = metrics;
@@ -101,7 +105,13 @@ final class EdgeExchange {
     }
     var route = found.get();
     report.routed(route);
-    try (var relay = new Relay(downstream, longestAnswer)) {
+    var share = shares.take(route.namespace());
+    if (share.isEmpty()) {
+      refuse(ConnectionShares.REFUSAL, report).send(downstream, request.request());
+      return;
+    }
+    try (var _ = share.get();
+        var relay = new Relay(downstream, longestAnswer)) {
       try {
         var answer = ask(request, route, relay, report);
         metrics.answered(route, answer.status(), since(start));

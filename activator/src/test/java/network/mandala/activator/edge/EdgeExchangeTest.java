@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import network.mandala.proxy.ConnectionListener;
+import network.mandala.proxy.ConnectionShares;
 import network.mandala.proxy.Endpoint;
 import network.mandala.proxy.HttpHead;
 import network.mandala.proxy.Route;
@@ -308,7 +309,8 @@ class EdgeExchangeTest {
             new EdgeMetrics(metrics),
             new EdgeTelemetry(OtlpExport.NONE),
             longestAnswer,
-            Clock.fixed(Instant.parse("2026-01-01T12:00:00.5Z"), ZoneOffset.UTC));
+            Clock.fixed(Instant.parse("2026-01-01T12:00:00.5Z"), ZoneOffset.UTC),
+            new ConnectionShares(100));
     listener =
         new ConnectionListener(
             0, 100, Duration.ofSeconds(10), exchange::serve, "mandala.edge.open", metrics);

@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import net.logstash.logback.encoder.LogstashEncoder;
 import network.mandala.http.Json;
+import network.mandala.proxy.ConnectionShares;
 import network.mandala.proxy.Endpoint;
 import network.mandala.proxy.Route;
 import network.mandala.runtime.telemetry.OtlpExport;
@@ -167,7 +168,8 @@ class RequestReportTest {
             new EdgeMetrics(new SimpleMeterRegistry()),
             new EdgeTelemetry(export),
             Duration.ofSeconds(60),
-            Clock.systemUTC());
+            Clock.systemUTC(),
+            new ConnectionShares(100));
     try (var threads = Executors.newVirtualThreadPerTaskExecutor();
         var edge = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         var client = new Socket(edge.getInetAddress(), edge.getLocalPort())) {

@@ -132,7 +132,7 @@ public final class Alerts implements AutoCloseable {
     }
   }
 
-  private static SSLContext publicAuthorities() {
+  static SSLContext publicAuthorities() {
     try {
       return SSLContext.getDefault();
     } catch (NoSuchAlgorithmException e) {

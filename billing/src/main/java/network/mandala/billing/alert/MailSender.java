@@ -46,9 +46,36 @@ final class MailSender implements Sender {
 
   @Override
   public Outcome send(Delivery delivery) {
+    return send(delivery, () -> message(delivery));
+  }
+
+  /** Sends plain text. */
+  Outcome send(String id, String to, String subject, String text) {
+    return send(
+        id,
+        () -> {
+          var from = settings.from();
+          var message =
+              new NamedMessage(
+                  session, "<mandala-alert-%s%s>".formatted(id, from.substring(from.indexOf('@'))));
+          message.setFrom(new InternetAddress(from, true));
+          message.setRecipient(Message.RecipientType.TO, new InternetAddress(to, true));
+          message.setSubject(subject, UTF_8);
+          message.setHeader("Auto-Submitted", "auto-generated");
+          message.setText(text, UTF_8);
+          message.saveChanges();
+          return message;
+        });
+  }
+
+  private interface Draft {
+    Message write() throws MessagingException;
+  }
+
+  private Outcome send(Object delivery, Draft draft) {
     boolean taken = false;
     try (var transport = session.getTransport("smtp")) {
-      var message = message(delivery);
+      var message = draft.write();
       if (settings.user().isEmpty()) {
         transport.connect();
       } else {

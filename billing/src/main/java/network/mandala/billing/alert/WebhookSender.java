@@ -58,12 +58,17 @@ final class WebhookSender implements Sender, AutoCloseable {
 
   @Override
   public Outcome send(Delivery delivery) {
-    var url = URI.create(delivery.target());
+    return send(
+        WebhookBody.id(delivery), URI.create(delivery.target()), WebhookBody.of(delivery, node));
+  }
+
+  /** Posts signed JSON. */
+  Outcome send(String id, URI url, byte[] body) {
     var problem = WebhookAddress.problem(url, settings.plainHttp());
     if (problem.isPresent()) {
       return new Outcome.Refused(problem.get());
     }
-    var post = request(delivery, url);
+    var post = request(id, url, body);
     try {
       var answer = http.executeOpen(null, post, null);
       var outcome = classify(answer.getCode());
@@ -74,10 +79,10 @@ final class WebhookSender implements Sender, AutoCloseable {
     } catch (UnknownHostException e) {
       return new Outcome.Failed("the host of the URL does not resolve");
     } catch (SSLException e) {
-      LOG.debug("{} failed", delivery, e);
+      LOG.debug("Delivery {} failed", id, e);
       return new Outcome.Failed("no trusted TLS connection with the host of the URL");
     } catch (IOException e) {
-      LOG.debug("{} failed", delivery, e);
+      LOG.debug("Delivery {} failed", id, e);
       return new Outcome.Failed("the host of the URL does not answer in time");
     }
   }
@@ -97,13 +102,12 @@ final class WebhookSender implements Sender, AutoCloseable {
     }
   }
 
-  private HttpPost request(Delivery delivery, URI url) {
-    var body = WebhookBody.of(delivery, node);
+  private HttpPost request(String id, URI url, byte[] body) {
     var post = new HttpPost(url);
     post.setEntity(new ByteArrayEntity(body, ContentType.APPLICATION_JSON));
     post.setHeader(HttpHeaders.USER_AGENT, "mandala-billing");
     post.setHeader(WebhookSignature.HEADER, WebhookSignature.of(body, clock.instant(), key));
-    post.setHeader("Mandala-Delivery", WebhookBody.id(delivery));
+    post.setHeader("Mandala-Delivery", id);
     return post;
   }
 

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import network.mandala.billing.alert.AlertSettings;
 import network.mandala.billing.pricing.PriceSettings;
+import network.mandala.billing.alert.ProviderAlertSettings;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.ledger.money.Millisatoshis;
 import network.mandala.ledger.usage.Meter;
@@ -39,6 +40,7 @@ public record BillingConfig(
     PriceSettings pricing,
     LedgerFiles ledger,
     AlertSettings alerts,
+    ProviderAlertSettings providerAlerts,
     Duration auditInterval,
     Http http) {
 
@@ -135,6 +137,7 @@ public record BillingConfig(
 
   /** Reads every key; problems stay in the reader. */
   public static BillingConfig read(ConfigReader in) {
+    var alerts = AlertSettings.read(in);
     return new BillingConfig(
         readPrometheus(in),
         readSources(in),
@@ -157,7 +160,8 @@ public record BillingConfig(
                     "/etc/mandala-node-key/key",
                     "file with the key that signs receipts, 64 hexadecimal digits")),
             in.intBetween("ledger.connections", 1, 100, 4, "maximum database connections")),
-        AlertSettings.read(in),
+        alerts,
+        ProviderAlertSettings.read(in, alerts),
         readAuditInterval(in),
         new Http(in.intBetween("http.port", 0, 65535, 8081, "port for health checks and metrics")));
   }

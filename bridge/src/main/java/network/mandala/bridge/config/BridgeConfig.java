@@ -39,6 +39,7 @@ import network.mandala.runtime.http.HttpSettings;
 public record BridgeConfig(
     URI url,
     Set<String> providerKeys,
+    Set<String> refusedKeys,
     HttpSettings http,
     Duration sessionLength,
     Duration uploadUrlLife,
@@ -101,6 +102,7 @@ public record BridgeConfig(
             "http://localhost:7777",
             "public URL of the bridge, without a trailing slash; upload URLs start with it"),
         Set.copyOf(in.texts("providerKeys", "identity keys that may call /v2/provider")),
+        Set.copyOf(in.texts("refusedKeys", "identity keys whose requests and tokens are refused")),
         readHttp(in),
         in.duration(
             "session.length",

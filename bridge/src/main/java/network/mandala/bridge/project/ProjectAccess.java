@@ -1,12 +1,15 @@
 package network.mandala.bridge.project;
 
+import java.util.Map;
 import network.mandala.bridge.route.Handler;
 import network.mandala.bridge.user.Users;
 import network.mandala.crds.project.Admin;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.Role;
 import network.mandala.identity.PublicKey;
+import network.mandala.kubernetes.tenant.ProjectBlock;
 import network.mandala.runtime.http.Refusal;
+import network.mandala.runtime.http.Reply;
 
 /** Authorizes /api/v1 calls in the order of older servers: registration, project, role. */
 public final class ProjectAccess {
@@ -70,8 +73,19 @@ public final class ProjectAccess {
                     ? "User not owner"
                     : refusal);
           }
+          if (least != Role.VIEWER) {
+            requireNotBlocked(project);
+          }
           return handler.answer(call, project);
         });
+  }
+
+  /** Members of a blocked project can do only what a viewer can. Refuses with 403. */
+  public static void requireNotBlocked(Project project) {
+    var words = ProjectBlock.describe(project);
+    if (words.isPresent()) {
+      throw new Refusal(Reply.json(403, Map.of("error", words.get(), "code", "PROJECT_BLOCKED")));
+    }
   }
 
   /** Roles are written from the highest to the lowest. */

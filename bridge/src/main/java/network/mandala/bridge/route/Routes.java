@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -31,6 +32,8 @@ public final class Routes {
   private Function<String, TokenCaller> tokens;
   private Function<String, SessionCaller> sessions;
   private SessionGuard sessionGuard;
+
+  private Consumer<String> actorCheck = _ -> {};
 
   private record Entry<H>(String method, PathTemplate path, H handler) {}
 
@@ -91,6 +94,12 @@ public final class Routes {
                 bearerPaths.test(request.path())
                     && request.header("x-bsv-auth-request-id").isEmpty())
         .map(header -> header.substring(BEARER.length()));
+  }
+
+  /** Sets a check of {@link Call#actor} that runs before every signed route, and may refuse. */
+  public Routes checkingActors(Consumer<String> check) {
+    actorCheck = check;
+    return this;
   }
 
   /** Adds a public route. */
@@ -162,7 +171,12 @@ public final class Routes {
       var variables = entry.path.match(segments);
       if (variables.isPresent()) {
         if (entry.method.equals(method)) {
-          return new Found<>(entry.handler, entry.path.toString(), variables.get());
+          Handler checked =
+              call -> {
+                actorCheck.accept(call.actor());
+                return entry.handler.answer(call);
+              };
+          return new Found<>(checked, entry.path.toString(), variables.get());
         }
         methods.add(entry.method);
       }

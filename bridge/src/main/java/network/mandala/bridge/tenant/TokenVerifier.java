@@ -2,7 +2,9 @@ package network.mandala.bridge.tenant;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
+import network.mandala.bridge.project.ProjectAccess;
 import network.mandala.bridge.project.ProjectStore;
+import network.mandala.bridge.project.RefusedKeys;
 import network.mandala.bridge.route.TokenCaller;
 import network.mandala.crds.format.Formats;
 import network.mandala.crds.project.Role;
@@ -15,7 +17,11 @@ import network.mandala.tenant.service.NamespaceProof;
 
 /** Checks bearer tokens. Nothing is cached, so a revocation holds at once on every replica. */
 public record TokenVerifier(
-    ProjectStore projects, JdbiTokens tokens, KubernetesClient client, Clock clock) {
+    ProjectStore projects,
+    JdbiTokens tokens,
+    KubernetesClient client,
+    Clock clock,
+    RefusedKeys refusedKeys) {
   /** Refuses a token with 401. */
   public TokenCaller verify(String text) {
     var token =
@@ -48,6 +54,8 @@ public record TokenVerifier(
                         && member.role() != Role.VIEWER)) {
       throw refused("was created by a key that is no longer an admin");
     }
+    refusedKeys.requireAllowed(stored.createdBy());
+    ProjectAccess.requireNotBlocked(project);
     return new TokenCaller("token:" + stored.id(), token.project(), stored.role(), true);
   }
 

@@ -6,6 +6,7 @@ import network.mandala.bridge.deploy.DeploymentState;
 import network.mandala.bridge.deploy.JdbiDeployments;
 import network.mandala.bridge.deploy.ReleaseRequest;
 import network.mandala.bridge.deploy.UploadAddress;
+import network.mandala.bridge.project.ProjectAccess;
 import network.mandala.bridge.project.ProjectStore;
 import network.mandala.crds.project.Project;
 import network.mandala.ledger.account.Accounts;
@@ -55,6 +56,7 @@ public final class UploadAuthorizer {
     requireOpen(deployment);
     var project =
         projects.find(deployment.project()).orElseThrow(() -> Refusal.of(400, "Project not found"));
+    ProjectAccess.requireNotBlocked(project);
     requireBalance(project);
     if (length.orElse(0) > mostBytes) {
       throw UploadFolder.tooLarge(mostBytes);

@@ -5,10 +5,12 @@ import java.util.Optional;
 import network.mandala.bridge.route.Call;
 import network.mandala.crds.condition.StatusConditions;
 import network.mandala.crds.project.Balance;
+import network.mandala.crds.project.Block;
 import network.mandala.crds.project.Network;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectStatus;
 import network.mandala.kubernetes.tenant.FirstDeposit;
+import network.mandala.kubernetes.tenant.ProjectBlock;
 import network.mandala.tenant.api.request.TenantRole;
 
 /**
@@ -16,6 +18,7 @@ import network.mandala.tenant.api.request.TenantRole;
  *
  * @param role what the caller may do in it
  * @param message null: there is nothing to say
+ * @param block null unless the provider has blocked it
  * @param balance null: nothing is charged here, or it is not known yet
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -28,12 +31,14 @@ record ProjectView(
     String message,
     int agents,
     Balance balance,
-    String createdAt) {
+    String createdAt,
+    Block block) {
 
   enum State {
     PREPARING,
     UNPAID,
     READY,
+    BLOCKED,
     DELETING
   }
 
@@ -48,13 +53,16 @@ record ProjectView(
         V2Access.roleOf(caller, project).orElse(null),
         project.getMetadata().getDeletionTimestamp() != null
             ? State.DELETING
-            : ready.filter(c -> c.getStatus().equals("True")).isPresent()
-                ? State.READY
-                : FirstDeposit.isAwaited(project) ? State.UNPAID : State.PREPARING,
-        ready.map(c -> c.getMessage()).orElse(null),
+            : project.getSpec().block() != null
+                ? State.BLOCKED
+                : ready.filter(c -> c.getStatus().equals("True")).isPresent()
+                    ? State.READY
+                    : FirstDeposit.isAwaited(project) ? State.UNPAID : State.PREPARING,
+        ProjectBlock.describe(project).or(() -> ready.map(c -> c.getMessage())).orElse(null),
         status.agents() == null ? 0 : status.agents(),
         status.balance(),
-        project.getMetadata().getCreationTimestamp());
+        project.getMetadata().getCreationTimestamp(),
+        project.getSpec().block());
   }
 
   /** A project whose deletion was just requested. */
@@ -69,6 +77,7 @@ record ProjectView(
         "everything in it is being deleted",
         before.agents,
         before.balance,
-        before.createdAt);
+        before.createdAt,
+        before.block);
   }
 }

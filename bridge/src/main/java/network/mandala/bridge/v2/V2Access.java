@@ -3,6 +3,7 @@ package network.mandala.bridge.v2;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
+import network.mandala.bridge.project.ProjectAccess;
 import network.mandala.bridge.project.ProjectHandler;
 import network.mandala.bridge.project.ProjectStore;
 import network.mandala.bridge.project.UnpaidProjects;
@@ -61,6 +62,9 @@ public record V2Access(ProjectStore projects, Set<String> providerKeys) {
                     .formatted(call.actor(), words(least), id)
                 : "This needs the role %s, and the token has %s: use a key or token with that role"
                     .formatted(least, token.role()));
+      }
+      if (least != TenantRole.VIEWER) {
+        ProjectAccess.requireNotBlocked(project);
       }
       return handler.answer(call, project);
     };

@@ -16,6 +16,9 @@ import picocli.CommandLine.Command;
       ChangesCommand.class,
       LimitCommand.class,
       RedeemCommand.class,
+      FindCommand.class,
+      BlockCommand.class,
+      UnblockCommand.class,
       DeleteCommand.class
     })
 public final class ProjectCommand {}

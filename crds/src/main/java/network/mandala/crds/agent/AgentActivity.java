@@ -28,6 +28,11 @@ public final class AgentActivity {
   /** Annotation beside {@link #UNPAID}, {@link #YES}: the cause is the daily spending limit. */
   public static final String LIMIT_REACHED = "mandala.network/limit-reached";
 
+  /**
+   * Annotation beside {@link #UNPAID}, {@link #YES}: the provider blocked it; answer 403 instead.
+   */
+  public static final String BLOCKED = "mandala.network/blocked";
+
   /** Annotation beside {@link #UNPAID}: where its owner can top it up; absent: nowhere to link. */
   public static final String TOP_UP_URL = "mandala.network/top-up-url";
 

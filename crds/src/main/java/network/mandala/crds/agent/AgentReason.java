@@ -201,6 +201,16 @@ public enum AgentReason implements ConditionReason {
   SLEEPING("Sleeping", Actor.NOBODY, "The agent is idle and has no pods.", "Clears automatically."),
   WAKING(
       "Waking", Actor.NOBODY, "A request is waiting for a pod to start.", "Clears automatically."),
+  VOLUME_OVERFULL(
+      "VolumeOverfull",
+      Actor.TENANT,
+      "A volume holds more than its size.",
+      "Raise the size, or delete files."),
+  PROJECT_BLOCKED(
+      "ProjectBlocked",
+      Actor.TENANT,
+      "The provider has blocked the project.",
+      "Contact the provider."),
   PROJECT_SUSPENDED(
       "ProjectSuspended",
       Actor.TENANT,

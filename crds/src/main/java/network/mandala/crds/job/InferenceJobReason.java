@@ -82,6 +82,11 @@ public enum InferenceJobReason implements ConditionReason {
       "The runner failed repeatedly.",
       "Check the Runner and resubmit."),
   CANCELLED("Cancelled", Actor.NOBODY, "spec.cancel was set.", "Nothing to do."),
+  PROJECT_BLOCKED(
+      "ProjectBlocked",
+      Actor.TENANT,
+      "The provider has blocked the project.",
+      "Contact the provider."),
   PROJECT_SUSPENDED(
       "ProjectSuspended",
       Actor.TENANT,

@@ -8,7 +8,8 @@ public enum ProjectCondition implements ConditionType {
   NAMESPACE_READY(
       "NamespaceReady", "Namespace, quota, limits, network policies and service account exist."),
   REGISTRY_READY("RegistryReady", "Registry credentials are issued."),
-  FUNDED("Funded", "The project is not suspended for insufficient balance.");
+  FUNDED("Funded", "The project is not suspended for insufficient balance."),
+  BLOCKED("Blocked", "The provider has blocked the project. Absent if it never has.");
 
   private final String word;
   private final String meaning;

@@ -6,6 +6,8 @@ import network.mandala.crds.condition.ConditionReason;
 /** Why a condition of a Project has its status. */
 public enum ProjectReason implements ConditionReason {
   READY("Ready", Actor.NOBODY, "The condition is met.", "Nothing to do."),
+  BLOCKED("Blocked", Actor.PROVIDER, "spec.block is set.", "Run mandala project unblock."),
+  UNBLOCKED("Unblocked", Actor.NOBODY, "The block was lifted.", "Nothing to do."),
   PREPARING(
       "Preparing",
       Actor.NOBODY,

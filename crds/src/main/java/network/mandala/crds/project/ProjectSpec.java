@@ -36,7 +36,10 @@ public record ProjectSpec(
     @Default("{}") @JsonPropertyDescription("Pod isolation.") Isolation isolation,
     @Size(max = 100) @JsonPropertyDescription("Keys whose bundles may run as Spores.")
         List<TrustedSigner> trustedSigners,
-    @Default("{}") @JsonPropertyDescription("Signed API settings.") KeyHolders bridge) {
+    @Default("{}") @JsonPropertyDescription("Signed API settings.") KeyHolders bridge,
+    @JsonPropertyDescription(
+            "Set by the provider: stops workloads, routes, API keys and tokens, and keeps the data. Unset: not blocked.")
+        Block block) {
   public ProjectSpec {
     network = network == null ? Network.MAIN : network;
     admins = admins == null ? List.of() : List.copyOf(admins);
@@ -45,6 +48,19 @@ public record ProjectSpec(
     isolation = isolation == null ? Isolation.standard() : isolation;
     trustedSigners = trustedSigners == null ? List.of() : List.copyOf(trustedSigners);
     bridge = bridge == null ? KeyHolders.standard() : bridge;
+  }
+
+  /** Without a block. */
+  public ProjectSpec(
+      String displayName,
+      Network network,
+      List<Admin> admins,
+      Quota quota,
+      Funding funding,
+      Isolation isolation,
+      List<TrustedSigner> trustedSigners,
+      KeyHolders bridge) {
+    this(displayName, network, admins, quota, funding, isolation, trustedSigners, bridge, null);
   }
 
   /** As the bridge finds it when nobody has asked for more. */

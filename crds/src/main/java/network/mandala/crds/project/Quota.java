@@ -36,13 +36,23 @@ public record Quota(
             "Number of GPUs. Default: the chart's gpu.defaultQuota, which is 0 unless set.")
         String gpu,
     @Default("20") @Min(0) @Max(10000) @JsonPropertyDescription("Number of pods. Default 20.")
-        Integer pods) {
+        Integer pods,
+    @Pattern(Formats.QUANTITY)
+        @Size(max = 30)
+        @JsonPropertyDescription(
+            "Size in the registry from which pushes are refused. Unset: the chart's diskLimits.registryGiB.")
+        String registry) {
   public Quota {
     cpu = cpu == null ? "4" : cpu;
     memory = memory == null ? "8Gi" : memory;
     storage = storage == null ? "20Gi" : storage;
     gpu = gpu == null ? "0" : gpu;
     pods = pods == null ? 20 : pods;
+  }
+
+  /** With the installation's limit for the registry. */
+  public Quota(String cpu, String memory, String storage, String gpu, Integer pods) {
+    this(cpu, memory, storage, gpu, pods, null);
   }
 
   /** The quota of a project that names none. */

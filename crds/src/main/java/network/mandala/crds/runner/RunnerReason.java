@@ -108,6 +108,11 @@ public enum RunnerReason implements ConditionReason {
       Actor.TENANT,
       "spec.suspend is true, or replicas is 0.",
       "Unset suspend, or scale up."),
+  PROJECT_BLOCKED(
+      "ProjectBlocked",
+      Actor.TENANT,
+      "The provider has blocked the project.",
+      "Contact the provider."),
   PROJECT_SUSPENDED(
       "ProjectSuspended",
       Actor.TENANT,

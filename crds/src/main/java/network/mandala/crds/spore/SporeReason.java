@@ -139,6 +139,11 @@ public enum SporeReason implements ConditionReason {
       Actor.TENANT,
       "spec.suspend is true, or replicas is 0.",
       "Unset suspend, or scale up."),
+  PROJECT_BLOCKED(
+      "ProjectBlocked",
+      Actor.TENANT,
+      "The provider has blocked the project.",
+      "Contact the provider."),
   PROJECT_SUSPENDED(
       "ProjectSuspended",
       Actor.TENANT,

@@ -75,7 +75,7 @@ final class FormatRules {
       case "memory", "memoryLimit", "size" ->
           amount(
               schema, field.startsWith("quota.") ? noneOrEnough : enoughBytes, field + " " + BYTES);
-      case "storage", "gpuMemory", "modelStorage" ->
+      case "storage", "registry", "gpuMemory", "modelStorage" ->
           amount(schema, noneOrEnough, field + " " + BYTES);
       default ->
           throw new IllegalStateException("which unit has " + field + "? Add it to FormatRules");

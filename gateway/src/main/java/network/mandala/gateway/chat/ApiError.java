@@ -76,6 +76,17 @@ public final class ApiError extends RuntimeException {
     return new ApiError(401, INVALID, "invalid_api_key", null, message);
   }
 
+  public static ApiError projectBlocked(String project) {
+    return new ApiError(
+            403,
+            INVALID,
+            "project_blocked",
+            null,
+            "project %s is blocked by the provider: 'mandala project get' shows its members why"
+                .formatted(project))
+        .withoutRetry();
+  }
+
   /**
    * @param others a sentence that lists the available models
    */

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import network.mandala.gateway.request.Refused;
 import network.mandala.ledger.account.JdbiAccountRows;
 import network.mandala.ledger.apikey.ApiKey;
 import network.mandala.ledger.apikey.JdbiKeySpending;
@@ -17,6 +18,7 @@ import network.mandala.ledger.hold.Holds;
 import network.mandala.ledger.hold.JdbiHolds;
 import network.mandala.ledger.money.Millisatoshis;
 import network.mandala.ledger.money.Satoshis;
+import network.mandala.ledger.project.JdbiProjectBlocks;
 import network.mandala.ledger.project.Projects;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.SqlStatement;
@@ -57,6 +59,12 @@ public final class JdbiMetering implements Metering, AutoCloseable {
         .byName(project)
         .map(
             known -> {
+              if (new JdbiProjectBlocks(database).contains(known.projectId())) {
+                throw new Refused(
+                    403,
+                    "project-blocked",
+                    List.of("the paying project is blocked by the provider"));
+              }
               if (maxMillisatoshis == 0) {
                 return new Payer.Project(known.projectId(), 0, 0);
               }

@@ -40,6 +40,7 @@ final class CallerLimits {
     return switch (key.state(clock.instant())) {
       case USABLE -> key;
       case EXPIRED -> throw ApiError.wrongKey("this API key expired at " + key.expiresAt());
+      case BLOCKED -> throw ApiError.projectBlocked(key.project());
       case REVOKED -> throw ApiError.wrongKey("this API key was revoked");
     };
   }

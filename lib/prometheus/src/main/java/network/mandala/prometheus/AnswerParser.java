@@ -196,7 +196,7 @@ final class AnswerParser {
     while (json.nextToken() == JsonToken.FIELD_NAME) {
       var name = json.currentName();
       json.nextToken();
-      if (LABELS.contains(name)) {
+      if (rules.allLabels() || LABELS.contains(name)) {
         series.label(name, text(json));
       } else {
         json.skipChildren();

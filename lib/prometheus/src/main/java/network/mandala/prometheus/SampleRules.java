@@ -7,8 +7,14 @@ package network.mandala.prometheus;
  *
  * @param highest the largest plausible value
  * @param maxSeries limit of series in one response
+ * @param allLabels false keeps only the labels that metering reads
  */
-public record SampleRules(long fromMillis, long toMillis, double highest, int maxSeries) {
+public record SampleRules(
+    long fromMillis, long toMillis, double highest, int maxSeries, boolean allLabels) {
+
+  public SampleRules(long fromMillis, long toMillis, double highest, int maxSeries) {
+    this(fromMillis, toMillis, highest, maxSeries, false);
+  }
 
   /** Why a sample was left out, as the value of a metric's label. */
   public enum Dropped {

@@ -20,6 +20,10 @@ public final class Series {
     return labels.getOrDefault(name, "");
   }
 
+  public Map<String, String> labels() {
+    return Map.copyOf(labels);
+  }
+
   public int count() {
     return count;
   }

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import network.mandala.crds.agent.AgentReason;
 import network.mandala.kubernetes.tenant.OneOff;
 import network.mandala.operator.agent.observed.LiveDeployment;
 import network.mandala.operator.agent.observed.Observed;
@@ -32,6 +33,7 @@ import network.mandala.operator.agent.plan.AgentReplicas;
 import network.mandala.operator.agent.plan.AgentRoutes;
 import network.mandala.operator.agent.plan.AgentSleep;
 import network.mandala.operator.agent.plan.BuildStep;
+import network.mandala.operator.agent.plan.OverfullVolumes;
 import network.mandala.operator.agent.plan.ReleaseGate;
 import network.mandala.operator.agent.release.AgentRevision;
 import network.mandala.operator.agent.release.EnvironmentSecret;
@@ -204,7 +206,12 @@ public final class AgentChildren {
       desired.add(AgentCronJob.suspended(pod(observed, suspend.project(), suspend.target())));
     }
     desired.addAll(databases(suspend));
-    if (!suspend.project().funds().isSuspended()) {
+    if (suspend.why().reason() == AgentReason.VOLUME_OVERFULL) {
+      // So that a larger size reaches the claim.
+      volume().ifPresent(desired::add);
+    }
+    if (!suspend.project().funds().isSuspended()
+        && OverfullVolumes.allowsCleanup(observed, suspend.project())) {
       desired.addAll(oneOffs(suspend, suspend.project(), suspend.target()));
     }
     if (suspend.target() != null

@@ -1,14 +1,17 @@
 package network.mandala.operator.agent;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.micrometer.core.instrument.Gauge;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Duration;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import network.mandala.domain.NameServers;
+import network.mandala.kubernetes.agent.AgentClaim;
 import network.mandala.operator.agent.diagnosis.SymptomReader;
 import network.mandala.operator.agent.domain.WildcardCertificate;
 import network.mandala.operator.agent.observed.AgentSettings;
+import network.mandala.operator.agent.plan.OverfullVolumes;
 import network.mandala.operator.build.BuildGrants;
 import network.mandala.operator.certificate.Certificates;
 import network.mandala.operator.controller.ControllerContext;
@@ -66,6 +69,16 @@ public final class AgentController {
       series.register(
           new ReservationMetrics(() -> Stream.concat(eventSources.pods(), otherPods.get())));
     }
+    Gauge.builder(
+            "mandala.volumes.overfull",
+            () ->
+                eventSources
+                    .claims()
+                    .map(AgentClaim::new)
+                    .filter(OverfullVolumes::isOverfull)
+                    .count())
+        .description("Volumes that hold more than their size")
+        .register(platform.metrics());
     proofs.onAnswer(eventSources::wake);
     tags.onAnswer(eventSources::wakeUsersOf);
     certificates.onChange(eventSources::wake, host -> !eventSources.agentsWith(host).isEmpty());

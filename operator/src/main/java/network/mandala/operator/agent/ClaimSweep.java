@@ -8,7 +8,9 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.project.Namespaces;
 import network.mandala.kubernetes.agent.AgentClaim;
+import network.mandala.kubernetes.tenant.ProjectBlock;
 import network.mandala.operator.agent.observed.AgentClaims;
 import network.mandala.operator.reconcile.Platform;
 import org.slf4j.Logger;
@@ -45,7 +47,9 @@ record ClaimSweep(Platform platform, AgentEventSources sources, ClaimWriter writ
     var metadata = claim.claim().getMetadata();
     var namespace = metadata.getNamespace();
     if (ClaimChanges.isDue(claim, now)) {
-      if (!isAwaited(claim, namespace) && !isMounted(claim.name(), namespace)) {
+      if (!isBlocked(namespace)
+          && !isAwaited(claim, namespace)
+          && !isMounted(claim.name(), namespace)) {
         // The version makes this fail if a restore was requested meanwhile.
         platform
             .client()
@@ -59,6 +63,13 @@ record ClaimSweep(Platform platform, AgentEventSources sources, ClaimWriter writ
         && loadAgent(claim, namespace).isEmpty()) {
       writer.annotate(claim, ClaimChanges.orphaned(claim, writer.keepFor(), now));
     }
+  }
+
+  private boolean isBlocked(String namespace) {
+    return Namespaces.projectOf(namespace)
+        .flatMap(sources::project)
+        .filter(ProjectBlock::isBlocked)
+        .isPresent();
   }
 
   /** By an agent that has not attached it yet, such as a suspended one. */

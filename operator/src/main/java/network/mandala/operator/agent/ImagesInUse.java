@@ -15,6 +15,7 @@ import network.mandala.crds.job.InferenceJob;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.runner.Runner;
 import network.mandala.crds.spore.Spore;
+import network.mandala.kubernetes.tenant.ProjectBlock;
 import network.mandala.operator.project.ProjectNames;
 import network.mandala.operator.reconcile.Jobs;
 import network.mandala.operator.reconcile.Labels;
@@ -41,7 +42,10 @@ final class ImagesInUse implements Usage {
   @Override
   public Optional<Mentions> of(String project) {
     var namespace = Namespaces.ofProject(project);
-    if (sources.project(project).filter(found -> !found.isMarkedForDeletion()).isEmpty()) {
+    if (sources
+        .project(project)
+        .filter(found -> !found.isMarkedForDeletion() && !ProjectBlock.isBlocked(found))
+        .isEmpty()) {
       return Optional.empty();
     }
     var jobs =

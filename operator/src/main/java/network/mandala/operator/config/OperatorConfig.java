@@ -26,6 +26,7 @@ public record OperatorConfig(
     Acme acme,
     Wildcard wildcard,
     Registry registry,
+    DiskLimits diskLimits,
     Images images,
     Build build,
     Path trustBundleFile,
@@ -231,6 +232,7 @@ public record OperatorConfig(
             in.text("tls.wildcard.secretName", "", "Secret with a wildcard certificate"),
             in.text("tls.wildcard.namespace", "mandala-system", "namespace of that Secret")),
         readRegistry(in),
+        DiskLimits.read(in),
         new Images(
             in.text("images.builder", "image that fetches sources and assembles images"),
             in.text("images.node", "default base image for Node.js"),

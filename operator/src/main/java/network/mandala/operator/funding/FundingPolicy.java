@@ -14,8 +14,9 @@ import network.mandala.operator.config.FundingSettings;
  *
  * @param terms of the project
  * @param settings of the provider
+ * @param reclaimFrom see {@link ReclaimPeriod}
  */
-public record FundingPolicy(Funding terms, FundingSettings settings) {
+public record FundingPolicy(Funding terms, FundingSettings settings, Instant reclaimFrom) {
 
   private static final long MAX_SATOSHIS = 2_100_000_000_000_000L;
   private static final int SECONDS_PER_HOUR = 3600;
@@ -24,6 +25,11 @@ public record FundingPolicy(Funding terms, FundingSettings settings) {
   private static final int CLEAR_OF_LOW_NUMERATOR = 5;
 
   private static final int CLEAR_OF_LOW_DENOMINATOR = 4;
+
+  /** For a project that was never blocked. */
+  public FundingPolicy(Funding terms, FundingSettings settings) {
+    this(terms, settings, Instant.EPOCH);
+  }
 
   /**
    * @param suspendedSince null unless it is suspended
@@ -63,8 +69,11 @@ public record FundingPolicy(Funding terms, FundingSettings settings) {
   /** When the volumes of a suspended project are deleted; empty: never. */
   Optional<Instant> reclaimsAt(Instant suspendedSince) {
     return Optional.ofNullable(terms.reclaimAfter())
+        .filter(_ -> !reclaimFrom.equals(ReclaimPeriod.NEVER))
         .map(Formats::duration)
-        .map(suspendedSince::plus);
+        .map(
+            period ->
+                (suspendedSince.isAfter(reclaimFrom) ? suspendedSince : reclaimFrom).plus(period));
   }
 
   /** Decides by runway, or by the lowest alert while the runway is unknown. */

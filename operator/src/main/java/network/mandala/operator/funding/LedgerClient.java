@@ -25,6 +25,7 @@ import network.mandala.ledger.database.LedgerUnavailable;
 import network.mandala.ledger.hold.Holds;
 import network.mandala.ledger.money.Satoshis;
 import network.mandala.ledger.price.PriceList;
+import network.mandala.ledger.project.JdbiProjectBlocks;
 import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.project.UnknownProject;
 import network.mandala.operator.config.FundingSettings;
@@ -56,6 +57,7 @@ public final class LedgerClient implements AutoCloseable {
   private final Map<String, FundingState> states = new ConcurrentHashMap<>();
   private final Map<String, LedgerProject> registered = new ConcurrentHashMap<>();
   private final DepositAddresses addresses = new DepositAddresses();
+  private final Set<String> blocked = ConcurrentHashMap.newKeySet();
   private final Set<String> waiting = ConcurrentHashMap.newKeySet();
   private volatile Consumer<String> listener = projectId -> {};
   private volatile Map<String, Long> reachedLimits = Map.of();
@@ -151,12 +153,35 @@ public final class LedgerClient implements AutoCloseable {
             before,
             Optional.ofNullable(balances.get(projectId))
                 .map(balance -> balance.withReachedLimit(reachedLimits.get(projectId))),
-            new FundingPolicy(terms, settings),
+            new FundingPolicy(
+                terms, settings, ReclaimPeriod.earliestStart(project, before, clock.instant())),
             clock.instant());
     if (assessment.state() != null) {
       states.put(projectId, assessment.state());
     }
     return addresses.addTo(assessment, projectId);
+  }
+
+  /** Tells the gateway, through the ledger, whether to refuse the project's API keys. */
+  public void recordBlock(Project project, String projectId) {
+    boolean wanted = project.getSpec().block() != null;
+    if (ledger != null && !reachable) {
+      waiting.add(projectId);
+    } else if (ledger != null && wanted != blocked.contains(projectId)) {
+      var blocks = new JdbiProjectBlocks(ledger.database());
+      try {
+        if (wanted) {
+          blocks.add(projectId);
+          blocked.add(projectId);
+        } else {
+          blocks.remove(projectId);
+          blocked.remove(projectId);
+        }
+      } catch (LedgerUnavailable e) {
+        waiting.add(projectId);
+        markUnavailable(e);
+      }
+    }
   }
 
   /** The status gets a balance only after the welcome credit, so a balance proves the credit. */
@@ -227,6 +252,7 @@ public final class LedgerClient implements AutoCloseable {
       if (!prepared) {
         ledger.database().migrate();
         ledger.projects().open().forEach(known -> registered.put(known.projectId(), known));
+        blocked.addAll(new JdbiProjectBlocks(ledger.database()).all());
         prepared = true;
       }
       // Before the balances: one without its limit would start a stopped project.

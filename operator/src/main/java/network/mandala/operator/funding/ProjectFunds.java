@@ -32,6 +32,8 @@ public record ProjectFunds(Stage stage, Balance balance) {
     /** No pods run; all data is kept. */
     SUSPENDED,
 
+    /** The provider has stopped it, whatever the balance: no pods run; all data is kept. */
+    BLOCKED,
     /** No pods run, and the volumes are gone. */
     RECLAIMED
   }
@@ -59,7 +61,7 @@ public record ProjectFunds(Stage stage, Balance balance) {
   }
 
   public boolean isSuspended() {
-    return stage == Stage.SUSPENDED || stage == Stage.RECLAIMED || stage == Stage.LIMITED;
+    return stage == Stage.SUSPENDED || stage == Stage.RECLAIMED || stage == Stage.LIMITED || isBlocked();
   }
 
   /** Why a workload is stopped: the daily limit if that is the cause, else the given text. */
@@ -68,6 +70,10 @@ public record ProjectFunds(Stage stage, Balance balance) {
         ? "Project %s has reached its daily spending limit. Data is kept, and it resumes at 00:00 UTC or when the limit is raised: see 'mandala project limit %1$s'."
             .formatted(project)
         : whenUnpaid;
+  }
+
+  public boolean isBlocked() {
+    return stage == Stage.BLOCKED;
   }
 
   /**

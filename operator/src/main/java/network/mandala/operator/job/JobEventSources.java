@@ -22,6 +22,7 @@ import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.runner.Runner;
 import network.mandala.kubernetes.runner.RunnerCandidates;
+import network.mandala.kubernetes.tenant.ProjectBlock;
 import network.mandala.operator.funding.ProjectFunds;
 import network.mandala.operator.project.ProjectWatch;
 import network.mandala.operator.quota.QuotaWatch;
@@ -117,6 +118,7 @@ final class JobEventSources {
     }
     return JobProject.of("", now) instanceof JobProject.Closed
             != JobProject.of("", before) instanceof JobProject.Closed
+        || ProjectBlock.isBlocked(now) != ProjectBlock.isBlocked(before)
         || ProjectFunds.of(now.getStatus()).changesWorkloads(ProjectFunds.of(before.getStatus()));
   }
 

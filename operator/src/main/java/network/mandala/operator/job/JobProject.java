@@ -6,6 +6,7 @@ import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectStatus;
 import network.mandala.crds.project.Quota;
 import network.mandala.kubernetes.tenant.FirstDeposit;
+import network.mandala.kubernetes.tenant.ProjectBlock;
 import network.mandala.operator.funding.ProjectFunds;
 import network.mandala.operator.project.ProjectGate;
 import network.mandala.operator.reconcile.Problem;
@@ -47,6 +48,9 @@ sealed interface JobProject {
     if (project.isMarkedForDeletion()) {
       return new Closed(
           new Problem(InferenceJobReason.QUEUED, NamespaceRules.deleting(name).text()));
+    }
+    if (ProjectBlock.isBlocked(project)) {
+      return new Closed(ProjectGate.blocked(WorkloadKind.JOB, name));
     }
     if (status.projectId() == null || FirstDeposit.isAwaited(project)) {
       return wait("Project %s is not ready.".formatted(name));

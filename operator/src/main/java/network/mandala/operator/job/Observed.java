@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 import network.mandala.crds.format.Formats;
 import network.mandala.crds.job.InferenceJob;
+import network.mandala.crds.job.InferenceJobReason;
 import network.mandala.crds.job.InferenceJobSpec;
 import network.mandala.crds.job.InferenceJobStatus;
 import network.mandala.crds.job.JobPhase;
@@ -61,10 +62,17 @@ record Observed(
     return java.time.OffsetDateTime.parse(text).toInstant();
   }
 
-  /** Present if the job is canceled or past its deadline. */
+  /** Present if the job is canceled, past its deadline, or running in a blocked project. */
   Optional<Cause> stop(Instant now) {
     if (spec().cancel()) {
       return Optional.of(Reason.CANCELLED.because("The job was cancelled through spec.cancel."));
+    }
+    // A job that waits goes on waiting.
+    if (project instanceof JobProject.Closed(var why)
+        && why.reason() == InferenceJobReason.PROJECT_BLOCKED
+        && (dispatch instanceof DispatchState.Running
+            || dispatch instanceof DispatchState.Admitted)) {
+      return Optional.of(Reason.CANCELLED.because(why.message()));
     }
     return deadline()
         .filter(deadline -> !now.isBefore(deadline))

@@ -2,6 +2,8 @@ package network.mandala.operator.project;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.Optional;
+import network.mandala.crds.project.Project;
 import network.mandala.operator.canary.Canary;
 import network.mandala.operator.controller.ControllerContext;
 import network.mandala.operator.registry.ProjectDirectory;
@@ -19,6 +21,11 @@ public final class ProjectController {
   /** The projects in the controller's cache; empty until the operator has started. */
   public ProjectDirectory directory() {
     return eventSources;
+  }
+
+  /** From the same cache; empty for one that is being deleted. */
+  public Optional<Project> find(String name) {
+    return eventSources.find(name);
   }
 
   public void register(ControllerContext context, Canary canary, int tokenPort) throws IOException {

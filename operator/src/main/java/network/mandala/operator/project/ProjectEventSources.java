@@ -83,14 +83,17 @@ final class ProjectEventSources implements ProjectDirectory {
 
   @Override
   public Optional<String> uidOf(String project) {
+    return find(project).map(found -> found.getMetadata().getUid());
+  }
+
+  Optional<Project> find(String project) {
     var known = context;
     return known == null
         ? Optional.empty()
         : known
             .getPrimaryCache()
             .get(new ResourceID(project))
-            .filter(found -> !found.isMarkedForDeletion() && !Canary.is(found))
-            .map(found -> found.getMetadata().getUid());
+            .filter(found -> !found.isMarkedForDeletion() && !Canary.is(found));
   }
 
   private <R extends HasMetadata> EventSource<?, Project> children(Class<R> kind) {

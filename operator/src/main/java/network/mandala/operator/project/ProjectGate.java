@@ -12,6 +12,7 @@ import network.mandala.crds.project.ProjectCondition;
 import network.mandala.crds.project.ProjectStatus;
 import network.mandala.crds.project.Quota;
 import network.mandala.crds.project.TrustedSigner;
+import network.mandala.kubernetes.tenant.ProjectBlock;
 import network.mandala.operator.config.FundingSettings;
 import network.mandala.operator.funding.DeployGate;
 import network.mandala.operator.funding.ProjectFunds;
@@ -66,6 +67,10 @@ public sealed interface ProjectGate {
       return new Closed(kind.problem("Deleting", NamespaceRules.deleting(name).text()));
     }
     var status = Objects.requireNonNullElseGet(project.getStatus(), ProjectStatus::empty);
+    // A closed gate leaves pods running, and a tenant can make its project unready.
+    if (ProjectBlock.isBlocked(project)) {
+      return open(project, new ProjectFunds(ProjectFunds.Stage.BLOCKED, status.balance()));
+    }
     for (var type : List.of(ProjectCondition.NAMESPACE_READY, ProjectCondition.REGISTRY_READY)) {
       if (!StatusConditions.isTrue(status.conditions(), type.word())) {
         var why =
@@ -76,15 +81,26 @@ public sealed interface ProjectGate {
             kind.problem("NamespaceNotReady", "Project %s is not ready: %s".formatted(name, why)));
       }
     }
+    return open(project, ProjectFunds.of(status));
+  }
+
+  private static Open open(Project project, ProjectFunds funds) {
     var isolation = project.getSpec().isolation();
     return new Open(
-        name,
+        project.getMetadata().getName(),
         project.getMetadata().getUid(),
         isolation.podSecurity(),
         Objects.requireNonNullElse(isolation.runtimeClassName(), ""),
         project.getSpec().trustedSigners(),
         project.getSpec().quota(),
-        ProjectFunds.of(status));
+        funds);
+  }
+
+  static Problem blocked(WorkloadKind kind, String project) {
+    return kind.problem(
+        "ProjectBlocked",
+        "Project %s is blocked by the provider: nothing runs, and its data is kept. 'mandala project get %1$s' shows why."
+            .formatted(project));
   }
 
   static Problem noProject(WorkloadKind kind, String namespace) {

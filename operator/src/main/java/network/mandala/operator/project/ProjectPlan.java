@@ -3,8 +3,10 @@ package network.mandala.operator.project;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.List;
+import network.mandala.crds.project.Egress;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.ProjectReason;
+import network.mandala.crds.project.ProjectSpec;
 import network.mandala.webhook.rule.NamespaceRules;
 
 /** What to do about a project: decided without I/O. */
@@ -76,7 +78,7 @@ sealed interface ProjectPlan {
     var registry = settings.config().registry();
     var children = new ArrayList<HasMetadata>();
     children.add(ProjectNamespace.desired(name, spec, settings));
-    children.addAll(ProjectPolicies.desired(name, spec.isolation().egress(), settings));
+    children.addAll(ProjectPolicies.desired(name, egress(spec), settings));
     children.add(ProjectQuota.desired(name, spec.quota()));
     children.add(ProjectQuota.desiredDefaults(name, spec.quota()));
     children.add(ProjectSecrets.desiredPull(name, registry.host(), credentials));
@@ -103,8 +105,7 @@ sealed interface ProjectPlan {
     var registry = settings.config().registry();
     var children = new ArrayList<HasMetadata>();
     children.add(ProjectNamespace.desiredForBuilds(name, settings));
-    children.addAll(
-        ProjectPolicies.desiredForBuilds(name, observed.spec().isolation().egress(), settings));
+    children.addAll(ProjectPolicies.desiredForBuilds(name, egress(observed.spec()), settings));
     children.add(ProjectSecrets.desiredPull(name, namespace, registry.host(), credentials));
     if (!settings.trustBundle().isEmpty()) {
       children.add(ProjectSecrets.desiredTrust(name, namespace, settings.trustBundle()));
@@ -116,6 +117,11 @@ sealed interface ProjectPlan {
             observed.spec().quota(),
             settings.config().build().dockerfile().atOncePerProject()));
     return children;
+  }
+
+  /** Pods of a blocked project may take minutes to end. */
+  private static Egress egress(ProjectSpec spec) {
+    return spec.block() == null ? spec.isolation().egress() : Egress.NONE;
   }
 
   private static String because(String why) {

@@ -105,6 +105,7 @@ final class ProjectReconciler implements Reconciler<Project>, Cleaner<Project> {
       statusWriter.writeAndRememberIfChanged(context, project, canary.reconciled(project, now));
       return UpdateControl.noUpdate();
     }
+    ledgerClient.recordBlock(project, ProjectStatuses.projectId(project));
     var observed = observer.observe(project, context);
     if (FirstDeposit.isAwaitedEmpty(project)
         && observed.namespace() instanceof Observed.NamespaceState.Absent) {
@@ -140,7 +141,7 @@ final class ProjectReconciler implements Reconciler<Project>, Cleaner<Project> {
                 Set.of(ConfigMap.class));
         report(project, ready, context);
         // Only after the status and the event have said so.
-        if (funding.isReclaimed()) {
+        if (funding.isReclaimed() && project.getSpec().block() == null) {
           reclaim.run(project);
         }
         yield after(requeueDelay(now, credentials.renewAt(), funding));

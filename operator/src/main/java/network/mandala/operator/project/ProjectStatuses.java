@@ -26,6 +26,7 @@ final class ProjectStatuses {
           ProjectCondition.READY.word(),
           ProjectCondition.NAMESPACE_READY.word(),
           ProjectCondition.REGISTRY_READY.word(),
+          ProjectCondition.BLOCKED.word(),
           ProjectCondition.FUNDED.word());
 
   private ProjectStatuses() {}
@@ -133,7 +134,11 @@ final class ProjectStatuses {
         new ProjectRegistry(registryHost, metadata.getName()),
         funding.balance(),
         agents,
-        Conditions.merge(before.conditions(), all, metadata.getGeneration(), now));
+        Conditions.merge(
+            before.conditions(),
+            BlockStatus.apply(project, before, all),
+            metadata.getGeneration(),
+            now));
   }
 
   /** The ID in the status, or the one that the first status will get. */

@@ -196,11 +196,11 @@ public final class RegistryCleaner {
     return answer.statusCode() == 202;
   }
 
-  private String token(String repository, String... actions) {
+  String token(String repository, String... actions) {
     return grants.token(OPERATOR, List.of(new Access(repository, List.of(actions)))).token();
   }
 
-  private static String manifest(String repository, String tagOrDigest) {
+  static String manifest(String repository, String tagOrDigest) {
     return "/v2/" + repository + "/manifests/" + tagOrDigest;
   }
 
@@ -241,7 +241,7 @@ public final class RegistryCleaner {
     return answer;
   }
 
-  private HttpResponse<byte[]> send(String method, String path, String token)
+  HttpResponse<byte[]> send(String method, String path, String token)
       throws IOException, InterruptedException {
     var request = request(path, token).method(method, HttpRequest.BodyPublishers.noBody()).build();
     return http.send(request, HttpResponse.BodyHandlers.ofByteArray());
@@ -254,7 +254,7 @@ public final class RegistryCleaner {
         .header("Accept", MANIFEST_TYPES + ",application/json");
   }
 
-  private static void expect(HttpResponse<byte[]> answer, Integer... statuses) throws IOException {
+  static void expect(HttpResponse<byte[]> answer, Integer... statuses) throws IOException {
     if (!List.of(statuses).contains(answer.statusCode())) {
       throw new IOException(
           "the registry answered %d to %s %s"

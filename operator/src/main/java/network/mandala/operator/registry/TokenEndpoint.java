@@ -29,10 +29,12 @@ public final class TokenEndpoint implements Function<IncomingRequest, Reply> {
   private static final int MAX_FORM_BYTES = 64 << 10;
 
   private final RegistryGrants grants;
+  private final PushRule pushes;
   private final Counter issued;
   private final Counter refused;
 
-  public TokenEndpoint(RegistryGrants grants, MeterRegistry metrics) {
+  public TokenEndpoint(RegistryGrants grants, PushRule pushes, MeterRegistry metrics) {
+    this.pushes = pushes;
     this.grants = grants;
     this.issued = metrics.counter("mandala.registry.tokens", "result", "issued");
     this.refused = metrics.counter("mandala.registry.tokens", "result", "refused");
@@ -82,10 +84,20 @@ public final class TokenEndpoint implements Function<IncomingRequest, Reply> {
       throw badRequest("at most " + MAX_SCOPES + " scopes");
     }
     var granted = grant.get();
-    var token =
-        grants.token(
-            granted.subject(),
-            asked.stream().map(scope -> Access.intersect(scope, granted.access())).toList());
+    var rights = asked.stream().map(scope -> Access.intersect(scope, granted.access())).toList();
+    var pushed =
+        rights.stream()
+            .filter(right -> right.actions().contains(Access.PUSH))
+            .map(Access::name)
+            .toList();
+    var refusal =
+        pushed.isEmpty() ? Optional.<String>empty() : pushes.refusal(granted.subject(), pushed);
+    if (refusal.isPresent()) {
+      refused.increment();
+      return Reply.json(
+          403, Map.of("errors", List.of(Map.of("code", "DENIED", "message", refusal.get()))));
+    }
+    var token = grants.token(granted.subject(), rights);
     issued.increment();
     return Reply.of(
         200,

@@ -51,6 +51,9 @@ sealed interface RunnerPlan {
               RunnerReason.SUSPENDED,
               "spec.suspend is true, so the Runner is stopped. Set it to false to resume."));
     }
+    if (project.funds().isBlocked()) {
+      return Optional.of(ProjectGate.blocked(WorkloadKind.RUNNER, project.name()));
+    }
     if (project.funds().isSuspended()) {
       return Optional.of(
           new Problem(

@@ -8,6 +8,7 @@ import network.mandala.crds.spore.SporeReason;
 import network.mandala.crds.spore.SporeState;
 import network.mandala.operator.project.ProjectGate;
 import network.mandala.operator.reconcile.Problem;
+import network.mandala.operator.reconcile.WorkloadKind;
 
 /** What to do about a spore, decided without I/O. */
 sealed interface Plan {
@@ -69,6 +70,13 @@ sealed interface Plan {
           observed.spec().suspend()
               ? "spec.suspend is true, so the Spore has no route and no pods. Set it to false to resume."
               : "spec.plan.replicas is 0, so the Spore has no route and no pods. Raise it to resume.");
+    }
+    if (project.funds().isBlocked()) {
+      return stop(
+          project,
+          SporeState.STOPPED,
+          SporeReason.PROJECT_BLOCKED,
+          ProjectGate.blocked(WorkloadKind.SPORE, project.name()).message());
     }
     if (project.funds().isSuspended()) {
       return stop(

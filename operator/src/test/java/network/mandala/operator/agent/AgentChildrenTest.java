@@ -313,6 +313,7 @@ class AgentChildrenTest {
         settings.rolloutTimeout(),
         settings.driftCheck(),
         settings.funding(),
-        settings.modelsUrl());
+        settings.modelsUrl(),
+        true);
   }
 }

@@ -197,7 +197,8 @@ public final class AnAgent {
         Duration.ofMinutes(5),
         Duration.ofMinutes(10),
         FUNDING,
-        "http://mandala-gateway.mandala-system.svc:8080/v1");
+        "http://mandala-gateway.mandala-system.svc:8080/v1",
+        true);
   }
 
   public AnAgent on(AgentSettings changed) {

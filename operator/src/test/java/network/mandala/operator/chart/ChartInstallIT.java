@@ -96,6 +96,20 @@ class ChartInstallIT {
   }
 
   @Test
+  void anUpgradeLeavesDiskLimitsAsTheyWere() throws Exception {
+    var config =
+        API.client().configMaps().inNamespace("mandala-system").withName("mandala-operator");
+
+    for (var mode : List.of("measure", "enforce")) {
+      upgrade("--set", "diskLimits.mode=" + mode);
+      upgrade("--reset-values");
+
+      assertThat(config.get().getData().get("config.yaml"))
+          .contains("diskLimits:\n  enforce: " + mode.equals("enforce"));
+    }
+  }
+
+  @Test
   void keepsTheMoneyWhenItIsUninstalled() throws Exception {
     helm("uninstall", "mandala", "--namespace", "mandala-system");
     var kept =

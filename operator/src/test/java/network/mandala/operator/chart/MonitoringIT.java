@@ -87,12 +87,32 @@ class MonitoringIT {
         .extracting(it -> it.at("/metadata/name").asText())
         .containsExactly("mandala-activator", "mandala-registry");
     assertThat(Helm.named(few, "PrometheusRule", "mandala").path("spec").findValuesAsText("name"))
-        .containsExactly("mandala-activator", "mandala-operator");
+        .containsExactly("mandala-activator", "mandala-nodes", "mandala-operator");
   }
 
   @Test
   void aBackupIsOverdueAfterTheConfiguredTime() {
     assertThat(rules.findValuesAsText("expr")).anyMatch(it -> it.endsWith("> 200 * 3600"));
+  }
+
+  @Test
+  void billingEvaluatesTheSameRules() throws IOException {
+    var file = Helm.named(objects, "ConfigMap", "mandala-billing").at("/data/rules.json").asText();
+
+    assertThat(Helm.yaml(file)).isEqualTo(rules);
+  }
+
+  @Test
+  void onlyANewInstallationEnforcesDiskLimitsByItself() throws Exception {
+    assertThat(enforces(objects)).isTrue();
+    assertThat(enforces(Helm.objects("--set", VALUES, "--is-upgrade"))).isFalse();
+    assertThat(enforces(Helm.objects("--set", VALUES + ",diskLimits.mode=enforce", "--is-upgrade")))
+        .isTrue();
+  }
+
+  private static boolean enforces(List<JsonNode> chart) throws IOException {
+    var file = Helm.named(chart, "ConfigMap", "mandala-operator").at("/data/config.yaml").asText();
+    return Helm.yaml(file).at("/diskLimits/enforce").asBoolean();
   }
 
   /** Micrometer replaces dots, and adds a suffix to counters and timers. */
@@ -130,7 +150,7 @@ class MonitoringIT {
 """
 global: {scrape_interval: 500ms, evaluation_interval: 500ms}
 rule_files: [rules.yml]
-scrape_configs: [{job_name: mandala, static_configs: [{targets: ["127.0.0.1:%d"]}]}]
+scrape_configs: [{job_name: mandala, honor_labels: true, static_configs: [{targets: ["127.0.0.1:%d"]}]}]
 """
             .formatted(target.getAddress().getPort()));
     var address = "127.0.0.1:" + TestRegistry.freePort();

@@ -63,7 +63,10 @@ class RealRegistryIT {
         HttpServer.start(
             HttpSettings.standard("127.0.0.1", 0),
             new PathRouter(
-                Map.of(TokenEndpoint.PATH, new TokenEndpoint(grants, new SimpleMeterRegistry()))));
+                Map.of(
+                    TokenEndpoint.PATH,
+                    new TokenEndpoint(
+                        grants, (_, _) -> Optional.empty(), new SimpleMeterRegistry()))));
     registry = TestRegistry.start(folder, endpoint.port());
   }
 

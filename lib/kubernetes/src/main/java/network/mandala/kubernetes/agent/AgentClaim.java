@@ -46,6 +46,9 @@ public record AgentClaim(PersistentVolumeClaim claim) {
   /** Set if the volume was restored as a dump, which is imported before its server starts. */
   public static final String IMPORT = "mandala.network/import-dump";
 
+  /** What a volume that is a folder of a node holds, in MiB. Written on that node. */
+  public static final String USED_MIB = "mandala.network/used-mib";
+
   /** The only annotation that tenants may write: {@link #RESTORE} or {@link #PURGE}. */
   public static final String REQUEST = "mandala.network/request";
 

@@ -23,19 +23,25 @@ public record ApiKey(
     KeyLimits limits,
     Instant createdAt,
     Instant expiresAt,
-    Instant revokedAt) {
+    Instant revokedAt,
+    boolean projectBlocked) {
 
   /** Whether calls may be made with it. */
   public enum State {
     USABLE,
     EXPIRED,
-    REVOKED
+    REVOKED,
+    /** Usable again when the provider unblocks its project. */
+    BLOCKED
   }
 
   public State state(Instant now) {
     if (revokedAt != null) {
       return State.REVOKED;
     }
-    return expiresAt == null || now.isBefore(expiresAt) ? State.USABLE : State.EXPIRED;
+    if (expiresAt != null && !now.isBefore(expiresAt)) {
+      return State.EXPIRED;
+    }
+    return projectBlocked ? State.BLOCKED : State.USABLE;
   }
 }

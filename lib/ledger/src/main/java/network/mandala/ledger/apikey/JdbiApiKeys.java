@@ -20,7 +20,8 @@ public final class JdbiApiKeys implements ApiKeys {
   private static final int SECONDS = 60;
   private static final String COLUMNS =
       "k.id, k.project_id, p.name as project, k.hint, k.name, k.agent, k.per_minute, k.budget,"
-          + " k.daily_budget, k.created_at, k.expires_at, k.revoked_at";
+          + " k.daily_budget, k.created_at, k.expires_at, k.revoked_at,"
+          + " exists (select 1 from project_block b where b.project_id = k.project_id) as blocked";
   private static final String FROM =
       " from api_key k join project p on p.project_id = k.project_id";
 
@@ -191,7 +192,8 @@ public final class JdbiApiKeys implements ApiKeys {
             Satoshis.of(row.getLong("daily_budget"))),
         time(row, "created_at"),
         time(row, "expires_at"),
-        time(row, "revoked_at"));
+        time(row, "revoked_at"),
+        row.getBoolean("blocked"));
   }
 
   static LocalDateTime time(Instant at) {

@@ -58,6 +58,9 @@ record DatabaseService(Scope scope) implements Databases {
 
   static void requirePaid(Agent agent) {
     for (var condition : agent.getStatus().conditions()) {
+      if (AgentReason.PROJECT_BLOCKED.word().equals(condition.getReason())) {
+        throw new TenantError(ErrorCode.FORBIDDEN, condition.getMessage());
+      }
       if (AgentReason.PROJECT_SUSPENDED.word().equals(condition.getReason())) {
         throw new TenantError(ErrorCode.UNPAID, condition.getMessage());
       }

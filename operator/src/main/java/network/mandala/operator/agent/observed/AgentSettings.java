@@ -32,7 +32,8 @@ public record AgentSettings(
     Duration rolloutTimeout,
     Duration driftCheck,
     FundingSettings funding,
-    String modelsUrl) {
+    String modelsUrl,
+    boolean stopsOverfullVolumes) {
 
   public static AgentSettings of(OperatorConfig config) {
     return new AgentSettings(
@@ -53,6 +54,7 @@ public record AgentSettings(
         config.reconcile().rolloutTimeout(),
         config.reconcile().driftCheck(),
         config.money().funding(),
-        config.inference().agentsUrl());
+        config.inference().agentsUrl(),
+        config.diskLimits().enforce());
   }
 }

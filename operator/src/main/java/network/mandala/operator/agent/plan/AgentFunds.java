@@ -36,7 +36,7 @@ public final class AgentFunds {
                         project.name())));
   }
 
-  /** Whether the activator answers the agent's requests with 402. */
+  /** Whether the activator answers the agent's requests with 402, or with 403 for a block. */
   public static boolean isUnpaid(Observed observed) {
     return observed.project() instanceof ProjectGate.Open open
         && open.funds().isSuspended()

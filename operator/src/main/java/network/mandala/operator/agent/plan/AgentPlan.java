@@ -22,6 +22,7 @@ import network.mandala.operator.database.DatabaseInput;
 import network.mandala.operator.funding.ProjectFunds;
 import network.mandala.operator.project.ProjectGate;
 import network.mandala.operator.reconcile.Problem;
+import network.mandala.operator.reconcile.WorkloadKind;
 
 /** What to do about an agent: a pure function of what is observed. */
 public sealed interface AgentPlan {
@@ -96,6 +97,12 @@ public sealed interface AgentPlan {
   }
 
   private static AgentPlan decide(Observed observed, ProjectGate.Open project, Instant now) {
+    if (project.funds().isBlocked()) {
+      return new Suspend(
+          project,
+          current(observed).orElse(null),
+          ProjectGate.blocked(WorkloadKind.AGENT, project.name()));
+    }
     if (AgentReplicas.isSuspended(observed)) {
       return new Suspend(
           project,
@@ -108,6 +115,10 @@ public sealed interface AgentPlan {
     if (project.funds().isSuspended()) {
       return new Suspend(
           project, current(observed).orElse(null), AgentFunds.suspended(observed, project));
+    }
+    var overfull = OverfullVolumes.problem(observed, project);
+    if (overfull.isPresent()) {
+      return new Suspend(project, current(observed).orElse(null), overfull.get());
     }
     if (observed.spec().release() != null) {
       return runPinned(observed, project, now);

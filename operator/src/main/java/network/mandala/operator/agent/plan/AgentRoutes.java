@@ -21,6 +21,7 @@ import network.mandala.operator.agent.workload.ActivatorObjects;
 import network.mandala.operator.agent.workload.AgentHttpRoutes;
 import network.mandala.operator.agent.workload.AgentIngress;
 import network.mandala.operator.agent.workload.AgentService;
+import network.mandala.operator.project.ProjectGate;
 
 /**
  * Decides how requests reach an agent: directly, or through the activator if the agent may sleep,
@@ -152,6 +153,9 @@ public final class AgentRoutes {
       if (observed.spec().frontend() != null) {
         hosts.addAll(FrontendHosts.routed(observed));
       }
+    }
+    if (observed.project() instanceof ProjectGate.Open open && open.funds().isBlocked()) {
+      annotations.put(AgentActivity.BLOCKED, AgentActivity.YES);
     }
     if (hasAffinity(observed.spec())) {
       annotations.put(AgentActivity.SESSION_AFFINITY, AgentActivity.YES);

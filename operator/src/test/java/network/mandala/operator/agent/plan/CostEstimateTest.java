@@ -94,7 +94,8 @@ class CostEstimateTest {
             settings.rolloutTimeout(),
             settings.driftCheck(),
             settings.funding(),
-            settings.modelsUrl());
+            settings.modelsUrl(),
+            true);
 
     assertThat(CostEstimate.of(AnAgent.asking("{}").on(free).observed())).isNull();
   }

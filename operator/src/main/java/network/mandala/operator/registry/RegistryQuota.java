@@ -1,0 +1,71 @@
+package network.mandala.operator.registry;
+
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.prometheus.metrics.model.registry.Collector;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricSnapshot;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import network.mandala.crds.project.Namespaces;
+import network.mandala.crds.project.Project;
+import network.mandala.kubernetes.tenant.ProjectBlock;
+import network.mandala.operator.config.DiskLimits;
+
+/** Refuses the pushes of projects that are blocked or over their quota, and exports their sizes. */
+public record RegistryQuota(
+    RegistrySizes sizes, Function<String, Optional<Project>> projects, DiskLimits limits)
+    implements PushRule, Collector {
+
+  @Override
+  public Optional<String> refusal(String name, List<String> repositories) {
+    var refusal =
+        projects
+            .apply(name)
+            .flatMap(project -> ProjectBlock.describe(project).or(() -> overQuota(project)));
+    if (refusal.isEmpty()) {
+      repositories.forEach(sizes::watch);
+    }
+    return refusal;
+  }
+
+  private Optional<String> overQuota(Project project) {
+    var name = project.getMetadata().getName();
+    long used = sizes.bytes().getOrDefault(name, 0L);
+    return Optional.ofNullable(project.getSpec().quota().registry())
+        .map(quota -> Quantity.parse(quota).getNumericalAmount())
+        .or(
+            () ->
+                Optional.of(BigDecimal.valueOf(limits.registryBytes()))
+                    .filter(_ -> limits.enforce()))
+        .filter(quota -> quota.compareTo(BigDecimal.valueOf(used)) <= 0)
+        .map(
+            quota ->
+                "Project %s has %d MiB in the registry, and its quota is %d MiB. Delete agents that you no longer need and wait ten minutes, or ask the provider to raise spec.quota.registry."
+                    .formatted(name, used >> 20, quota.longValue() >> 20));
+  }
+
+  @Override
+  public MetricSnapshot collect() {
+    var gauge =
+        GaugeSnapshot.builder()
+            .name("mandala_registry_bytes")
+            .help("Size of a project's images, sources, models and job outputs");
+    sizes
+        .bytes()
+        .forEach(
+            (project, bytes) -> {
+              if (projects.apply(project).isPresent()) {
+                gauge.dataPoint(
+                    GaugeDataPointSnapshot.builder()
+                        .value(bytes.doubleValue())
+                        .labels(Labels.of("namespace", Namespaces.ofProject(project)))
+                        .build());
+              }
+            });
+    return gauge.build();
+  }
+}
