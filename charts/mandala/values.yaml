@@ -615,6 +615,9 @@ billing:
       timeout: 10s
   audit:
     interval: 1h
+  archive:
+    # Age at which receipts, usage entries and model calls move into archives, 3d to 3650d.
+    keep: 7d
   replicas: 1
   # Database connections per replica.
   connections: 4

@@ -127,6 +127,8 @@ alerts:
   {{- end }}
 audit:
   interval: {{ .Values.billing.audit.interval | quote }}
+archive:
+  keep: {{ .Values.billing.archive.keep | quote }}
 {{- end }}
 
 {{- define "mandala.billing.prices" -}}

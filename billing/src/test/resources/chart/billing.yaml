@@ -67,3 +67,5 @@ alerts:
     timeout: "10s"
 audit:
   interval: "1h"
+archive:
+  keep: "7d"

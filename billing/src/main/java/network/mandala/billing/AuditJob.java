@@ -125,7 +125,7 @@ public final class AuditJob implements AutoCloseable {
     return switch (check) {
       case BALANCES, RUNNING_BALANCE ->
           "The table account was modified outside the ledger. Find out by whom. Then stop"
-              + " billing and the operator, and set the row to the sums of its entries";
+              + " billing and the operator, and set the row to the sums that the audit names";
       case ENTRIES ->
           "An entry was written outside the ledger: check who can write to the database, "
               + "and compare with a backup";
@@ -138,6 +138,9 @@ public final class AuditJob implements AutoCloseable {
       case CHARGES ->
           "Charges and postings differ: stop billing (billing.replicas: 0) and compare "
               + "receipts with entries of kind DEBIT";
+      case ARCHIVES ->
+          "An archive or its rows were changed outside the ledger: run 'mandala ledger audit"
+              + " --full', and compare with a backup";
     };
   }
 

@@ -47,6 +47,7 @@ public final class BillingProcess implements Running {
   private final Alerts alerts;
   private final ProviderAlerts providerAlerts;
   private final AuditJob audit;
+  private final ArchiveJob archive;
   private final HealthServer health;
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile boolean ready;
@@ -110,6 +111,7 @@ public final class BillingProcess implements Running {
             .map(key -> PrivateKey.parse(key).publicKey())
             .toList();
     audit = new AuditJob(ledger.audit(signers), config.auditInterval(), registry, clock);
+    archive = new ArchiveJob(ledger.archiver(nodeKey, signers), config.archiveKeep(), clock);
     health =
         new HealthServer(
             config.http().port(),
@@ -128,6 +130,7 @@ public final class BillingProcess implements Running {
       ticks.start();
       alerts.start();
       audit.start();
+      archive.start();
       log.info("Charging usage in windows of {}", config.windows().length());
     }
   }
@@ -180,6 +183,7 @@ public final class BillingProcess implements Running {
     alerts.close();
     providerAlerts.close();
     audit.close();
+    archive.close();
     prometheus.close();
     ledger.close();
     health.close();

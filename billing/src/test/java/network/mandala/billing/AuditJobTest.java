@@ -80,7 +80,7 @@ class AuditJobTest {
   }
 
   private static AuditReport report(Finding... findings) {
-    return new AuditReport(NOW, 2, 10, 5, List.of(findings));
+    return new AuditReport(NOW, 2, 10, 5, 5, List.of(findings));
   }
 
   private double gauge(String name) {

@@ -21,6 +21,7 @@ import network.mandala.bridge.v2.ProjectResource;
 import network.mandala.bridge.v2.ProviderResource;
 import network.mandala.bridge.v2.RemovedDataResource;
 import network.mandala.bridge.v2.RootResource;
+import network.mandala.bridge.v2.StatementResource;
 import network.mandala.bridge.v2.TransferResource;
 import network.mandala.bridge.v2.V2Access;
 import network.mandala.kubernetes.FieldManager;
@@ -157,6 +158,10 @@ final class ApiV2Routes {
         .signed("GET", PROJECT + "/domains", access.like("domain.list", domains::list))
         .signed("PUT", DOMAIN, access.like("domain.add", V2Access.createdHere(domains::put)))
         .signed("DELETE", DOMAIN, access.like("domain.remove", domains::delete))
+        .signed(
+            "GET",
+            API + "/provider/statement",
+            access.provider(new StatementResource(services.ledger, clock)::get))
         .signed("GET", PROJECT + "/balance", access.like("billing.balance", billing::balance))
         .signed("GET", PROJECT + "/billing", access.like("billing.entries", billing::entries));
   }

@@ -12,6 +12,7 @@ import network.mandala.billing.alert.AlertSettings;
 import network.mandala.billing.pricing.PriceSettings;
 import network.mandala.billing.alert.ProviderAlertSettings;
 import network.mandala.crds.project.Namespaces;
+import network.mandala.ledger.archiver.Archiver;
 import network.mandala.ledger.money.Millisatoshis;
 import network.mandala.ledger.usage.Meter;
 import network.mandala.ledger.usage.MeterItem;
@@ -42,6 +43,7 @@ public record BillingConfig(
     AlertSettings alerts,
     ProviderAlertSettings providerAlerts,
     Duration auditInterval,
+    Duration archiveKeep,
     Http http) {
 
   /** The configuration's place in a container. */
@@ -163,7 +165,18 @@ public record BillingConfig(
         alerts,
         ProviderAlertSettings.read(in, alerts),
         readAuditInterval(in),
+        readArchiveKeep(in),
         new Http(in.intBetween("http.port", 0, 65535, 8081, "port for health checks and metrics")));
+  }
+
+  private static Duration readArchiveKeep(ConfigReader in) {
+    var keep =
+        in.duration(
+            "archive.keep", Duration.ofDays(7), "age at which rows are archived, 3d to 3650d");
+    in.require(
+        keep.compareTo(Archiver.LEAST_KEPT) >= 0 && keep.compareTo(Archiver.MOST_KEPT) <= 0,
+        "archive.keep: must be from 3d to 3650d");
+    return keep;
   }
 
   private static Duration readAuditInterval(ConfigReader in) {

@@ -116,6 +116,12 @@ public final class LedgerAccess implements AutoCloseable {
                         .formatted(nameOrId)));
   }
 
+  /** The installation's current key. */
+  public PrivateKey nodeKey() {
+    var secret = secret(client, namespace, nodeKeySecret(client, namespace).orElse(NODE_KEY));
+    return PrivateKey.parse(value(secret, "key").strip());
+  }
+
   /** What this provider's receipts are checked with: the current key, then those it has had. */
   public List<PublicKey> nodeKeys() {
     var secret = secret(client, namespace, nodeKeySecret(client, namespace).orElse(NODE_KEY));

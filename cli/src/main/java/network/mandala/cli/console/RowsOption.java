@@ -46,6 +46,11 @@ public final class RowsOption {
    * @param type a record with its properties in order
    */
   public <T> void answer(Class<T> type, List<T> rows, Supplier<String> text) {
+    answer(type, rows, text, rows);
+  }
+
+  /** The same, with another value than the rows as JSON and YAML. */
+  public <T> void answer(Class<T> type, List<T> rows, Supplier<String> text, Object json) {
     var line = command.commandLine();
     switch (format) {
       case TEXT, JSON, YAML ->
@@ -54,7 +59,7 @@ public final class RowsOption {
                   line.getErr(),
                   OutputFormat.valueOf(format.name()),
                   Clock.systemUTC())
-              .answer(text, rows);
+              .answer(text, json);
       case CSV -> {
         line.getOut().print(csv(type, rows));
         line.getOut().flush();

@@ -6,6 +6,7 @@ import network.mandala.cli.console.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** Checks all books against each other. */
 @Command(
@@ -17,12 +18,19 @@ final class AuditCommand implements Callable<Integer> {
   @Mixin private OutputOption output;
   @Mixin private LedgerOption ledger;
 
+  @Option(
+      names = "--full",
+      description = "Also check archives, and what earlier audits have checked.")
+  private boolean full;
+
   @Override
   public Integer call() {
     var right = new AtomicBoolean();
     ledger.use(
         access -> {
-          var view = AuditView.of(access.ledger().audit(access.nodeKeys()).run());
+          var keys = access.nodeKeys();
+          var audit = full ? access.ledger().fullAudit(keys) : access.ledger().audit(keys);
+          var view = AuditView.of(audit.run());
           output.console().answer(view::text, view);
           right.set(view.findings().isEmpty());
         });

@@ -18,8 +18,10 @@ import picocli.CommandLine.Command;
       ExportCommand.class,
       VerifyCommand.class,
       ReportCommand.class,
+      StatementCommand.class,
       PricesCommand.class,
       AuditCommand.class,
+      ArchiveCommand.class,
       ChangesCommand.class,
       WalletsCommand.class,
       SpendsCommand.class

@@ -24,9 +24,11 @@ import network.mandala.crds.testing.ApiServer;
 import network.mandala.identity.PrivateKey;
 import network.mandala.ledger.debit.DebitWindow;
 import network.mandala.ledger.money.Millisatoshis;
+import network.mandala.ledger.money.Satoshis;
 import network.mandala.ledger.project.Contacts;
 import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.testing.MySqlServer;
+import network.mandala.ledger.testing.PastLedger;
 import network.mandala.ledger.usage.MeterItem;
 import network.mandala.ledger.usage.Reading;
 import network.mandala.ledger.usage.Window;
@@ -193,6 +195,55 @@ class LedgerCommandsIT {
     assertThat(found.exitCode()).isEqualTo(1);
     assertThat(found.out()).contains("THE BOOKS ARE WRONG", id, "balances");
     assertThat(ledger("audit").exitCode()).isZero();
+  }
+
+  @Test
+  void anArchivedMonthStillHasItsReceiptsEntriesAndStatement() throws IOException {
+    var id = "%032x".formatted(7);
+    try (var past = new PastLedger(MYSQL.settings())) {
+      var ledger = past.at(Instant.parse("2025-01-31T12:00:00Z"));
+      ledger
+          .projects()
+          .register(
+              new LedgerProject(
+                  id,
+                  "grace",
+                  "mandala-project-grace",
+                  "=1+1",
+                  Network.TEST,
+                  List.of(),
+                  Contacts.NONE));
+      ledger.journal().credit(id, Satoshis.of(500), "grace", "invoice", "provider");
+      for (int day = 1; day <= 3; day++) {
+        var start = Instant.parse("2025-02-0" + day + "T12:00:00Z");
+        var usage = List.of(Reading.of(MeterItem.parse("cpu"), 3_000_000));
+        past.at(start)
+            .debits(NODE_KEY)
+            .charge(List.of(new DebitWindow(id, new Window(start, Duration.ofMinutes(5)), usage)));
+      }
+    }
+    var exported = ledger("export", "grace").ok();
+    var entries = ledger("entries", "grace").ok();
+
+    assertThat(ledger("archive").ok()).startsWith("archived 2 receipts, 2 entries and 0 model");
+
+    assertThat(ledger("export", "grace").ok()).isEqualTo(exported).hasLineCount(3);
+    verify(write(exported), NODE_KEY.publicKey().hex()).ok();
+    assertThat(ledger("entries", "grace").ok()).isEqualTo(entries);
+    assertThat(ledger("audit", "--full").ok()).contains("the ledger is consistent");
+    var text = ledger("statement", "grace", "--month", "2025-02").ok();
+    assertThat(text)
+        .containsPattern("grace +test +500 +0 +30 +470 +30")
+        .containsPattern("cpu +0\\.002500 +core-hour +30\\.000");
+    assertThat(json("statement", "--month", "2025-02").get("closingSatoshis").asLong())
+        .isEqualTo(470);
+    assertThat(ledger("statement", "--month", "2025-02", "-o", "csv").ok())
+        .startsWith("month,section,project,projectId,displayName,network,item,quantity,unit,")
+        .containsPattern(",\"?'=1\\+1\"?,test,debit,3,entries,-30\r\n");
+    assertThat(ledger("statement", "grace", "--month", "February").failed())
+        .contains("month must be written like");
+    assertThat(ledger("statement", "nobody").failed()).contains("knows no project nobody");
+    assertThat(ledger("archive", "--keep-days", "0").err()).contains("must be from 3 to 3650");
   }
 
   private static void tamper(String projectId, long satoshis) throws SQLException {

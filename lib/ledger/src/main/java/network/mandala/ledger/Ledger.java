@@ -9,6 +9,8 @@ import network.mandala.ledger.account.Accounts;
 import network.mandala.ledger.account.JdbiAccounts;
 import network.mandala.ledger.apikey.ApiKeys;
 import network.mandala.ledger.apikey.JdbiApiKeys;
+import network.mandala.ledger.archiver.Archiver;
+import network.mandala.ledger.archiver.JdbiArchiver;
 import network.mandala.ledger.audit.Audit;
 import network.mandala.ledger.audit.JdbiAudit;
 import network.mandala.ledger.database.DatabaseSettings;
@@ -29,6 +31,8 @@ import network.mandala.ledger.receipt.JdbiReceipts;
 import network.mandala.ledger.receipt.Receipts;
 import network.mandala.ledger.report.JdbiReport;
 import network.mandala.ledger.report.Report;
+import network.mandala.ledger.statement.JdbiStatements;
+import network.mandala.ledger.statement.Statements;
 import network.mandala.ledger.wallet.JdbiWallets;
 import network.mandala.ledger.wallet.Wallets;
 
@@ -106,7 +110,21 @@ public final class Ledger implements AutoCloseable {
    * has had.
    */
   public Audit audit(List<PublicKey> nodeKeys) {
-    return new JdbiAudit(database, nodeKeys);
+    return new JdbiAudit(database, nodeKeys, JdbiAudit.Depth.INCREMENTAL);
+  }
+
+  /** As {@link #audit}, but it also checks archives, and what earlier audits have checked. */
+  public Audit fullAudit(List<PublicKey> nodeKeys) {
+    return new JdbiAudit(database, nodeKeys, JdbiAudit.Depth.FULL);
+  }
+
+  /** Signs checkpoints with the key, and also accepts what the earlier keys signed. */
+  public Archiver archiver(PrivateKey nodeKey, List<PublicKey> earlierKeys) {
+    return new JdbiArchiver(database, nodeKey, earlierKeys);
+  }
+
+  public Statements statements() {
+    return new JdbiStatements(database, clock);
   }
 
   public Report report() {

@@ -380,6 +380,8 @@ class TenantContractIT {
             .ok()
             .replaceAll("(?s).*\"code\" ?: ?\"([^\"]+).*", "$1");
     assertThat(project.vouchers().redeem(voucher).satoshis()).isEqualTo(55);
+    assertThat(project.statements().statement(null).addedSatoshis()).isGreaterThanOrEqualTo(77);
+    assertThat(project.statements().history(1).points()).hasSize(24);
     assertThat(billing.priceHistory()).isNotEmpty();
     assertThat(project.limits().setLimit(2_000_000_000L).satoshisPerDay())
         .isEqualTo(2_000_000_000L);

@@ -9,11 +9,17 @@ import java.util.List;
  * @param at when it began
  * @param projects how many were checked
  * @param entries how many of the journal
- * @param receipts how many were verified
+ * @param receipts how many there are
+ * @param verifiedReceipts how many of them this audit verified
  * @param findings empty if the ledger is consistent
  */
 public record AuditReport(
-    Instant at, long projects, long entries, long receipts, List<Finding> findings) {
+    Instant at,
+    long projects,
+    long entries,
+    long receipts,
+    long verifiedReceipts,
+    List<Finding> findings) {
   public AuditReport {
     findings = List.copyOf(findings);
   }
@@ -42,6 +48,8 @@ public record AuditReport(
     /** Every receipt is unchanged, signed, and follows the one before. */
     RECEIPTS,
     /** What receipts charged was posted, but for the carry. */
-    CHARGES
+    CHARGES,
+    /** Every archive is what its signed checkpoint says, and follows the one before. */
+    ARCHIVES
   }
 }

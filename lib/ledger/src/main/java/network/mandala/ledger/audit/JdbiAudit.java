@@ -1,23 +1,30 @@
 package network.mandala.ledger.audit;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import network.mandala.identity.PublicKey;
+import network.mandala.ledger.archive.ArchiveIndex;
 import network.mandala.ledger.audit.AuditReport.Finding;
 import network.mandala.ledger.database.LedgerDatabase;
-import org.jdbi.v3.core.Handle;
 
-/** {@link Audit} in MySQL: sums in SQL, receipts one page after the other. */
+/** {@link Audit} in MySQL, one project after the other. */
 public final class JdbiAudit implements Audit {
-  private static final int PROJECTS_AT_ONCE = 500;
-
   private final LedgerDatabase database;
   private final List<PublicKey> nodeKeys;
+  private final Depth depth;
 
-  public JdbiAudit(LedgerDatabase database, List<PublicKey> nodeKeys) {
+  /** How far back an audit goes. */
+  public enum Depth {
+    /** What was added since the last audit without findings. */
+    INCREMENTAL,
+    /** Everything, also archives. */
+    FULL
+  }
+
+  public JdbiAudit(LedgerDatabase database, List<PublicKey> nodeKeys, Depth depth) {
     this.nodeKeys = List.copyOf(nodeKeys);
     this.database = database;
+    this.depth = depth;
   }
 
   @Override
@@ -29,60 +36,41 @@ public final class JdbiAudit implements Audit {
                     .createQuery("select utc_timestamp(6) as now")
                     .map((row, context) -> row.getTimestamp("now").toInstant())
                     .one());
-    var totals = new Totals();
-    String after = "";
-    for (var projects = page(after); !projects.isEmpty(); projects = page(after)) {
-      for (var projectId : projects) {
-        database.readAtOneMoment(
-            tx -> {
-              totals.add(check(tx, projectId));
-              return null;
-            });
+    var projects =
+        database.read(
+            handle ->
+                handle
+                    .createQuery("select project_id from account order by project_id")
+                    .mapTo(String.class)
+                    .list());
+    var findings = new ArrayList<Finding>();
+    long entries = 0;
+    long receipts = 0;
+    long verified = 0;
+    for (var projectId : projects) {
+      var result = check(projectId);
+      if (!result.findings().isEmpty()) {
+        JdbiAuditCursors.reset(database, projectId);
+      } else if (!result.to().equals(result.from())) {
+        JdbiAuditCursors.save(database, projectId, result.to());
       }
-      after = projects.getLast();
+      findings.addAll(result.findings());
+      entries += result.to().entries();
+      receipts += result.to().sequence();
+      verified += result.verifiedReceipts();
     }
-    return totals.report(at);
+    if (depth == Depth.FULL) {
+      findings.addAll(check(ArchiveIndex.NO_PROJECT).findings());
+    }
+    return new AuditReport(at, projects.size(), entries, receipts, verified, findings);
   }
 
-  private List<String> page(String after) {
-    return database.read(
-        handle ->
-            handle
-                .createQuery(
-                    "select project_id from account where project_id > :after order by project_id"
-                        + " limit :limit")
-                .bind("after", after)
-                .bind("limit", PROJECTS_AT_ONCE)
-                .mapTo(String.class)
-                .list());
-  }
-
-  private JdbiProjectAudit check(Handle tx, String projectId) {
-    var audit = new JdbiProjectAudit(tx, projectId);
-    audit.balances();
-    audit.entries();
-    audit.runningBalance();
-    audit.holds();
-    audit.receipts(nodeKeys);
-    return audit;
-  }
-
-  /** What all projects come to. */
-  private static final class Totals {
-    private final List<Finding> findings = new ArrayList<>();
-    private long projects;
-    private long entries;
-    private long receipts;
-
-    void add(JdbiProjectAudit audit) {
-      findings.addAll(audit.findings());
-      projects++;
-      entries += audit.entryCount();
-      receipts += audit.receiptCount();
-    }
-
-    AuditReport report(Instant at) {
-      return new AuditReport(at, projects, entries, receipts, findings);
-    }
+  private JdbiProjectAudit.Result check(String projectId) {
+    return database.readAtOneMoment(
+        tx ->
+            switch (depth) {
+              case INCREMENTAL -> JdbiProjectAudit.incremental(tx, projectId, nodeKeys);
+              case FULL -> JdbiProjectAudit.full(tx, projectId, nodeKeys);
+            });
   }
 }

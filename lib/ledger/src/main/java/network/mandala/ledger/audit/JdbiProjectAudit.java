@@ -1,209 +1,214 @@
 package network.mandala.ledger.audit;
 
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
-import network.mandala.identity.InvalidKey;
+import java.util.stream.Collectors;
 import network.mandala.identity.PublicKey;
+import network.mandala.ledger.archive.ArchiveIndex;
+import network.mandala.ledger.archive.JdbiArchives;
+import network.mandala.ledger.archive.Position;
+import network.mandala.ledger.archive.Row;
 import network.mandala.ledger.audit.AuditReport.Check;
 import network.mandala.ledger.audit.AuditReport.Finding;
 import network.mandala.ledger.receipt.JdbiReceipts;
 import network.mandala.ledger.receipt.Receipt;
-import network.mandala.ledger.receipt.ReceiptBody;
-import network.mandala.ledger.receipt.ReceiptChain;
 import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.statement.Query;
 
 /** Audits one project on a snapshot. */
 final class JdbiProjectAudit {
-  private static final int RECEIPTS_AT_ONCE = 1000;
+  private static final int ROWS_AT_ONCE = 1000;
 
   private final Handle tx;
   private final String projectId;
-  private final List<Finding> findings = new ArrayList<>();
-  private long entryCount;
-  private long receiptCount;
+  private final Position from;
+  private final Replay replay;
 
-  JdbiProjectAudit(Handle tx, String projectId) {
+  private JdbiProjectAudit(Handle tx, String projectId, Position from, List<PublicKey> nodeKeys) {
     this.tx = tx;
     this.projectId = projectId;
+    this.from = from;
+    replay = new Replay(projectId, from, nodeKeys);
   }
 
-  List<Finding> findings() {
-    return List.copyOf(findings);
-  }
+  /**
+   * What was found.
+   *
+   * @param from where the audit began
+   */
+  record Result(Position from, Position to, long verifiedReceipts, List<Finding> findings) {}
 
-  long entryCount() {
-    return entryCount;
-  }
-
-  long receiptCount() {
-    return receiptCount;
-  }
-
-  void balances() {
-    entryCount = number("select count(*) from entry where project_id = :project");
-    for (var column :
-        List.of(
-            "tenant_funds",
-            "holds",
-            "provider_revenue",
-            "write_offs",
-            "node_wallet",
-            "adjustments")) {
-      long balance = number("select " + column + " from account where project_id = :project");
-      long sum =
-          number("select coalesce(sum(" + column + "), 0) from entry where project_id = :project");
-      if (balance != sum) {
-        find(
-            Check.BALANCES,
-            column + " is " + balance + " sat, and its entries sum to " + sum + " sat");
-      }
+  /** From the last audit without findings, or else from the newest checkpoint. */
+  static Result incremental(Handle tx, String projectId, List<PublicKey> nodeKeys) {
+    var newest = JdbiArchives.newest(tx, projectId);
+    var archived = JdbiArchiveAudit.signedPosition(tx, newest, nodeKeys);
+    if (archived.isEmpty()) {
+      var finding = new Finding(Check.ARCHIVES, projectId, JdbiArchiveAudit.unsigned(newest));
+      return new Result(Position.START, Position.START, 0, List.of(finding));
     }
+    var from =
+        JdbiAuditCursors.find(tx, projectId)
+            .filter(cursor -> cursor.covers(archived.get()))
+            .orElse(archived.get());
+    var audit = new JdbiProjectAudit(tx, projectId, from, nodeKeys);
+    audit.liveRows(from.sequence() == archived.get().sequence() ? Charges.ALL : Charges.NEW);
+    return audit.result();
   }
 
-  void entries() {
-    tx.createQuery(
-            "select id from entry where project_id = :project and tenant_funds + holds +"
-                + " provider_revenue + write_offs + node_wallet + adjustments <> 0")
-        .bind("project", projectId)
-        .mapTo(Long.class)
-        .forEach(id -> find(Check.ENTRIES, "the lines of entry " + id + " do not sum to zero"));
-  }
-
-  void runningBalance() {
-    tx.createQuery(
-            "select id, balance_after, expected from (select id, balance_after,"
-                + " sum(tenant_funds) over (order by id) as expected from entry where project_id"
-                + " = :project) sums where balance_after <> expected limit 20")
-        .bind("project", projectId)
-        .map(
-            (row, context) ->
-                "entry "
-                    + row.getLong("id")
-                    + " says that "
-                    + row.getLong("balance_after")
-                    + " sat were there after it, and those up to it sum to "
-                    + row.getBigDecimal("expected")
-                    + " sat")
-        .forEach(message -> find(Check.RUNNING_BALANCE, message));
-  }
-
-  void holds() {
-    long held = number("select holds from account where project_id = :project");
-    long open =
-        number(
-            "select coalesce(sum(amount), 0) from hold where project_id = :project and state ="
-                + " 'OPEN'");
-    if (held != open) {
-      find(Check.HOLDS, held + " sat are held, and the open holds sum to " + open + " sat");
+  static Result full(Handle tx, String projectId, List<PublicKey> nodeKeys) {
+    var audit = new JdbiProjectAudit(tx, projectId, Position.START, nodeKeys);
+    if (JdbiArchiveAudit.replay(tx, projectId, nodeKeys, audit.replay)
+        && !projectId.equals(ArchiveIndex.NO_PROJECT)) {
+      audit.liveRows(Charges.ALL);
     }
+    return audit.result();
   }
 
-  void receipts(List<PublicKey> nodeKeys) {
+  /** Which live charges are compared with receipts. */
+  private enum Charges {
+    ALL,
+    NEW
+  }
+
+  private Result result() {
+    return new Result(from, replay.position(), replay.verifiedReceipts(), replay.findings());
+  }
+
+  private void liveRows(Charges charges) {
+    var start = replay.position();
+    var account =
+        query("select * from account where project_id = :project").map(JdbiArchives::row).one();
+    entries(start.entryId());
+    balances(account);
+    holds(account);
     try {
-      verifyChain(nodeKeys);
+      receipts(start.sequence(), account);
     } catch (IllegalArgumentException e) {
-      find(Check.RECEIPTS, "a receipt cannot be read: " + e.getMessage());
+      replay.find(Check.RECEIPTS, "a receipt cannot be read: " + e.getMessage());
+      return;
     }
-    compareCharges();
+    carries();
+    charges(start, charges);
+    postings(account);
   }
 
-  private void verifyChain(List<PublicKey> nodeKeys) {
-    var page = JdbiReceipts.of(tx, projectId, 1, RECEIPTS_AT_ONCE);
-    if (!page.isEmpty()) {
-      var signers = new ArrayList<>(nodeKeys);
-      signers.add(key(page.getFirst()));
-      var chain = new ReceiptChain(signers);
-      Receipt last = page.getFirst();
-      while (!page.isEmpty()) {
-        page.forEach(chain::add);
-        last = page.getLast();
-        page = JdbiReceipts.of(tx, projectId, last.sequence() + 1, RECEIPTS_AT_ONCE);
+  private void entries(long afterId) {
+    List<Row> page;
+    long after = afterId;
+    do {
+      page =
+          query(
+                  "select * from entry force index (by_project) where project_id = :project and id"
+                      + " > :after order by id limit :limit")
+              .bind("after", after)
+              .bind("limit", ROWS_AT_ONCE)
+              .map(JdbiArchives::row)
+              .list();
+      page.forEach(replay::add);
+      after = replay.position().entryId();
+    } while (page.size() == ROWS_AT_ONCE);
+  }
+
+  private void balances(Row account) {
+    var sums = replay.position().balances();
+    for (var column : Replay.ACCOUNTS) {
+      long sum = sums.getOrDefault(column, 0L);
+      if (account.number(column) != sum) {
+        replay.find(
+            Check.BALANCES,
+            "%s is %d sat, and its entries sum to %d sat"
+                .formatted(column, account.number(column), sum));
       }
-      var verification = chain.verification();
-      receiptCount = verification.receipts();
-      if (verification.firstSequence() != 1) {
-        find(Check.RECEIPTS, "its first receipt is " + verification.firstSequence());
-      }
-      verification.problems().forEach(problem -> find(Check.RECEIPTS, problem.toString()));
-      carries(chain);
-    }
-    var head = receiptCount == 0 ? ReceiptBody.NO_HASH : lastHash();
-    if (number("select receipt_sequence from account where project_id = :project") != receiptCount
-        || !text("select receipt_hash from account where project_id = :project").equals(head)) {
-      find(Check.RECEIPTS, "the account does not name the newest of its receipts");
     }
   }
 
-  private String lastHash() {
-    return text(
-        "select hash from receipt where project_id = :project order by sequence desc limit 1");
-  }
-
-  private PublicKey key(Receipt receipt) {
-    try {
-      return PublicKey.parse(receipt.publicKey());
-    } catch (InvalidKey e) {
-      throw new IllegalArgumentException("receipt 1 names no key: " + e.getMessage(), e);
+  private void holds(Row account) {
+    long held = account.number("holds");
+    long open =
+        query(
+                "select coalesce(sum(amount), 0) from hold where project_id = :project and state ="
+                    + " 'OPEN'")
+            .mapTo(Long.class)
+            .one();
+    if (held != open) {
+      replay.find(Check.HOLDS, held + " sat are held, and the open holds sum to " + open + " sat");
     }
   }
 
-  private void carries(ReceiptChain chain) {
-    chain
+  private void receipts(long afterSequence, Row account) {
+    List<Receipt> page;
+    long next = afterSequence + 1;
+    do {
+      page = JdbiReceipts.live(tx, projectId, next, ROWS_AT_ONCE);
+      page.forEach(replay::add);
+      next += ROWS_AT_ONCE;
+    } while (page.size() == ROWS_AT_ONCE);
+    var position = replay.position();
+    if (account.number("receipt_sequence") != position.sequence()
+        || !account.text("receipt_hash").equals(position.receiptHash())) {
+      replay.find(Check.RECEIPTS, "the account does not name the newest of its receipts");
+    }
+  }
+
+  private void carries() {
+    var stored =
+        query("select item, carry from remainder where project_id = :project")
+            .map(JdbiArchives::row)
+            .collect(Collectors.toMap(row -> row.text("item"), row -> row.number("carry")));
+    replay
+        .position()
         .carries()
         .forEach(
             (item, carry) -> {
-              var stored =
-                  tx.createQuery(
-                          "select carry from remainder where project_id = :project and item ="
-                              + " :item")
-                      .bind("project", projectId)
-                      .bind("item", item.text())
-                      .mapTo(Long.class)
-                      .findOne();
-              if (!stored.equals(Optional.of(carry))) {
-                find(
+              if (!carry.equals(stored.get(item))) {
+                replay.find(
                     Check.CHARGES,
-                    "the receipts left a carry of " + carry + " for " + item + ", not " + stored);
+                    "the receipts left a carry of %d for %s, not %s"
+                        .formatted(carry, item, stored.get(item)));
               }
             });
   }
 
-  private void compareCharges() {
-    long charges = number("select coalesce(sum(msat), 0) from charge where project_id = :project");
-    long receipts =
-        number("select coalesce(sum(msat), 0) from receipt where project_id = :project");
-    long posted =
-        number(
-            "select coalesce(-sum(tenant_funds), 0) from entry where project_id = :project and"
-                + " kind = 'DEBIT'");
-    long carry = number("select msat_carry from account where project_id = :project");
-    if (charges != receipts) {
-      find(
-          Check.CHARGES,
-          "its charges sum to " + charges + " msat, and its receipts to " + receipts + " msat");
+  private void charges(Position start, Charges which) {
+    long signed = replay.position().millisatoshis() - start.millisatoshis();
+    var receipts =
+        query(
+                "select coalesce(sum(msat), 0) as msat, min(window_start) as oldest from receipt"
+                    + " force index (primary) where project_id = :project and sequence > :after")
+            .bind("after", start.sequence())
+            .map(JdbiArchives::row)
+            .one();
+    if (which == Charges.NEW && receipts.text("oldest") == null) {
+      return;
     }
-    if (posted * 1000 + carry != receipts) {
-      find(
+    long charges =
+        query(
+                "select coalesce(sum(msat), 0) from charge force index (primary) where project_id ="
+                    + " :project and window_start >= :from and sequence > :after")
+            .bind("from", which == Charges.ALL ? Instant.EPOCH : receipts.time("oldest"))
+            .bind("after", which == Charges.ALL ? Long.MIN_VALUE : start.sequence())
+            .mapTo(Long.class)
+            .one();
+    if (charges != signed || receipts.number("msat") != signed) {
+      replay.find(
           Check.CHARGES,
-          posted
-              + " sat were posted and "
-              + carry
-              + " msat are carried, and its receipts sum to "
-              + receipts
-              + " msat");
+          "its charges sum to %d msat, and its receipts to %d msat, of which %d are signed"
+              .formatted(charges, receipts.number("msat"), signed));
     }
   }
 
-  private long number(String sql) {
-    return tx.createQuery(sql).bind("project", projectId).mapTo(Long.class).one();
+  private void postings(Row account) {
+    var position = replay.position();
+    long carry = account.number("msat_carry");
+    if (position.debitedSatoshis() * 1000 + carry != position.millisatoshis()) {
+      replay.find(
+          Check.CHARGES,
+          "%d sat were posted and %d msat are carried, and its receipts sum to %d msat"
+              .formatted(position.debitedSatoshis(), carry, position.millisatoshis()));
+    }
   }
 
-  private String text(String sql) {
-    return tx.createQuery(sql).bind("project", projectId).mapTo(String.class).one();
-  }
-
-  private void find(Check check, String message) {
-    findings.add(new Finding(check, projectId, message));
+  private Query query(String sql) {
+    return tx.createQuery(sql).bind("project", projectId);
   }
 }

@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import network.mandala.ledger.archive.JdbiArchives;
 import network.mandala.ledger.database.LedgerDatabase;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.PreparedBatch;
@@ -86,6 +87,7 @@ public final class JdbiBackup {
     database.read(
         handle -> {
           handle.execute("set foreign_key_checks = 0");
+          JdbiArchives.allowLateCharges(handle);
           try {
             // Migrations insert some rows. Unlike delete, truncate is not stopped by the triggers.
             tables(handle).forEach(table -> handle.execute("truncate table " + quoted(table)));

@@ -98,6 +98,7 @@ final class JdbiChargeRows {
                             charged
                                 .computeIfAbsent(charge.getKey(), key -> new ArrayList<>())
                                 .add(charge.getValue())));
+    JdbiArchivedCharges.addTo(charged, tx, batch);
     return charged;
   }
 

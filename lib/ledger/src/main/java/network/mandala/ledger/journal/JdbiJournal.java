@@ -98,6 +98,11 @@ public final class JdbiJournal implements Journal {
 
   @Override
   public List<Entry> entries(String projectId, EntryQuery query) {
+    var live = liveEntries(projectId, query);
+    return database.read(handle -> JdbiArchivedEntries.complete(handle, projectId, query, live));
+  }
+
+  private List<Entry> liveEntries(String projectId, EntryQuery query) {
     return database.read(
         handle ->
             handle

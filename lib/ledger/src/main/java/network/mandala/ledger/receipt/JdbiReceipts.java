@@ -22,11 +22,16 @@ public final class JdbiReceipts implements Receipts {
 
   @Override
   public List<Receipt> of(String projectId, long fromSequence, int limit) {
-    return database.read(handle -> of(handle, projectId, fromSequence, limit));
+    return database.readAtOneMoment(
+        tx -> {
+          var receipts = JdbiArchivedReceipts.of(tx, projectId, fromSequence, limit);
+          receipts.addAll(live(tx, projectId, fromSequence, limit - receipts.size()));
+          return receipts;
+        });
   }
 
-  /** As {@link Receipts#of}, in a transaction of the caller. */
-  public static List<Receipt> of(Handle handle, String projectId, long fromSequence, int limit) {
+  /** As {@link Receipts#of}, in a transaction of the caller, without those that are archived. */
+  public static List<Receipt> live(Handle handle, String projectId, long fromSequence, int limit) {
     return handle
         .createQuery(SELECT + " and sequence >= :from order by sequence limit :limit")
         .bind("project", projectId)

@@ -7,6 +7,7 @@ import network.mandala.ledger.money.Satoshis;
 
 /** Sums the provider's revenue in the journal, which has hosting and inference alike. */
 public record JdbiEarnings(LedgerDatabase database) {
+  /** From a midnight (UTC) on, because archives keep daily totals. */
   public Satoshis since(Instant from) {
     // Entries have no index of time, but their IDs rise with it: only the period is scanned.
     return Satoshis.of(
@@ -14,7 +15,11 @@ public record JdbiEarnings(LedgerDatabase database) {
             handle ->
                 handle
                     .createQuery(
-                        "select coalesce(sum(provider_revenue), 0) from entry where id > coalesce((select id from entry where at < :from order by id desc limit 1), 0)")
+                        """
+                        select (select coalesce(sum(charged), 0) from archived_entries where day >= :from)
+                          + coalesce(sum(provider_revenue), 0)
+                        from entry where id > coalesce((select id from entry where at < :from order by id desc limit 1), 0)
+                        """)
                     .bind("from", from.atOffset(ZoneOffset.UTC).toLocalDateTime())
                     .mapTo(Long.class)
                     .one()));

@@ -62,15 +62,7 @@ class AuditIT {
       })
   void whatIsChangedIsFound(String sql, Check check, String message) {
     try (var ledger = books()) {
-      ledger
-          .database()
-          .inTransaction(
-              tx -> {
-                for (var trigger : TRIGGERS) {
-                  tx.execute("drop trigger " + trigger);
-                }
-                return tx.execute(sql);
-              });
+      tamper(ledger, sql);
 
       assertThat(ledger.audit(List.of()).run().findings())
           .anySatisfy(
@@ -81,11 +73,63 @@ class AuditIT {
     }
   }
 
+  @Test
+  void onlyAFullAuditVerifiesAReceiptAgain() {
+    try (var ledger = books()) {
+      ledger.audit(List.of()).run();
+      tamper(ledger, "update receipt set signature = reverse(signature)");
+
+      assertThat(ledger.audit(List.of()).run().findings()).isEmpty();
+      assertThat(ledger.fullAudit(List.of()).run().findings()).hasSize(2);
+      assertThat(ledger.audit(List.of()).run().findings()).as("once it is known").hasSize(2);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "update receipt set signature = reverse(signature) where sequence = 3|RECEIPTS",
+        "delete from receipt where sequence = 3|RECEIPTS",
+        "update charge set msat = msat + 1 where sequence = 3|CHARGES",
+        "update entry set balance_after = 1 order by id desc limit 1|RUNNING_BALANCE",
+        "update account set tenant_funds = tenant_funds + 1, adjustments = adjustments - 1|BALANCES"
+      })
+  void theNextAuditChecksWhatIsNewEvenForAnEarlierWindow(String sql, Check check) {
+    try (var ledger = books()) {
+      ledger.audit(List.of()).run();
+      var project = ledger.projects().open().getFirst().projectId();
+      for (int n : new int[] {-7, 2}) {
+        ledger
+            .debits(NODE_KEY)
+            .charge(
+                List.of(new DebitWindow(project, window(n), List.of(Reading.of(CPU, 1_000_001)))));
+      }
+      tamper(ledger, sql);
+
+      assertThat(ledger.audit(List.of()).run().findings())
+          .extracting(AuditReport.Finding::check)
+          .contains(check);
+    }
+  }
+
+  private static void tamper(Ledger ledger, String sql) {
+    ledger
+        .database()
+        .inTransaction(
+            tx -> {
+              for (var trigger : TRIGGERS) {
+                tx.execute("drop trigger if exists " + trigger);
+              }
+              return tx.execute(sql);
+            });
+  }
+
   private static final List<String> TRIGGERS =
       List.of(
           "entry_is_never_changed",
           "receipt_is_never_changed",
-          "receipt_is_never_deleted",
+          "receipt_is_only_archived",
           "charge_is_never_changed");
 
   private static Ledger books() {

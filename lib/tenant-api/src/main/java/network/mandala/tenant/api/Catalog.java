@@ -27,6 +27,7 @@ public final class Catalog {
               Billing.class,
               Limits.class,
               Vouchers.class,
+              Statements.class,
               Credentials.class)
           .flatMap(group -> Stream.of(group.getMethods()))
           .map(Endpoint::new)

@@ -68,6 +68,10 @@ public record ProjectApi(TenantApi api, String name) {
     return group(Deposits.class);
   }
 
+  public Statements statements() {
+    return group(Statements.class);
+  }
+
   public Billing billing() {
     return group(Billing.class);
   }

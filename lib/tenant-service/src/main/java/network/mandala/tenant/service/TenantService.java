@@ -66,6 +66,7 @@ public record TenantService(
                 BillingService::new,
                 LimitService::new,
                 VoucherService::new,
+                StatementService::new,
                 CredentialService::new,
                 in -> new RemovedData(client, manager, in.namespace()))
             .map(service -> service.apply(scope))

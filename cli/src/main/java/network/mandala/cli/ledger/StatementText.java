@@ -1,0 +1,85 @@
+package network.mandala.cli.ledger;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import network.mandala.cli.console.Table;
+import network.mandala.p2p.PlainText;
+import network.mandala.tenant.api.view.StatementView;
+
+/** A statement for a person to read. Pure. */
+final class StatementText {
+  private StatementText() {}
+
+  static String of(StatementView view) {
+    var parts = new ArrayList<String>();
+    parts.add(
+        "Statement for %s (UTC%s), in satoshis"
+            .formatted(view.month(), view.complete() ? "" : ", so far"));
+    parts.add(projects(view));
+    if (!view.entries().isEmpty()) {
+      var table = new Table("KIND", "ENTRIES", "ADDED", "REMOVED");
+      for (var kind : view.entries()) {
+        table.row(
+            kind.kind(),
+            text(kind.count()),
+            text(kind.addedSatoshis()),
+            text(kind.removedSatoshis()));
+      }
+      parts.add(table.toString());
+    }
+    if (!view.usage().isEmpty()) {
+      var table = new Table("METER", "USED", "UNIT", "COST");
+      for (var meter : view.usage()) {
+        table.row(
+            meter.meter(),
+            meter.quantity(),
+            meter.unit(),
+            new BigDecimal(meter.millisatoshis(), 3).toPlainString());
+      }
+      parts.add(table.toString());
+    }
+    if (!view.models().isEmpty()) {
+      var table = new Table("MODEL", "CALLS", "TOKENS IN", "TOKENS OUT", "COST");
+      for (var model : view.models()) {
+        table.row(
+            PlainText.line(model.model()),
+            text(model.calls()),
+            text(model.inputTokens()),
+            text(model.outputTokens()),
+            BigDecimal.valueOf(model.millisatoshis(), 3).toPlainString());
+      }
+      parts.add(table.toString());
+    }
+    return String.join("\n\n", parts);
+  }
+
+  private static String projects(StatementView view) {
+    var table =
+        new Table("PROJECT", "NETWORK", "OPENING", "ADDED", "REMOVED", "CLOSING", "CHARGED");
+    for (var one : view.projects()) {
+      table.row(
+          one.project(),
+          one.network(),
+          text(one.openingSatoshis()),
+          text(one.addedSatoshis()),
+          text(one.removedSatoshis()),
+          text(one.closingSatoshis()),
+          text(one.chargedSatoshis()));
+    }
+    if (view.projects().size() != 1) {
+      table.row(
+          "all",
+          null,
+          text(view.openingSatoshis()),
+          text(view.addedSatoshis()),
+          text(view.removedSatoshis()),
+          text(view.closingSatoshis()),
+          text(view.chargedSatoshis()));
+    }
+    return table.toString();
+  }
+
+  private static String text(long number) {
+    return Long.toString(number);
+  }
+}

@@ -1,0 +1,2 @@
+/** Moves old rows into archives, after checking them. */
+package network.mandala.ledger.archiver;
