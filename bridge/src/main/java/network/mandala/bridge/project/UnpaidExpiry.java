@@ -9,7 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes projects that never got their first deposit. It spares each that has a namespace, and
+ * Deletes projects that never got their first deposit. It spares each that has a namespace or is blocked, and
  * deletes nothing while the ledger is unavailable.
  *
  * @param lifetime zero: nothing expires
@@ -27,6 +27,7 @@ public record UnpaidExpiry(
     for (var project : projects.unpaid()) {
       var id = project.getMetadata().getName();
       if (FirstDeposit.isAwaitedEmpty(project)
+          && project.getSpec().block() == null
           && Instant.parse(project.getMetadata().getCreationTimestamp()).isBefore(createdBefore)
           && !holdsSomething.test(id)
           && projects.deleteIfUnchanged(project)) {

@@ -166,6 +166,10 @@ class UnpaidProjectsIT {
     new JdbiServiceLinks(MYSQL.ledger().database())
         .replace(withLinks, List.of(new JdbiServiceLinks.Link("A", "https://example.org")));
     var running = started(owner.createProject());
+    var blocked = owner.createProject();
+    FieldManager.CLI.merge(
+        API.client().resource(stored(blocked)),
+        Map.of("spec", Map.of("block", Map.of("reason", "spam"))));
     FieldManager.CLI.apply(API.client(), Project.class, null, "of-the-provider", Map.of());
 
     sweep(WEEK, WEEK.minusHours(1));
@@ -182,6 +186,7 @@ class UnpaidProjectsIT {
                 withInvoice,
                 withNamespace,
                 withLinks,
+                blocked,
                 running,
                 "of-the-provider"))
         .allSatisfy(id -> assertThat(stored(id)).isNotNull());
