@@ -107,6 +107,7 @@
     <opentelemetry.version>1.67.0</opentelemetry.version>
     <opentelemetry-proto.version>1.10.0-alpha</opentelemetry-proto.version>
     <picocli.version>4.7.7</picocli.version>
+    <qrcodegen.version>1.8.0</qrcodegen.version>
     <quicktheories.version>0.26</quicktheories.version>
     <secp256k1.version>0.22.0</secp256k1.version>
     <semver4j.version>6.0.0</semver4j.version>
@@ -497,6 +498,11 @@
         <groupId>dnsjava</groupId>
         <artifactId>dnsjava</artifactId>
         <version>${dnsjava.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.nayuki</groupId>
+        <artifactId>qrcodegen</artifactId>
+        <version>${qrcodegen.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

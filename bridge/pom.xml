@@ -36,6 +36,10 @@
     </dependency>
     <dependency>
       <groupId>network.mandala</groupId>
+      <artifactId>mandala-lightning</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
       <artifactId>mandala-manifest</artifactId>
     </dependency>
     <dependency>

@@ -139,6 +139,7 @@
             <configuration>
               <includes>
                 <include>network/mandala/gateway/testing/**</include>
+                <include>network/mandala/gateway/Simnet*</include>
               </includes>
             </configuration>
           </execution>

@@ -195,9 +195,9 @@ groups:
   - name: lightning
     about: Invoices and keysends between two LND daemons on a simulated chain
     minutes: 8
-    sources: [lib/lightning, gateway/src/main/java/network/mandala/gateway/payment, cluster/programs/lightning]
+    sources: [lib/lightning, bridge/src/main/java/network/mandala/bridge/lightning, gateway/src/main/java/network/mandala/gateway/payment, cluster/programs/lightning]
     prepare: [cluster/programs.sh lightning]
-    classes: [gateway.LightningIT]
+    classes: [gateway.LightningIT, cli.payment.LightningTopUpIT]
 
   - name: soak
     about: fedai-node under timeouts, backpressure, required payment and kills

@@ -751,6 +751,15 @@ bridge:
     testPayers: []
     # Secret with main-arc, main-headers, test-arc and test-headers, and optionally main-index and test-index; values may be empty.
     tokensSecret: ""
+  lightning:
+    # REST address of your LND, to take top-ups in Bitcoin.
+    url: ""
+    # Secret with LND's `invoice.macaroon` and `tls.cert`.
+    secretName: ""
+    # Satoshis of balance that one Bitcoin satoshi buys. Required with `url`.
+    bsvPerBtc: 0
+    # How long an invoice can be paid.
+    invoiceLife: 15m
   wallet:
     # Address or public key to sweep to. Empty: no sweep.
     main: {sweepTo: ""}

@@ -144,6 +144,16 @@ payments:
     {{- end }}
   {{- end }}
   {{- end }}
+{{- with .Values.bridge.lightning }}
+{{- if and .url (not (and .secretName .bsvPerBtc)) }}
+{{- fail "bridge.lightning.url needs bridge.lightning.secretName, a Secret with LND's invoice.macaroon and tls.cert, and bridge.lightning.bsvPerBtc, because balances are in BSV and Lightning pays in Bitcoin." }}
+{{- end }}
+lightning:
+  url: {{ .url | default "" | quote }}
+  folder: /etc/mandala-lnd
+  bsvPerBtc: {{ int .bsvPerBtc }}
+  invoiceLife: {{ .invoiceLife | default "15m" | quote }}
+{{- end }}
 wallet:
   {{- with .Values.bridge.wallet }}
   main:

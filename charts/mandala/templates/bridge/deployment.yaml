@@ -83,6 +83,9 @@ spec:
             {{- if (.Values.backup).s3Secret }}
             - {name: bucket, mountPath: /etc/mandala-bucket, readOnly: true}
             {{- end }}
+            {{- if (.Values.bridge.lightning).url }}
+            - {name: lnd, mountPath: /etc/mandala-lnd, readOnly: true}
+            {{- end }}
             - {name: tmp, mountPath: /tmp}
       volumes:
         - name: config
@@ -92,6 +95,13 @@ spec:
           secret: {secretName: {{ include "mandala.ledger.nodeKey" . }}, defaultMode: 0440}
         - name: session
           secret: {secretName: {{ include "mandala.bridge.sessionSecret" . }}, items: [{key: keys, path: keys}], defaultMode: 0440}
+        {{- if (.Values.bridge.lightning).url }}
+        - name: lnd
+          secret:
+            secretName: {{ .Values.bridge.lightning.secretName | quote }}
+            items: [{key: invoice.macaroon, path: invoice.macaroon}, {key: tls.cert, path: tls.cert}]
+            defaultMode: 0440
+        {{- end }}
         {{- with .Values.bridge.payments.tokensSecret }}
         - name: payments
           secret: {secretName: {{ . }}, defaultMode: 0440}

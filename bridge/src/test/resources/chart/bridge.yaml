@@ -110,6 +110,11 @@ payments:
     arcTokenFile: /etc/mandala-bridge-payments/test-arc
     headersTokenFile: /etc/mandala-bridge-payments/test-headers
     indexTokenFile: /etc/mandala-bridge-payments/test-index
+lightning:
+  url: ""
+  folder: /etc/mandala-lnd
+  bsvPerBtc: 0
+  invoiceLife: "15m"
 wallet:
   main:
     sweepTo: ""

@@ -64,6 +64,9 @@ final class PaymentPage {
     }
     var words = new StringBuilder();
     words.append("<p>").append(HAPPENED).append("</p>\n<p>").append(REMEDY).append("</p>\n");
+    if (unpaid.hasAddress()) {
+      words.append(deposit(unpaid));
+    }
     if (!unpaid.topUpText().isEmpty()) {
       words.append("<p>").append(escape(unpaid.topUpText())).append("</p>\n");
     }
@@ -84,7 +87,7 @@ final class PaymentPage {
     <meta name="viewport" content="width=device-width">
     <meta name="robots" content="noindex">
     <title>402 Payment required</title>
-    <style>body{font:16px/1.5 sans-serif;max-width:36em;margin:4em auto;padding:0 1em;color-scheme:light dark}</style>
+    <style>body{font:16px/1.5 sans-serif;max-width:36em;margin:4em auto;padding:0 1em;color-scheme:light dark}code{overflow-wrap:anywhere}</style>
     </head>
     <body>
     <h1>Payment required</h1>
@@ -93,6 +96,21 @@ final class PaymentPage {
     </html>
     """
         .formatted(escape(unpaid.project()), words);
+  }
+
+  private static String deposit(Unpaid unpaid) {
+    var command = unpaid.command();
+    return """
+        <p>Anybody can pay: send any amount of %s to this address. It is credited once it is confirmed. BTC or BCH that is sent there is lost.</p>
+        <p>%s</p>
+        <p><a href="%s"><code>%s</code></a></p>
+        """
+            .formatted(
+                unpaid.isOnTestnet() ? "testnet BSV" : "Bitcoin SV (BSV)",
+                QrCodeSvg.of(unpaid.paymentUri()),
+                escape(unpaid.paymentUri()),
+                escape(unpaid.address()))
+        + (command.isEmpty() ? "" : "<p>Or run <code>" + escape(command) + "</code></p>\n");
   }
 
   /** RFC 9457. */
@@ -110,6 +128,12 @@ final class PaymentPage {
     problem.put("project", unpaid.project());
     if (unpaid.hasLink()) {
       problem.put("topUpUrl", unpaid.topUpUrl());
+    }
+    if (unpaid.hasAddress()) {
+      problem.put("topUpAddress", unpaid.address());
+      if (!unpaid.command().isEmpty()) {
+        problem.put("topUpCommand", unpaid.command());
+      }
     }
     return Json.text(problem) + "\n";
   }

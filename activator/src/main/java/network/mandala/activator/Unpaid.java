@@ -1,6 +1,7 @@
 package network.mandala.activator;
 
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import java.util.regex.Pattern;
 import network.mandala.crds.agent.AgentActivity;
 
 /**
@@ -9,8 +10,19 @@ import network.mandala.crds.agent.AgentActivity;
  *
  * @param topUpUrl where its owner can pay; empty: nowhere to link
  * @param topUpText what the provider says about it; may be empty
+ * @param address where anybody can pay; may be empty
+ * @param bridge its URL; may be empty
  */
-record Unpaid(String project, String topUpUrl, String topUpText) {
+record Unpaid(String project, String topUpUrl, String topUpText, String address, String bridge) {
+  private static final Pattern ADDRESS = Pattern.compile("[1mn][1-9A-HJ-NP-Za-km-z]{25,34}");
+
+  /** What is safe to paste into a shell. */
+  private static final Pattern WORD = Pattern.compile("[A-Za-z0-9][A-Za-z0-9.:/_-]{0,252}");
+
+  /** Without a deposit address. */
+  Unpaid(String project, String topUpUrl, String topUpText) {
+    this(project, topUpUrl, topUpText, "", "");
+  }
 
   /** Null for an agent whose project pays. */
   static Unpaid of(Lease lease) {
@@ -24,7 +36,9 @@ record Unpaid(String project, String topUpUrl, String topUpText) {
         : new Unpaid(
             project,
             annotations.getOrDefault(AgentActivity.TOP_UP_URL, ""),
-            annotations.getOrDefault(AgentActivity.TOP_UP_TEXT, ""));
+            annotations.getOrDefault(AgentActivity.TOP_UP_TEXT, ""),
+            annotations.getOrDefault(AgentActivity.TOP_UP_ADDRESS, ""),
+            annotations.getOrDefault(AgentActivity.TOP_UP_BRIDGE, ""));
   }
 
   boolean isLimitReached() {
@@ -34,5 +48,25 @@ record Unpaid(String project, String topUpUrl, String topUpText) {
   /** Only web links: other schemes could run scripts. */
   boolean hasLink() {
     return topUpUrl.startsWith("https://") || topUpUrl.startsWith("http://");
+  }
+
+  boolean hasAddress() {
+    return ADDRESS.matcher(address).matches();
+  }
+
+  boolean isOnTestnet() {
+    return !address.startsWith("1");
+  }
+
+  /** The parameter sv tells wallets that it is not an address of BTC. */
+  String paymentUri() {
+    return "bitcoin:" + address + "?sv";
+  }
+
+  /** Empty unless its words are plain. */
+  String command() {
+    return WORD.matcher(project).matches() && WORD.matcher(bridge).matches()
+        ? "mandala project topup " + project + " --remote " + bridge
+        : "";
   }
 }

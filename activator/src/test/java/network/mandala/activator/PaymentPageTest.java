@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class PaymentPageTest {
 
+  private static final String ADDRESS = "1BgGZ9tcN4rm9KBzDn7KprQz87SZ26SAMH";
   private static final String EVIL = "\"><script>alert('1')</script>\r\nSet-Cookie: a=b\r\n\r\n&";
 
   @Test
@@ -27,6 +28,26 @@ class PaymentPageTest {
     assertThat(page.substring(0, page.indexOf("\r\n\r\n"))).doesNotContain("Set-Cookie");
     assertThat(body(page)).doesNotContain("<script", "alert('", "href=\"https://pay.example/\"");
     assertThat(body(page)).contains("&lt;script&gt;alert(&#39;1&#39;)", "&amp;");
+  }
+
+  @Test
+  void showsTheAddressItsCodeAndTheCommand() throws IOException {
+    var unpaid = new Unpaid("demo", "", "", ADDRESS, "https://bridge.example");
+    var command = "mandala project topup demo --remote https://bridge.example";
+
+    assertThat(page("", unpaid)).contains("href=\"bitcoin:" + ADDRESS + "?sv\"", "<svg ", command);
+    var problem = new ObjectMapper().readTree(body(page("Accept: application/json\r\n", unpaid)));
+    assertThat(problem.get("topUpAddress").asText()).isEqualTo(ADDRESS);
+    assertThat(problem.get("topUpCommand").asText()).isEqualTo(command);
+  }
+
+  @Test
+  void showsNoAddressOrCommandThatIsNotPlain() throws IOException {
+    assertThat(page("", new Unpaid("demo", "", "", EVIL, "https://b")))
+        .doesNotContain("<svg", "topup");
+    assertThat(page("", new Unpaid("demo", "", "", ADDRESS, "https://b; id")))
+        .contains("<svg")
+        .doesNotContain("topup");
   }
 
   @Test
@@ -89,10 +110,18 @@ class PaymentPageTest {
         .getMetadata()
         .setAnnotations(
             Map.of(
-                AgentActivity.UNPAID, "demo",
-                AgentActivity.TOP_UP_URL, "https://p/",
-                AgentActivity.TOP_UP_TEXT, "Pay."));
-    assertThat(Unpaid.of(lease)).isEqualTo(new Unpaid("demo", "https://p/", "Pay."));
+                AgentActivity.UNPAID,
+                "demo",
+                AgentActivity.TOP_UP_URL,
+                "https://p/",
+                AgentActivity.TOP_UP_TEXT,
+                "Pay.",
+                AgentActivity.TOP_UP_ADDRESS,
+                ADDRESS,
+                AgentActivity.TOP_UP_BRIDGE,
+                "https://b"));
+    assertThat(Unpaid.of(lease))
+        .isEqualTo(new Unpaid("demo", "https://p/", "Pay.", ADDRESS, "https://b"));
   }
 
   @Test

@@ -208,9 +208,11 @@ public final class BridgeProcess implements Running {
         .every(SOON, "payments", tasks.draining(payments.due()))
         .every(SOON, "deposits", tasks.draining(deposits::step))
         .every(SOON, "payment-checks", deposits.check(verifiers, config.wallet())::answerRequest)
+        .every(SOON, "invoices", tasks.draining(services.lightning::creditDue))
         .every(SOON, "commands", services.commands::endOverdue)
         .every(config.wallet().every(), "wallets", () -> wallet.runOnce(archive::recoverSpends))
         .every(SOON, "archive", archive)
+        .every(SPENDS, "withdrawals", () -> wallet.runForWithdrawals(archive::recoverSpends))
         .every(SPENDS, "spends", wallet::follow);
   }
 

@@ -25,6 +25,7 @@ import network.mandala.bridge.environment.ProjectKeys;
 import network.mandala.bridge.exec.Commands;
 import network.mandala.bridge.exec.ReplicaForwarder;
 import network.mandala.bridge.info.Offers;
+import network.mandala.bridge.lightning.LightningTopUps;
 import network.mandala.bridge.log.JdbiProjectLogs;
 import network.mandala.bridge.model.GatewayModels;
 import network.mandala.bridge.project.JdbiNewProjects;
@@ -98,6 +99,7 @@ final class Services implements AutoCloseable {
   final GatewayModels models;
   final Offers offers;
   final Commands commands;
+  final LightningTopUps lightning;
   final Tenants tenants;
   final TokenVerifier tokenVerifier;
   final ReplicaForwarder replicas;
@@ -161,6 +163,7 @@ final class Services implements AutoCloseable {
     offers = new Offers(config.offer(), config.facts(), config.signUp(), ledger, models, clock);
     commands = new Commands(config.exec(), command -> PodSession.start(client, command), logs);
     replicas = new ReplicaForwarder(tokens, clock, config.http().port());
+    lightning = new LightningTopUps(config.lightning(), config.payments().most(), database);
     var receiptKeys =
         Stream.concat(Stream.of(secrets.node()), secrets.history().stream())
             .map(key -> key.publicKey().hex())
@@ -174,7 +177,7 @@ final class Services implements AutoCloseable {
               client,
               FieldManager.BRIDGE,
               actor,
-              new BridgeInstallation(ledger, receiptKeys, project, older, models, uploads, clock),
+              new BridgeInstallation(ledger, receiptKeys, project, older, models, uploads, lightning, clock),
               clock);
         };
     tokenVerifier =

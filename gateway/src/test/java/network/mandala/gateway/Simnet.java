@@ -26,7 +26,7 @@ import network.mandala.http.Json;
 import org.awaitility.core.ConditionTimeoutException;
 
 /** A private Bitcoin chain on btcd, with a payer's lnd that has a channel to a provider's. */
-final class Simnet implements AutoCloseable {
+public final class Simnet implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMinutes(4);
   private static final String LOGIN = "simnet";
 
@@ -39,7 +39,7 @@ final class Simnet implements AutoCloseable {
   private final SimnetLnd provider;
   private RunningProgram btcd;
 
-  Simnet(Path folder) throws IOException {
+  public Simnet(Path folder) throws IOException {
     this.folder = folder;
     var chain =
         List.of(
@@ -53,15 +53,15 @@ final class Simnet implements AutoCloseable {
     provider = new SimnetLnd(folder.resolve("provider"), chain);
   }
 
-  SimnetLnd payer() {
+  public SimnetLnd payer() {
     return payer;
   }
 
-  SimnetLnd provider() {
+  public SimnetLnd provider() {
     return provider;
   }
 
-  void start() {
+  public void start() {
     // btcd takes the address that it mines to only at its start, and lnd needs btcd to give one.
     startBtcd(List.of());
     payer.start();

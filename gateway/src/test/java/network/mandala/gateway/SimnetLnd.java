@@ -19,7 +19,7 @@ import network.mandala.http.Json;
 import network.mandala.identity.Sha256;
 
 /** One lnd of a {@link Simnet}, driven as its owner would. */
-final class SimnetLnd implements AutoCloseable {
+public final class SimnetLnd implements AutoCloseable {
   private final Path folder;
   private final List<String> chainArguments;
   private final int restPort = Simnet.freePort();
@@ -32,7 +32,7 @@ final class SimnetLnd implements AutoCloseable {
   }
 
   /** What a payer holds afterward, in hex. */
-  record Proof(String hash, String preimage) {}
+  public record Proof(String hash, String preimage) {}
 
   void start() {
     var arguments = new ArrayList<>(chainArguments);
@@ -52,15 +52,15 @@ final class SimnetLnd implements AutoCloseable {
     return program == null ? "lnd is not started" : program.describe();
   }
 
-  String url() {
+  public String url() {
     return "https://127.0.0.1:" + restPort;
   }
 
-  Path certificate() {
+  public Path certificate() {
     return folder.resolve("tls.cert");
   }
 
-  Path macaroon(String name) {
+  public Path macaroon(String name) {
     return folder.resolve("data/chain/bitcoin/simnet/" + name + ".macaroon");
   }
 
@@ -72,7 +72,7 @@ final class SimnetLnd implements AutoCloseable {
     return "127.0.0.1:" + peerPort;
   }
 
-  Proof pay(String invoice) {
+  public Proof pay(String invoice) {
     return send(Map.of("payment_request", invoice));
   }
 

@@ -48,26 +48,37 @@ final class AlertRun {
       if (changed.isEmpty() || changed.equals(before)) {
         return;
       }
-      var known = new HashMap<String, LedgerProject>();
-      changed.forEach(id -> projects.byId(id).ifPresent(project -> known.put(id, project)));
+      var known = new HashMap<String, Payable>();
+      changed.forEach(
+          id ->
+              projects
+                  .byId(id)
+                  .ifPresent(
+                      project ->
+                          known.put(
+                              id,
+                              new Payable(project, journal.findDepositAddress(id).orElse(null)))));
       journal.read(changed, (id, unread) -> decide(known, id, unread)).forEach(this::tell);
       before = changed;
     }
   }
 
+  private record Payable(LedgerProject project, String depositAddress) {}
+
   private List<Alert> decide(
-      Map<String, LedgerProject> known, String projectId, JdbiJournalReader.UnreadChanges unread) {
-    var project = known.get(projectId);
-    if (project == null) {
+      Map<String, Payable> known, String projectId, JdbiJournalReader.UnreadChanges unread) {
+    var payable = known.get(projectId);
+    if (payable == null) {
       return List.of();
     }
+    var project = payable.project();
     var oldest = clock.instant().minus(settings.oldest());
     return ThresholdCrossing.among(unread.before(), unread.movements(), project.alertsAt()).stream()
         .filter(crossing -> !crossing.at().isBefore(oldest))
         .map(
             crossing ->
                 new Alert(
-                    crossing.entryId(), notice(project, crossing), Contacts.of(project, settings)))
+                    crossing.entryId(), notice(payable, crossing), Contacts.of(project, settings)))
         .toList();
   }
 
@@ -86,7 +97,8 @@ final class AlertRun {
     }
   }
 
-  private static Notice notice(LedgerProject project, ThresholdCrossing crossing) {
+  private static Notice notice(Payable payable, ThresholdCrossing crossing) {
+    var project = payable.project();
     return new Notice(
         project.projectId(),
         project.displayName().isBlank() ? project.name() : project.displayName(),
@@ -96,6 +108,7 @@ final class AlertRun {
         crossing.balance().value(),
         crossing.thresholds().stream().map(Satoshis::value).toList(),
         Severity.of(crossing.balance()),
-        crossing.at());
+        crossing.at(),
+        payable.depositAddress());
   }
 }

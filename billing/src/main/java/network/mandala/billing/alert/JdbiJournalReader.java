@@ -12,8 +12,10 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import network.mandala.ledger.database.LedgerDatabase;
+import network.mandala.ledger.deposit.JdbiDeposits;
 import network.mandala.ledger.journal.EntryKind;
 import network.mandala.ledger.money.Satoshis;
 import org.jdbi.v3.core.Handle;
@@ -103,6 +105,11 @@ final class JdbiJournalReader {
           }
           return alerts;
         });
+  }
+
+  /** Where the project is paid, for its alerts. */
+  Optional<String> findDepositAddress(String projectId) {
+    return new JdbiDeposits(database).findAddress(projectId);
   }
 
   private record Cursor(long entryId, Satoshis balance) {}

@@ -31,6 +31,7 @@ record MailText(String subject, String plain, String html) {
             entry("thresholds", numbers(notice.thresholds())),
             entry("urgency", notice.urgency().word()),
             entry("advice", advice(notice)),
+            entry("payment", payment(notice)),
             entry("at", notice.at().toString()),
             entry("node", node));
     return new MailText(
@@ -57,6 +58,17 @@ record MailText(String subject, String plain, String html) {
         ? "Top up the project soon. When the balance runs out, its agents are suspended; "
             + "their data is kept."
         : "No action is needed yet.";
+  }
+
+  private static String payment(Notice notice) {
+    var command = "mandala project topup " + notice.project();
+    return notice.depositAddress() == null
+        ? "To top it up, run: " + command
+        : "To top it up, send %sBSV to %s, or run: %s"
+            .formatted(
+                notice.network().equals("test") ? "testnet " : "",
+                notice.depositAddress(),
+                command);
   }
 
   private static String numbers(List<Long> amounts) {

@@ -8,6 +8,7 @@ import java.util.List;
  *
  * @param name of the project as people call it; given by the tenant
  * @param thresholds those that were crossed, highest first
+ * @param depositAddress null if it has none
  */
 record Notice(
     String projectId,
@@ -18,7 +19,8 @@ record Notice(
     long balance,
     List<Long> thresholds,
     Severity urgency,
-    Instant at) {
+    Instant at,
+    String depositAddress) {
 
   Notice {
     thresholds = List.copyOf(thresholds);

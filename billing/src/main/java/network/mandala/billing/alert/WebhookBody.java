@@ -29,6 +29,9 @@ final class WebhookBody {
     project.put("name", notice.project());
     project.put("displayName", notice.name());
     project.put("network", notice.network());
+    if (notice.depositAddress() != null) {
+      project.put("depositAddress", notice.depositAddress());
+    }
     return CanonicalJson.bytes(body.toString());
   }
 

@@ -19,7 +19,8 @@ class MailTextTest implements WithQuickTheories {
         -1_250_000,
         List.of(0L, -1_000_000L),
         Severity.URGENT,
-        Instant.parse("2026-01-01T12:00:00Z"));
+        Instant.parse("2026-01-01T12:00:00Z"),
+        "1BgGZ9tcN4rm9KBzDn7KprQz87SZ26SAMH");
   }
 
   @Test
@@ -39,6 +40,8 @@ class MailTextTest implements WithQuickTheories {
               Project id   0123456789abcdef0123456789abcdef
 
             Usage has exceeded the balance, so the project may be suspended. Its data is kept. It resumes automatically after a top-up.
+
+            To top it up, send BSV to 1BgGZ9tcN4rm9KBzDn7KprQz87SZ26SAMH, or run: mandala project topup shop
 
             You receive this email because the project lists you in spec.funding.contacts on node.tenant.io.
             It is sent each time the balance crosses one of the project's thresholds.
@@ -61,7 +64,7 @@ class MailTextTest implements WithQuickTheories {
             "&lt;/strong&gt;&lt;script src=&#39;https://evil.io&#39;&gt;  Bcc: all@tenant.io {{node}}&amp;&quot; ")
         .doesNotContain("<script");
     assertThat(text.subject()).doesNotContain("\r", "\n", "\u2028", "\u202E");
-    assertThat(text.plain().lines().count()).isEqualTo(12);
+    assertThat(text.plain().lines().count()).isEqualTo(14);
   }
 
   @Test
@@ -76,12 +79,13 @@ class MailTextTest implements WithQuickTheories {
             20_000_000,
             List.of(10_000_000L),
             Severity.NOTICE,
-            Instant.parse("2026-01-01T12:00:00Z"));
+            Instant.parse("2026-01-01T12:00:00Z"),
+            null);
 
     assertThat(MailText.of(risen, "n").plain())
         .startsWith("Notice: the balance of project The Shop has risen.")
         .contains("  Rose to      10 000 000 satoshis")
-        .contains("now resume automatically");
+        .contains("now resume automatically", "To top it up, run: mandala project topup shop");
   }
 
   @Test
@@ -96,7 +100,7 @@ class MailTextTest implements WithQuickTheories {
             name -> {
               var text = MailText.of(notice(name), "n");
               assertThat(text.subject().lines().count()).isEqualTo(1);
-              assertThat(text.plain().lines().count()).isEqualTo(12);
+              assertThat(text.plain().lines().count()).isEqualTo(14);
               assertThat(text.html().chars().filter(c -> c == '<').count())
                   .isEqualTo(
                       MailText.of(notice("x"), "n").html().chars().filter(c -> c == '<').count());

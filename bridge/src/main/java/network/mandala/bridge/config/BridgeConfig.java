@@ -13,6 +13,7 @@ import network.mandala.bridge.console.ConsoleSettings;
 import network.mandala.bridge.exec.ExecSettings;
 import network.mandala.bridge.info.OfferSettings;
 import network.mandala.bridge.info.PublicFacts;
+import network.mandala.bridge.lightning.LightningSettings;
 import network.mandala.bridge.limit.LimitSettings;
 import network.mandala.bridge.limit.Rate;
 import network.mandala.bridge.model.ModelSettings;
@@ -58,6 +59,7 @@ public record BridgeConfig(
     Dns dns,
     PaymentSettings payments,
     WalletSettings wallet,
+    LightningSettings lightning,
     Secrets secrets) {
 
   /** The configuration's place in a container. */
@@ -140,6 +142,7 @@ public record BridgeConfig(
             in.duration("domains.dns.timeout", Duration.ofSeconds(3), "DNS query timeout")),
         PaymentsSection.read(in),
         WalletSection.read(in),
+        LightningSettings.read(in),
         new Secrets(
             Path.of(
                 in.text(

@@ -15,6 +15,7 @@ import network.mandala.tenant.api.Models;
 import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.service.Installation;
+import network.mandala.tenant.service.InvoiceIssuer;
 import network.mandala.tenant.service.OlderClients;
 import network.mandala.tenant.service.Scratch;
 
@@ -26,6 +27,7 @@ public record BridgeInstallation(
     OlderClients older,
     GatewayModels gateway,
     Scratch scratch,
+    InvoiceIssuer invoices,
     Clock clock)
     implements Installation {
   @Override
@@ -78,7 +80,7 @@ public record BridgeInstallation(
     if (satoshis < 1) {
       throw new TenantError(
           ErrorCode.UNPAID,
-          "project %s has %d satoshis, and a push needs a positive balance: top it up with a wallet, or ask the provider for a credit"
+          "project %1$s has %2$d satoshis, and a push needs a positive balance: top it up with 'mandala project topup %1$s'"
               .formatted(name, satoshis));
     }
   }

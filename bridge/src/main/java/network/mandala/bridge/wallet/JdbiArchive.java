@@ -146,6 +146,8 @@ record JdbiArchive(LedgerDatabase database) {
           JdbiUtxos.spend(tx, utxos, id);
           if (spend.purpose().equals("FUNDING")) {
             JdbiFundings.recovered(tx, spend.network(), transaction.outputs().getFirst(), id);
+          } else if (!spend.purpose().equals("SWEEP")) {
+            JdbiWithdrawalWork.recovered(tx, spend, transaction.outputs().getFirst(), id);
           }
           return true;
         });

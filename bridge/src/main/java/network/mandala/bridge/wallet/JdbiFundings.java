@@ -1,15 +1,11 @@
 package network.mandala.bridge.wallet;
 
-import java.security.SecureRandom;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import network.mandala.bridge.chain.Destination;
-import network.mandala.bridge.chain.SignedSpend;
 import network.mandala.bridge.chain.TxOutput;
 import network.mandala.bridge.chain.WalletKeys;
 import network.mandala.crds.project.Network;
@@ -27,17 +23,14 @@ import org.jdbi.v3.core.Handle;
  */
 final class JdbiFundings {
   private static final String ACTOR = "mandala-bridge";
-  private static final int SALT = 16;
-  private static final int CHANGE = 1;
+  private static final int CHANGE = JdbiSpends.CHANGE;
 
   private final LedgerDatabase database;
-  private final WalletKeys keys;
-  private final SecureRandom random;
+  private final JdbiSpends spends;
 
-  JdbiFundings(LedgerDatabase database, WalletKeys keys, SecureRandom random) {
+  JdbiFundings(LedgerDatabase database, JdbiSpends spends) {
     this.database = database;
-    this.keys = keys;
-    this.random = random;
+    this.spends = spends;
   }
 
   private record Funding(long id, String project, PublicKey key, long satoshis) {}
@@ -76,25 +69,12 @@ final class JdbiFundings {
   }
 
   private Optional<Spend> pay(Handle tx, Network network, Funding funding, FundingPlan plan) {
-    var utxos = JdbiSpends.unlocked(tx, plan.utxos(), keys);
-    if (utxos.size() < plan.utxos().size()) {
+    var output = new TxOutput(funding.satoshis(), Destination.of(funding.key()).script());
+    var signed = spends.pay(tx, network, "FUNDING", plan, output);
+    if (signed.isEmpty()) {
       return Optional.empty();
     }
-    var prefix = salt();
-    var suffix = salt();
-    var outputs = new ArrayList<TxOutput>();
-    outputs.add(new TxOutput(funding.satoshis(), Destination.of(funding.key()).script()));
-    if (plan.change() > 0) {
-      var own = PaymentKeys.received(keys.current().withSelf(), prefix, suffix).publicKey();
-      outputs.add(new TxOutput(plan.change(), PaymentKeys.lockingScript(own)));
-    }
-    long spend =
-        JdbiSpends.add(
-            tx, network, "FUNDING", SignedSpend.of(utxos, outputs), funding.satoshis(), plan.fee());
-    if (plan.change() > 0) {
-      change(tx, spend, prefix, suffix);
-    }
-    JdbiUtxos.spend(tx, plan.utxos(), spend);
+    long spend = signed.get();
     var debit = debit(tx, funding, spend);
     if (debit.isEmpty()) {
       throw new TooPoor();
@@ -208,20 +188,6 @@ final class JdbiFundings {
     return Optional.empty();
   }
 
-  private static void change(Handle tx, long spend, String prefix, String suffix) {
-    tx.createUpdate(
-            """
-            update bridge_spend
-            set change_output = :output, change_prefix = :prefix, change_suffix = :suffix
-            where id = :id
-            """)
-        .bind("output", CHANGE)
-        .bind("prefix", prefix)
-        .bind("suffix", suffix)
-        .bind("id", spend)
-        .execute();
-  }
-
   private static Optional<Funding> lock(Handle tx, long id) {
     return tx.createQuery(
             """
@@ -231,12 +197,6 @@ final class JdbiFundings {
         .bind("id", id)
         .map((row, _) -> read(row))
         .findOne();
-  }
-
-  private String salt() {
-    var bytes = new byte[SALT];
-    random.nextBytes(bytes);
-    return Base64.getEncoder().encodeToString(bytes);
   }
 
   /** Assigns a spend from the archive to the funding that it paid, which is then not paid again. */

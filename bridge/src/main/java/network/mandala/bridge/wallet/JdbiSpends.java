@@ -1,9 +1,11 @@
 package network.mandala.bridge.wallet;
 
+import java.security.SecureRandom;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -17,6 +19,7 @@ import network.mandala.bridge.chain.Utxo;
 import network.mandala.bridge.chain.WalletKeys;
 import network.mandala.bridge.wallet.WalletSettings.SweepRules;
 import network.mandala.crds.project.Network;
+import network.mandala.identity.bsv.PaymentKeys;
 import network.mandala.ledger.database.LedgerDatabase;
 import network.mandala.ledger.database.RowClaims;
 import org.jdbi.v3.core.Handle;
@@ -32,6 +35,10 @@ final class JdbiSpends {
   /** After this long, the claiming replica is presumed dead. */
   static final Duration LEASE = Duration.ofMinutes(1);
 
+  /** The index of the output that the wallet pays itself. */
+  static final int CHANGE = 1;
+
+  private static final int SALT_BYTES = 16;
   private static final RowClaims CLAIMS = RowClaims.leasing("bridge_spend", LEASE);
 
   private static final Logger log = LoggerFactory.getLogger(JdbiSpends.class);
@@ -39,6 +46,7 @@ final class JdbiSpends {
 
   private final LedgerDatabase database;
   private final WalletKeys keys;
+  private final SecureRandom random = new SecureRandom();
 
   JdbiSpends(LedgerDatabase database, WalletKeys keys) {
     this.database = database;
@@ -64,6 +72,44 @@ final class JdbiSpends {
     long id = add(tx, network, "SWEEP", transaction, plan.satoshis(), plan.fee());
     JdbiUtxos.spend(tx, plan.utxos(), id);
     return Optional.of(get(tx, id));
+  }
+
+  /** Signs and stores a payment with its change; empty if the key of an input is missing. */
+  Optional<Long> pay(Handle tx, Network network, String purpose, FundingPlan plan, TxOutput paid) {
+    var utxos = unlocked(tx, plan.utxos(), keys);
+    if (utxos.size() < plan.utxos().size()) {
+      return Optional.empty();
+    }
+    var prefix = salt();
+    var suffix = salt();
+    var outputs = new ArrayList<>(List.of(paid));
+    if (plan.change() > 0) {
+      var own = PaymentKeys.received(keys.current().withSelf(), prefix, suffix).publicKey();
+      outputs.add(new TxOutput(plan.change(), PaymentKeys.lockingScript(own)));
+    }
+    long id =
+        add(tx, network, purpose, SignedSpend.of(utxos, outputs), paid.satoshis(), plan.fee());
+    if (plan.change() > 0) {
+      tx.createUpdate(
+              """
+              update bridge_spend
+              set change_output = :output, change_prefix = :prefix, change_suffix = :suffix
+              where id = :id
+              """)
+          .bind("output", CHANGE)
+          .bind("prefix", prefix)
+          .bind("suffix", suffix)
+          .bind("id", id)
+          .execute();
+    }
+    JdbiUtxos.spend(tx, plan.utxos(), id);
+    return Optional.of(id);
+  }
+
+  private String salt() {
+    var bytes = new byte[SALT_BYTES];
+    random.nextBytes(bytes);
+    return Base64.getEncoder().encodeToString(bytes);
   }
 
   /** Skips outputs whose key is missing, and backs them off. */

@@ -1,6 +1,5 @@
 package network.mandala.bridge.wallet;
 
-import java.security.SecureRandom;
 import network.mandala.bridge.chain.Destination;
 import network.mandala.bridge.chain.WalletKeys;
 import network.mandala.bridge.metric.MoneyMetrics;
@@ -24,6 +23,7 @@ public final class WalletJobs {
   private final JdbiUtxos utxos;
   private final JdbiSpends spends;
   private final JdbiFundings fundings;
+  private final JdbiWithdrawalWork withdrawals;
   private final SpendWork work;
 
   public WalletJobs(
@@ -36,11 +36,13 @@ public final class WalletJobs {
     this.verifiers = verifiers;
     this.utxos = new JdbiUtxos(database, keys);
     this.spends = new JdbiSpends(database, keys);
-    this.fundings = new JdbiFundings(database, keys, new SecureRandom());
+    this.fundings = new JdbiFundings(database, spends);
+    this.withdrawals =
+        new JdbiWithdrawalWork(database, spends, verifiers, settings.rules().feePerKilobyte());
     this.work = new SpendWork(spends, verifiers, metrics);
   }
 
-  /** Collects confirmed deposits, funds project keys, then sweeps. */
+  /** Collects confirmed deposits, pays withdrawals, funds project keys, then sweeps. */
   public void runOnce() {
     runOnce(() -> {});
   }
@@ -51,11 +53,19 @@ public final class WalletJobs {
       log.debug("Deposits are in the wallet");
     }
     afterCollecting.run();
+    withdrawals.due().forEach(withdrawals::advance);
     for (var network : Network.values()) {
       fund(network);
     }
     sweep(Network.MAIN, settings.main());
     sweep(Network.TEST, settings.test());
+  }
+
+  /** Takes a turn early if a withdrawal or refund is due, because a person waits for those. */
+  public void runForWithdrawals(Runnable afterCollecting) {
+    if (!withdrawals.due().isEmpty()) {
+      runOnce(afterCollecting);
+    }
   }
 
   private void fund(Network network) {

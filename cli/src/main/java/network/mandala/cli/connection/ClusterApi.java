@@ -19,6 +19,7 @@ import network.mandala.tenant.api.request.Blob;
 import network.mandala.tenant.client.BridgeClient;
 import network.mandala.tenant.client.BridgeUrl;
 import network.mandala.tenant.client.TokenConnection;
+import network.mandala.tenant.service.Installation;
 import network.mandala.tenant.service.NamespaceProof;
 import network.mandala.tenant.service.TenantService;
 
@@ -36,6 +37,8 @@ record ClusterApi(TenantService service) implements TenantApi {
           }
           try {
             return service.call(project, endpoint, arguments);
+          } catch (Installation.BridgeNeeded e) {
+            return throughBridge(project, endpoint, arguments);
           } catch (KubernetesClientException e) {
             if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN
                 || !endpoint.operation().needsProviderRights()) {

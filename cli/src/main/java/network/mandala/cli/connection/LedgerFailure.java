@@ -6,6 +6,7 @@ import network.mandala.cli.console.Failure;
 import network.mandala.identity.InvalidKey;
 import network.mandala.ledger.database.LedgerUnavailable;
 import network.mandala.ledger.journal.KeyReused;
+import network.mandala.ledger.journal.MoveRefused;
 import network.mandala.ledger.money.AmountOutOfRange;
 import network.mandala.ledger.price.NoPriceList;
 import network.mandala.ledger.project.UnknownProject;
@@ -27,6 +28,7 @@ public final class LedgerFailure {
     }
     return switch (failure) {
       case LedgerUnavailable e -> new Failure(e.getMessage(), e);
+      case MoveRefused e -> new Failure(e.getMessage(), e);
       case KeyReused e -> new Failure(e.getMessage(), e);
       case AmountOutOfRange e -> new Failure(e.getMessage(), e);
       case NoPriceList _ ->

@@ -33,15 +33,13 @@ final class DeleteCommand implements Runnable {
     var console = output.console();
     try (var at = place.open()) {
       var projects = at.project(name).projects();
+      var status = projects.get().getStatus();
       long balanceSatoshis =
-          Optional.ofNullable(projects.get().getStatus())
-              .map(ProjectStatus::balance)
-              .map(Balance::satoshis)
-              .orElse(0L);
+          Optional.ofNullable(status).map(ProjectStatus::balance).map(Balance::satoshis).orElse(0L);
       if (balanceSatoshis > 0) {
         console.progress(
-            "project %s has a balance of %d satoshis, which deleting it does not refund"
-                .formatted(name, balanceSatoshis));
+            "project %1$s has a balance of %2$d satoshis, which deleting it does not refund. Move it first with 'mandala project transfer %1$s OTHER', or give the provider the ID %3$s for a refund or transfer, also later"
+                .formatted(name, balanceSatoshis, status.projectId()));
       }
       confirmation.require(
           "Delete project %s at %s with everything in it? Its data cannot be restored."

@@ -1,5 +1,7 @@
 package network.mandala.cli.project;
 
+import network.mandala.cli.payment.ProjectTransferCommand;
+import network.mandala.cli.payment.TopUpCommand;
 import picocli.CommandLine.Command;
 
 /** The group of commands about Projects. */
@@ -19,6 +21,8 @@ import picocli.CommandLine.Command;
       FindCommand.class,
       BlockCommand.class,
       UnblockCommand.class,
+      TopUpCommand.class,
+      ProjectTransferCommand.class,
       DeleteCommand.class
     })
 public final class ProjectCommand {}

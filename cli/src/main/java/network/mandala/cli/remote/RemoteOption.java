@@ -107,7 +107,8 @@ public final class RemoteOption {
     if (!file.exists()) {
       throw new Failure(
           "there is no key %s: mandala login --remote %s makes one, or name yours: --key-file FILE"
-              .formatted(path, node));
+              .formatted(path, node),
+          new NoKey(node));
     }
     return new BridgeClient(
         node,

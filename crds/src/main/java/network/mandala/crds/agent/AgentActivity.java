@@ -39,6 +39,12 @@ public final class AgentActivity {
   /** Annotation beside {@link #UNPAID}: what the provider says about topping up; may be absent. */
   public static final String TOP_UP_TEXT = "mandala.network/top-up-text";
 
+  /** Annotation beside {@link #UNPAID}: the project's deposit address; may be absent. */
+  public static final String TOP_UP_ADDRESS = "mandala.network/top-up-address";
+
+  /** Annotation beside {@link #TOP_UP_ADDRESS}: the URL of the bridge; may be absent. */
+  public static final String TOP_UP_BRIDGE = "mandala.network/top-up-bridge";
+
   /** Annotation, {@link #YES}: the requests of one visitor go to one pod. Absent: to any. */
   public static final String SESSION_AFFINITY = "mandala.network/session-affinity";
 

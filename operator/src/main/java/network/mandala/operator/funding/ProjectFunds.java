@@ -1,6 +1,7 @@
 package network.mandala.operator.funding;
 
 import io.fabric8.kubernetes.api.model.Condition;
+import java.util.Objects;
 import network.mandala.crds.condition.StatusConditions;
 import network.mandala.crds.project.Balance;
 import network.mandala.crds.project.ProjectCondition;
@@ -81,7 +82,14 @@ public record ProjectFunds(Stage stage, Balance balance) {
    * release. A falling balance is routine and triggers nothing.
    */
   public boolean changesWorkloads(ProjectFunds before) {
-    return stage != before.stage || satoshis() > before.satoshis();
+    return stage != before.stage
+        || satoshis() > before.satoshis()
+        || (isSuspended() && !Objects.equals(depositAddress(), before.depositAddress()));
+  }
+
+  /** Null if it has none. */
+  public String depositAddress() {
+    return balance == null ? null : balance.depositAddress();
   }
 
   private long satoshis() {

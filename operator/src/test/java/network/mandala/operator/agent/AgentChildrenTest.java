@@ -314,6 +314,7 @@ class AgentChildrenTest {
         settings.driftCheck(),
         settings.funding(),
         settings.modelsUrl(),
-        true);
+        true,
+        "https://bridge.example.com");
   }
 }

@@ -198,7 +198,8 @@ public final class AnAgent {
         Duration.ofMinutes(10),
         FUNDING,
         "http://mandala-gateway.mandala-system.svc:8080/v1",
-        true);
+        true,
+        "https://bridge.example.com");
   }
 
   public AnAgent on(AgentSettings changed) {

@@ -99,6 +99,7 @@ class TenantContractIT {
       var role = threads.submit(() -> answers(Tenant.Way.ROLE));
 
       assertAll(key::get, role::get);
+      role.get().remove("billing.transfer");
       assertThat(key.get())
           .containsOnlyKeys(Catalog.endpoints().stream().map(Endpoint::name).toList())
           .containsAllEntriesOf(role.get());
@@ -382,6 +383,11 @@ class TenantContractIT {
     assertThat(project.vouchers().redeem(voucher).satoshis()).isEqualTo(55);
     assertThat(project.statements().statement(null).addedSatoshis()).isGreaterThanOrEqualTo(77);
     assertThat(project.statements().history(1).points()).hasSize(24);
+    assertThatThrownBy(() -> project.invoices().create(1000)).hasMessageContaining("no Lightning");
+    assertThatThrownBy(() -> project.invoices().get("ab")).hasMessageContaining("64 lowercase");
+    // Only an owner's key may transfer; the role is refused.
+    assertThatThrownBy(() -> project.transfers().transfer("0".repeat(32), 1L, "contract"))
+        .hasMessageMatching("(?i).*(knows no project|needs the role owner).*");
     assertThat(billing.priceHistory()).isNotEmpty();
     assertThat(project.limits().setLimit(2_000_000_000L).satoshisPerDay())
         .isEqualTo(2_000_000_000L);

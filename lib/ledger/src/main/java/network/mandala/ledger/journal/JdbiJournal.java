@@ -97,6 +97,11 @@ public final class JdbiJournal implements Journal {
   }
 
   @Override
+  public Entry transfer(Transfer transfer) {
+    return database.inTransaction(tx -> JdbiMoves.transfer(tx, transfer));
+  }
+
+  @Override
   public List<Entry> entries(String projectId, EntryQuery query) {
     var live = liveEntries(projectId, query);
     return database.read(handle -> JdbiArchivedEntries.complete(handle, projectId, query, live));

@@ -49,6 +49,14 @@ public interface Journal {
    */
   Entry reverse(long entryId, String reason, String actor);
 
+  /**
+   * Moves balance to an open project of the same network.
+   *
+   * @return the sender's entry
+   * @throws MoveRefused if that is not possible
+   */
+  Entry transfer(Transfer transfer);
+
   /** The newest first. */
   List<Entry> entries(String projectId, EntryQuery query);
 }

@@ -26,7 +26,7 @@ public final class JdbiWallets implements Wallets {
       left join (
         select network,
           sum(if(state not in ('MINED', 'REFUSED'), satoshis + fee, 0)) as leaving,
-          sum(if(state = 'MINED' and purpose = 'SWEEP', satoshis, 0)) as swept
+          sum(if(state = 'MINED' and purpose in ('SWEEP', 'WITHDRAWAL'), satoshis, 0)) as swept
         from bridge_spend group by network) s on s.network = w.network
       left join (
         select network, count(*) as waiting,
@@ -81,5 +81,15 @@ public final class JdbiWallets implements Wallets {
                             row.getString("why"),
                             row.getTimestamp("made_at").toInstant()))
                 .list());
+  }
+
+  @Override
+  public Requested withdraw(WithdrawalRequest request) {
+    return database.inTransaction(tx -> JdbiWithdrawals.request(tx, request));
+  }
+
+  @Override
+  public Withdrawal withdrawal(long id) {
+    return database.read(tx -> JdbiWithdrawals.get(tx, id));
   }
 }

@@ -7,7 +7,7 @@ import network.mandala.ledger.money.Satoshis;
  * A transaction that spends outputs of a wallet.
  *
  * @param network main or test
- * @param purpose SWEEP or FUNDING
+ * @param purpose SWEEP, FUNDING, WITHDRAWAL or REFUND
  * @param satoshis that left, without the fee
  * @param state how far it is: SIGNED, SENT, SEEN, CONTESTED, MINED or REFUSED
  * @param why for display; empty if that needs no words

@@ -1,2 +1,2 @@
-/** Read-only views of the installation's wallets, which the bridge operates. */
+/** The installation's wallets, which the bridge operates: their state, and requests to pay out. */
 package network.mandala.ledger.wallet;

@@ -28,6 +28,8 @@ public final class Catalog {
               Limits.class,
               Vouchers.class,
               Statements.class,
+              Invoices.class,
+              Transfers.class,
               Credentials.class)
           .flatMap(group -> Stream.of(group.getMethods()))
           .map(Endpoint::new)

@@ -84,6 +84,14 @@ public record ProjectApi(TenantApi api, String name) {
     return group(Vouchers.class);
   }
 
+  public Invoices invoices() {
+    return group(Invoices.class);
+  }
+
+  public Transfers transfers() {
+    return group(Transfers.class);
+  }
+
   public Credentials credentials() {
     return group(Credentials.class);
   }

@@ -1,6 +1,7 @@
 package network.mandala.tenant.service;
 
 import network.mandala.ledger.deposit.JdbiDeposits;
+import network.mandala.ledger.journal.JdbiCreditedDeposits;
 import network.mandala.ledger.project.LedgerProject;
 import network.mandala.tenant.api.view.DepositView;
 
@@ -18,6 +19,10 @@ public final class DepositViews {
                 one ->
                     new DepositView.Pending(
                         one.txid(), one.satoshis(), one.confirmations(), one.needed()))
-            .toList());
+            .toList(),
+        new JdbiCreditedDeposits(deposits.database())
+            .latest(project.projectId()).stream()
+                .map(one -> new DepositView.Credited(one.txid(), one.satoshis()))
+                .toList());
   }
 }

@@ -34,6 +34,14 @@ public interface Installation {
     return Scratch.TEMPORARY;
   }
 
+  /** Only the bridge has them. */
+  default InvoiceIssuer invoices() {
+    throw new BridgeNeeded();
+  }
+
+  /** The operation has to be sent to the bridge, whatever rights the caller has. */
+  final class BridgeNeeded extends RuntimeException {}
+
   /** Refuses uploads and pushes that the project cannot pay for. */
   default void requireFunds(String project) {}
 }

@@ -67,6 +67,8 @@ public record TenantService(
                 LimitService::new,
                 VoucherService::new,
                 StatementService::new,
+                InvoiceService::new,
+                TransferService::new,
                 CredentialService::new,
                 in -> new RemovedData(client, manager, in.namespace()))
             .map(service -> service.apply(scope))

@@ -15,6 +15,7 @@ import network.mandala.operator.config.OperatorConfig;
  * @param rolloutTimeout how long a new release may take to become ready
  * @param driftCheck the longest time between reconciliations
  * @param modelsUrl where agents find models; empty: they get none
+ * @param bridgeUrl for the 402 page; empty: there is no bridge
  */
 public record AgentSettings(
     String domain,
@@ -33,7 +34,8 @@ public record AgentSettings(
     Duration driftCheck,
     FundingSettings funding,
     String modelsUrl,
-    boolean stopsOverfullVolumes) {
+    boolean stopsOverfullVolumes,
+    String bridgeUrl) {
 
   public static AgentSettings of(OperatorConfig config) {
     return new AgentSettings(
@@ -55,6 +57,7 @@ public record AgentSettings(
         config.reconcile().driftCheck(),
         config.money().funding(),
         config.inference().agentsUrl(),
-        config.diskLimits().enforce());
+        config.diskLimits().enforce(),
+        config.bridge().url());
   }
 }

@@ -1,6 +1,8 @@
 package network.mandala.operator.agent.plan;
 
+import java.util.Map;
 import java.util.Optional;
+import network.mandala.crds.agent.AgentActivity;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.funding.ProjectFunds;
@@ -34,6 +36,16 @@ public final class AgentFunds {
                             ? "its volumes were deleted, its releases are kept"
                             : "data and releases are kept",
                         project.name())));
+  }
+
+  /** Tells the 402 page where the project is paid; empty if it has no address. */
+  static Map<String, String> depositAnnotations(Observed observed) {
+    return observed.project() instanceof ProjectGate.Open open
+            && open.funds().depositAddress() != null
+        ? Map.of(
+            AgentActivity.TOP_UP_ADDRESS, open.funds().depositAddress(),
+            AgentActivity.TOP_UP_BRIDGE, observed.settings().bridgeUrl())
+        : Map.of();
   }
 
   /** Whether the activator answers the agent's requests with 402, or with 403 for a block. */

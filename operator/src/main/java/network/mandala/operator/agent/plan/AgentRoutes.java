@@ -150,6 +150,7 @@ public final class AgentRoutes {
       annotations.put(AgentActivity.UNPAID, observed.projectName());
       annotations.put(AgentActivity.TOP_UP_URL, funding.topUpUrlOf(observed.projectName()));
       annotations.put(AgentActivity.TOP_UP_TEXT, funding.topUpText());
+      annotations.putAll(AgentFunds.depositAnnotations(observed));
       if (observed.spec().frontend() != null) {
         hosts.addAll(FrontendHosts.routed(observed));
       }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
 import java.util.List;
+import network.mandala.crds.agent.AgentActivity;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.agent.BuildStatus;
@@ -432,6 +433,36 @@ class AgentPlanTest {
         .isInstanceOfSatisfying(
             AgentPlan.Suspend.class,
             sleep -> assertThat(sleep.why().reason()).isEqualTo(AgentReason.PROJECT_SUSPENDED));
+  }
+
+  @Test
+  void theActivatorLearnsWhereASuspendedProjectIsPaid() {
+    var address = "1BgGZ9tcN4rm9KBzDn7KprQz87SZ26SAMH";
+    var funds =
+        new ProjectFunds(ProjectFunds.Stage.SUSPENDED, new Balance(0L, null, null, null, address));
+    var poor =
+        new ProjectGate.Open(
+            "demo",
+            "uid",
+            PodSecurity.RESTRICTED,
+            "",
+            List.of(),
+            ProjectSpec.standard().quota(),
+            funds);
+
+    var lease =
+        AgentRoutes.activator(
+                AnAgent.asking("source: {image: a}").in(poor).behindTheActivator().observed())
+            .getFirst();
+
+    assertThat(lease.getMetadata().getAnnotations())
+        .containsEntry(AgentActivity.TOP_UP_ADDRESS, address)
+        .containsEntry(AgentActivity.TOP_UP_BRIDGE, "https://bridge.example.com");
+    assertThat(
+            funds.changesWorkloads(
+                new ProjectFunds(funds.stage(), new Balance(0L, null, null, null))))
+        .as("a new address")
+        .isTrue();
   }
 
   @ParameterizedTest

@@ -95,7 +95,8 @@ class CostEstimateTest {
             settings.driftCheck(),
             settings.funding(),
             settings.modelsUrl(),
-            true);
+            true,
+            "https://bridge.example.com");
 
     assertThat(CostEstimate.of(AnAgent.asking("{}").on(free).observed())).isNull();
   }

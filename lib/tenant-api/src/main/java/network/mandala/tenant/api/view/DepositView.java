@@ -8,9 +8,12 @@ import java.util.List;
  * @param network main or test
  * @param uri the payment URI, for a link or a QR code
  * @param pending payments that are seen and not yet credited, the 50 largest
+ * @param credited the newest 50
  */
-public record DepositView(String address, String network, String uri, List<Pending> pending) {
+public record DepositView(
+    String address, String network, String uri, List<Pending> pending, List<Credited> credited) {
   public DepositView {
+    credited = credited == null ? List.of() : List.copyOf(credited);
     pending = pending == null ? List.of() : List.copyOf(pending);
   }
 
@@ -20,6 +23,9 @@ public record DepositView(String address, String network, String uri, List<Pendi
    * @param confirmations 0 until it is in a block
    */
   public record Pending(String txid, long satoshis, int confirmations, int neededConfirmations) {}
+
+  /** What one transaction has added to the balance. */
+  public record Credited(String txid, long satoshis) {}
 
   /** The parameter sv tells wallets that it is not an address of BTC, which looks the same. */
   public static String uriOf(String address) {

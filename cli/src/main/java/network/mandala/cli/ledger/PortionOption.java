@@ -1,0 +1,19 @@
+package network.mandala.cli.ledger;
+
+import network.mandala.ledger.journal.Portion;
+import network.mandala.ledger.money.Satoshis;
+import picocli.CommandLine.Option;
+
+/** Which part of a project's balance the provider moves. */
+final class PortionOption {
+  @Option(
+      names = "--include-granted",
+      description = "Also take welcome credit, vouchers and adjustments.")
+  private boolean includeGranted;
+
+  Portion of(Satoshis amount) {
+    return new Portion(
+        amount == null ? null : amount.value(),
+        includeGranted ? Portion.Source.PAID_AND_GRANTED : Portion.Source.PAID);
+  }
+}

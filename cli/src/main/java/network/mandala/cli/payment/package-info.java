@@ -1,0 +1,2 @@
+/** A customer's payments: top-ups by address, wallet or Lightning, and transfers. */
+package network.mandala.cli.payment;

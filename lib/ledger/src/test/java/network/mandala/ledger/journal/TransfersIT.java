@@ -1,0 +1,166 @@
+package network.mandala.ledger.journal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import network.mandala.crds.project.Network;
+import network.mandala.ledger.Ledger;
+import network.mandala.ledger.journal.Portion.Source;
+import network.mandala.ledger.money.Satoshis;
+import network.mandala.ledger.project.Contacts;
+import network.mandala.ledger.project.LedgerProject;
+import network.mandala.ledger.testing.MySqlServer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+class TransfersIT {
+  @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
+
+  private Ledger ledger;
+
+  @BeforeEach
+  void open() {
+    ledger = Ledger.open(mysql.another());
+    ledger.database().migrate();
+  }
+
+  @AfterEach
+  void theAuditIsClean() {
+    try (var closing = ledger) {
+      assertThat(closing.audit(List.of()).run().findings()).isEmpty();
+    }
+  }
+
+  @Test
+  void aKeyMovesOnceAndMeansOneTransfer() {
+    var from = project(Network.MAIN, 1000);
+    var to = project(Network.MAIN, 0);
+    var other = project(Network.MAIN, 50);
+
+    var first = transfer(from, to, 300L, "k");
+
+    assertThat(transfer(from, to, 300L, "k")).isEqualTo(first);
+    assertThatThrownBy(() -> transfer(from, to, 301L, "k")).isInstanceOf(KeyReused.class);
+    assertThatThrownBy(() -> transfer(from, other, 300L, "k")).isInstanceOf(KeyReused.class);
+    transfer(other, to, null, "k");
+    assertThat(List.of(balance(from), balance(to), balance(other))).containsExactly(700L, 350L, 0L);
+  }
+
+  @Test
+  void welcomeCreditAndVouchersStayEvenWhenPaidMoneyPassesThrough() {
+    var collector = project(Network.MAIN, 100);
+    var fresh = project(Network.MAIN, 0);
+    ledger.journal().welcome(fresh, Satoshis.of(1000));
+    ledger.journal().credit(fresh, Satoshis.of(500), "voucher:1:1", "Voucher 1", "tenant");
+
+    transfer(collector, fresh, null, "in");
+    transfer(fresh, collector, null, "back");
+
+    assertThat(balance(collector)).isEqualTo(100);
+    assertThatThrownBy(() -> transfer(fresh, collector, 1L, "more"))
+        .hasMessageContaining("has 0 sat to move, not 1; 1500 sat are credit");
+  }
+
+  @Test
+  void aGrantThatTheProviderMovesIsStillAGrant() {
+    var from = project(Network.MAIN, 100);
+    var to = project(Network.MAIN, 0);
+    ledger.journal().welcome(from, Satoshis.of(1000));
+    ledger.journal().credit(from, Satoshis.of(500), "voucher:1:1", "Voucher 1", "tenant");
+
+    var all = new Portion(null, Source.PAID_AND_GRANTED);
+    ledger.journal().transfer(new Transfer(from, to, all, "k", "provider"));
+
+    assertThat(balance(to)).isEqualTo(1600);
+    assertThat(transfer(to, from, null, "k").amount().value()).isEqualTo(-100);
+    assertThat(transfer(from, to, null, "again").amount().value()).isEqualTo(-100);
+  }
+
+  @Test
+  void nothingGoesToAnotherNetworkOrToADeletedProject() {
+    var test = project(Network.TEST, 1000);
+    var main = project(Network.MAIN, 1000);
+    var deleted = project(Network.MAIN, 40);
+    ledger.projects().close(deleted, Instant.EPOCH);
+
+    assertThatThrownBy(() -> transfer(test, main, 1L, "k")).hasMessageContaining("networks");
+    assertThatThrownBy(() -> transfer(main, deleted, 1L, "k")).hasMessageContaining("is deleted");
+    assertThatThrownBy(() -> transfer(main, main, 1L, "k")).hasMessageContaining("itself");
+    transfer(deleted, main, null, "k");
+    assertThat(balance(main)).isEqualTo(1040);
+  }
+
+  @Test
+  void aPaymentThatMayBeReversedDoesNotMove() {
+    var from = project(Network.MAIN, 1000);
+    var to = project(Network.MAIN, 0);
+    ledger
+        .database()
+        .inTransaction(
+            tx ->
+                tx.execute(
+                    """
+                    insert into bridge_payment (txid, output, prefix, suffix, sender, network,
+                      project_id, required, satoshis, state, why, credit_entry, received_at)
+                    values ('t', 0, 'p', 's', 'k', 'main', ?, 800, 800, 'SEEN', '', 1, utc_timestamp())
+                    """,
+                    from));
+
+    assertThatThrownBy(() -> transfer(from, to, 201L, "k"))
+        .hasMessageContaining("has 200 sat to move, not 201; 800 sat can move once");
+  }
+
+  @Test
+  void concurrentTransfersInBothDirectionsNeverOverdraw() throws Exception {
+    var one = project(Network.MAIN, 250);
+    var two = project(Network.MAIN, 0);
+    var attempts = new ArrayList<Callable<Long>>();
+    for (int i = 0; i < 24; i++) {
+      var key = "k" + i;
+      boolean back = i % 3 == 0;
+      attempts.add(
+          () -> {
+            try {
+              return transfer(back ? two : one, back ? one : two, 100L, key).balanceAfter().value();
+            } catch (MoveRefused e) {
+              return 0L;
+            }
+          });
+    }
+
+    try (var threads = Executors.newFixedThreadPool(4)) {
+      for (var left : threads.invokeAll(attempts)) {
+        assertThat(left.get()).isNotNegative();
+      }
+    }
+    assertThat(balance(one) + balance(two)).isEqualTo(250);
+  }
+
+  private Entry transfer(String from, String to, Long satoshis, String key) {
+    var portion = new Portion(satoshis, Source.PAID);
+    return ledger.journal().transfer(new Transfer(from, to, portion, key, "owner"));
+  }
+
+  private String project(Network network, long paid) {
+    var id = UUID.randomUUID().toString().replace("-", "");
+    ledger
+        .projects()
+        .register(new LedgerProject(id, id, id, id, network, List.of(), Contacts.NONE));
+    if (paid > 0) {
+      ledger.journal().credit(id, Satoshis.of(paid), id, "paid", "tenant");
+    }
+    return id;
+  }
+
+  private long balance(String project) {
+    return ledger.accounts().balance(project).value();
+  }
+}
