@@ -36,8 +36,8 @@ import network.mandala.bridge.project.ProjectCreation;
 import network.mandala.bridge.project.ProjectRemoval;
 import network.mandala.bridge.project.ProjectRows;
 import network.mandala.bridge.project.ProjectStore;
-import network.mandala.bridge.project.SignUp;
 import network.mandala.bridge.project.RefusedKeys;
+import network.mandala.bridge.project.SignUp;
 import network.mandala.bridge.project.UnfundedProjectQuota;
 import network.mandala.bridge.project.UnpaidExpiry;
 import network.mandala.bridge.project.UnpaidLimit;
@@ -177,7 +177,8 @@ final class Services implements AutoCloseable {
               client,
               FieldManager.BRIDGE,
               actor,
-              new BridgeInstallation(ledger, receiptKeys, project, older, models, uploads, lightning, clock),
+              new BridgeInstallation(
+                  ledger, receiptKeys, project, older, models, uploads, lightning, clock),
               clock);
         };
     tokenVerifier =

@@ -27,10 +27,17 @@ public final class Offers {
   private final Memoized<ObjectNode> offer;
 
   public Offers(
-      OfferSettings settings, PublicFacts facts, SignUpSettings signUp, Ledger ledger, GatewayModels models, Clock clock) {
+      OfferSettings settings,
+      PublicFacts facts,
+      SignUpSettings signUp,
+      Ledger ledger,
+      GatewayModels models,
+      Clock clock) {
     offer =
         new Memoized<>(
-            () -> offer(settings, facts, signUp, prices(ledger, clock), models.shared()), KEPT, clock);
+            () -> offer(settings, facts, signUp, prices(ledger, clock), models.shared()),
+            KEPT,
+            clock);
   }
 
   public Reply get(IncomingRequest request, Map<String, String> variables) {
@@ -38,7 +45,11 @@ public final class Offers {
   }
 
   private static ObjectNode offer(
-      OfferSettings settings, PublicFacts facts, SignUpSettings signUp, JsonNode prices, List<ModelView> models) {
+      OfferSettings settings,
+      PublicFacts facts,
+      SignUpSettings signUp,
+      JsonNode prices,
+      List<ModelView> models) {
     var offer =
         Json.object()
             .put("name", settings.name().isEmpty() ? facts.domain() : settings.name())

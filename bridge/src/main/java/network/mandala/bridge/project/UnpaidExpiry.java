@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes projects that never got their first deposit. It spares each that has a namespace or is blocked, and
- * deletes nothing while the ledger is unavailable.
+ * Deletes projects that never got their first deposit. It spares each that has a namespace or is
+ * blocked, and deletes nothing while the ledger is unavailable.
  *
  * @param lifetime zero: nothing expires
  * @param holdsSomething whether the project with this ID has money, a payment or stored settings

@@ -25,7 +25,17 @@ public final class HelpLayout {
           new Group(
               "Provider",
               List.of(
-                  "install", "server", "ledger", "prices", "payments", "invitation", "voucher", "image", "backup", "rotate", "migrate",
+                  "install",
+                  "server",
+                  "ledger",
+                  "prices",
+                  "payments",
+                  "invitation",
+                  "voucher",
+                  "image",
+                  "backup",
+                  "rotate",
+                  "migrate",
                   "node")),
           new Group("Local cluster", List.of("up", "demo", "down", "status", "env")),
           new Group(

@@ -62,7 +62,10 @@ public record ProjectFunds(Stage stage, Balance balance) {
   }
 
   public boolean isSuspended() {
-    return stage == Stage.SUSPENDED || stage == Stage.RECLAIMED || stage == Stage.LIMITED || isBlocked();
+    return stage == Stage.SUSPENDED
+        || stage == Stage.RECLAIMED
+        || stage == Stage.LIMITED
+        || isBlocked();
   }
 
   /** Why a workload is stopped: the daily limit if that is the cause, else the given text. */

@@ -151,7 +151,8 @@ record DomainService(Scope scope) implements Domains {
             ? DomainProof.ofAgent(scope.projectId())
             : DomainProof.ofFrontend(scope.projectId());
     var record = new Domain.TxtRecord(DomainProof.recordName(host), proof.recordValue());
-    var next = "Create the TXT record %s with the value %s".formatted(record.name(), record.value());
+    var next =
+        "Create the TXT record %s with the value %s".formatted(record.name(), record.value());
     return Stream.ofNullable(agent.getStatus())
         .flatMap(status -> status.domains().stream())
         .filter(status -> status.host().equals(host))

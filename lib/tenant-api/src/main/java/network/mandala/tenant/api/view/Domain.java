@@ -13,7 +13,12 @@ import network.mandala.crds.agent.DomainTarget;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Domain(
-    String host, String agent, DomainTarget leadsTo, DomainState state, String message, TxtRecord record) {
+    String host,
+    String agent,
+    DomainTarget leadsTo,
+    DomainState state,
+    String message,
+    TxtRecord record) {
   /** The DNS record that proves ownership. */
   public record TxtRecord(String name, String value) {}
 }
