@@ -37,8 +37,6 @@ record ClusterApi(TenantService service) implements TenantApi {
           }
           try {
             return service.call(project, endpoint, arguments);
-          } catch (Installation.BridgeNeeded e) {
-            return throughBridge(project, endpoint, arguments);
           } catch (KubernetesClientException e) {
             if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN
                 || !endpoint.operation().needsProviderRights()) {

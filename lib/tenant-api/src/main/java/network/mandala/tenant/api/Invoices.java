@@ -9,7 +9,7 @@ public interface Invoices {
       name = "billing.invoice",
       role = TenantRole.DEPLOYER,
       effect = Effect.WRITES,
-      needsProviderRights = true,
+      needsBridge = true,
       forAssistants = false,
       summary = "Creates a Lightning invoice that tops the project up.")
   InvoiceView create(long satoshis);
@@ -18,7 +18,7 @@ public interface Invoices {
       name = "billing.invoice-state",
       role = TenantRole.VIEWER,
       effect = Effect.READS,
-      needsProviderRights = true,
+      needsBridge = true,
       forAssistants = false,
       summary = "Shows whether a Lightning invoice is paid and credited.")
   InvoiceView get(String id);

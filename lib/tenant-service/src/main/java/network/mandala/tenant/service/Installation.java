@@ -36,11 +36,8 @@ public interface Installation {
 
   /** Only the bridge has them. */
   default InvoiceIssuer invoices() {
-    throw new BridgeNeeded();
+    throw new UnsupportedOperationException("only the bridge issues invoices");
   }
-
-  /** The operation has to be sent to the bridge, whatever rights the caller has. */
-  final class BridgeNeeded extends RuntimeException {}
 
   /** Refuses uploads and pushes that the project cannot pay for. */
   default void requireFunds(String project) {}
