@@ -89,3 +89,6 @@ export function wholeNumber(text: string): number | undefined {
   if (!/^(\d{1,15}|\d{1,3}([, _]\d{3}){1,4})$/.test(trimmed)) return undefined;
   return Number(trimmed.replace(/\D/g, ''));
 }
+
+/** Begins the server's lowercase phrases with a capital, but not names such as n8n. */
+export const sentence = (text: string): string => text.replace(/^[a-z](?=[a-z]*,? )/, (letter) => letter.toUpperCase());

@@ -50,9 +50,9 @@ function Members() {
 function Tokens() {
   const { call, command } = useProject();
   const [name, role, days] = [useSignal(''), useSignal('deployer'), useSignal('90')];
-  async function create() {
+  async function create(idempotencyKey: string) {
     const members = { name: name.value.trim() || undefined, role: role.value as MembersOf<'token.create'>['role'], lifetimeSeconds: Number(days.value) * 86_400 };
-    return new OneTimeValue('token', (await call('token.create', members)).token ?? '');
+    return new OneTimeValue('token', (await call('token.create', members, idempotencyKey)).token ?? '');
   }
   const add = (
     <DialogButton label="New token" title="New token" submit="Create" command={command(`token create --role ${role} --expires ${days}d`)} work={create}>

@@ -1,4 +1,4 @@
-import { now, type Query } from '../api/query';
+import { now } from '../api/query';
 import type { Agent } from '../api/schema';
 import { duration, printable, webAddress } from '../format';
 import { useOperation, useProject } from '../project/context';

@@ -26,7 +26,7 @@ function Charts({ name }: { name: string }) {
     const values = samples.flatMap((sample) => sample[field] ?? []);
     const recent = samples.slice(-3).findLast((sample) => sample[field] != null)?.[field];
     return (
-      <Figure label={label} value={format(total && values.length ? values.reduce((sum, value) => sum + value) : recent)}>
+      <Figure label={label} value={format(total && values.length ? values.reduce((sum, value) => sum + value) : (recent ?? undefined))}>
         <Chart label={label} format={format} points={samples.map((sample) => ({ at: (sample.epochSeconds ?? 0) * 1000, value: sample[field] }))} />
       </Figure>
     );

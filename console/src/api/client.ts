@@ -69,7 +69,7 @@ export type Members<Name extends OperationName> = Json<operations[Name]['request
 export type Result<Name extends OperationName> = Json<operations[Name]['responses'][200]> extends { result?: infer Value } ? NonNullable<Value> : never;
 
 /** Carries out an operation of the tenant API. */
-export async function operation<Name extends OperationName>(project: string, name: Name, members: Members<Name>): Promise<Result<Name>> {
-  const answer = await request<{ result: Result<Name> }>('POST', `/projects/${encodeURIComponent(project)}/operations/${name}`, { body: members });
+export async function operation<Name extends OperationName>(project: string, name: Name, members: Members<Name>, idempotencyKey?: string): Promise<Result<Name>> {
+  const answer = await request<{ result: Result<Name> }>('POST', `/projects/${encodeURIComponent(project)}/operations/${name}`, { body: members, idempotencyKey });
   return answer.result;
 }

@@ -6,8 +6,7 @@ import { useAction } from '../api/action';
 import type { Result } from '../api/client';
 import { useOffer } from '../api/offer';
 import { useQuery } from '../api/query';
-import type { Agent } from '../api/schema';
-import { approximately, perHour, printable, satoshis, shellWord } from '../format';
+import { approximately, perHour, printable, satoshis, sentence, shellWord } from '../format';
 import { HOURS_PER_MONTH } from '../offer/prices';
 import { useOperation, useProject } from '../project/context';
 import { Button, Field, Form } from '../ui/Form';
@@ -76,7 +75,7 @@ export function Plan({ choice, onBack }: { choice: Choice; onBack: () => void })
   const push = command(['agent push', choice.pushArguments, '--name', shellWord(name.value.trim()), ...optionFlags(fields), ...secrets].join(' '));
   return (
     <div class="columns">
-      <Panel title={printable(choice.title)} about={template?.description} actions={<Button onClick={onBack}>Change</Button>}>
+      <Panel title={printable(choice.title)} about={template && sentence(template.description)} actions={<Button onClick={onBack}>Change</Button>}>
         <Loaded query={plan} rows={3}>
           {(made) => <Summary plan={made} />}
         </Loaded>

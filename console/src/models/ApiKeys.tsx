@@ -10,8 +10,8 @@ export function ApiKeys() {
   const { call, command, needs } = useProject();
   const [name, budget] = [useSignal(''), useSignal('')];
   const query = useOperation('key.list', {}, 10_000);
-  async function create() {
-    const { key = '' } = await call('key.create', { name: name.value.trim() || undefined, budgetSatoshis: numberIn(budget, 'The budget') });
+  async function create(idempotencyKey: string) {
+    const { key = '' } = await call('key.create', { name: name.value.trim() || undefined, budgetSatoshis: numberIn(budget, 'The budget') }, idempotencyKey);
     return new OneTimeValue('key', key);
   }
   const flags = [name.value && `--name ${shellWord(name.value)}`, budget.value && `--budget ${shellWord(budget.value)}`].filter(Boolean);

@@ -1,6 +1,5 @@
 import { useSignal } from '@preact/signals';
 import { health } from '../agent/health';
-import type { Query } from '../api/query';
 import type { Job } from '../api/schema';
 import { dateTime, printable, satoshis, shellWord } from '../format';
 import { useOperation, useProject } from '../project/context';

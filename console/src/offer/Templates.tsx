@@ -1,4 +1,5 @@
 import type { Schema } from '../api/schema';
+import { sentence } from '../format';
 import { Icon } from '../ui/Icon';
 
 export function Templates({ templates, link }: { templates: Schema<'OfferedTemplate'>[]; link: (name: string) => string }) {
@@ -12,7 +13,7 @@ export function Templates({ templates, link }: { templates: Schema<'OfferedTempl
             </span>
             {name}
           </h3>
-          <span class="muted">{description}</span>
+          <span class="muted">{sentence(description)}</span>
           {needs.length > 0 && <small class="muted">Needs {needs.join(', ')}</small>}
         </a>
       ))}

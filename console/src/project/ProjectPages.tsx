@@ -2,7 +2,7 @@ import { AccessPage } from '../access/AccessPage';
 import { AgentPages } from '../agent/AgentPages';
 import { request } from '../api/client';
 import { useQuery } from '../api/query';
-import type { Resource, Schema } from '../api/schema';
+import type { Schema } from '../api/schema';
 import { BillingPage } from '../billing/BillingPage';
 import { TopUpButton } from '../billing/TopUp';
 import { DeployPage } from '../deploy/DeployPage';

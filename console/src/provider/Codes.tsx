@@ -19,8 +19,8 @@ export function Codes({ kind }: { kind: keyof typeof KINDS }) {
   const [amount, note] = [useSignal(''), useSignal('')];
   const isVoucher = kind === 'voucher';
   const command = `mandala ${kind} create${isVoucher ? ` ${shellWord(amount.value || 'SATOSHIS')}` : ''}`;
-  async function create() {
-    const { code = '' } = await request<Schema<'Code'>>('POST', path, { body: { note: note.value || undefined, satoshis: numberIn(amount, 'The amount') } });
+  async function create(idempotencyKey: string) {
+    const { code = '' } = await request<Schema<'Code'>>('POST', path, { body: { note: note.value || undefined, satoshis: numberIn(amount, 'The amount') }, idempotencyKey });
     return new OneTimeValue('code', code);
   }
   const add = (

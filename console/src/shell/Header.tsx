@@ -32,9 +32,9 @@ function Search({ project }: { project?: string }) {
   }, []);
   return (
     <>
-      <button type="button" class="search" aria-label="Go to" aria-keyshortcuts="Control+K" onClick={() => setOpen(true)}>
+      <button type="button" class="search" aria-keyshortcuts="Control+K" onClick={() => setOpen(true)}>
         <Icon name="search" />
-        <span class="wide">Go to</span>
+        <span>Go to</span>
         <kbd class="wide" aria-hidden="true">Ctrl K</kbd>
       </button>
       {open && <Palette project={project} onClose={() => setOpen(false)} />}

@@ -2,7 +2,6 @@ import { useSignal } from '@preact/signals';
 import { useLocation } from 'preact-iso';
 import { operation } from '../api/client';
 import { useQuery } from '../api/query';
-import type { Agent } from '../api/schema';
 import { printable } from '../format';
 import { useProjects } from '../project/ProjectsPage';
 import { session } from '../session/session';

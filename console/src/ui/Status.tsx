@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { ApiError } from '../api/client';
-import { printable } from '../format';
+import { printable, sentence } from '../format';
 import { Icon } from './Icon';
 
 export type Tone = 'ok' | 'bad' | 'busy' | 'idle' | 'off' | 'info';
@@ -29,7 +29,7 @@ export function Failure({ error, action }: { error?: Error; action?: ComponentCh
   if (!error) return null;
   return (
     <Notice tone="bad" action={action}>
-      {printable(error.message)}
+      {sentence(printable(error.message))}
       {error instanceof ApiError && error.reference && <div class="muted">Reference for the provider: {error.reference}</div>}
     </Notice>
   );

@@ -81,8 +81,11 @@ test('a newcomer has a running agent within ten clicks', async () => {
   const download = tenant.page.waitForEvent('download');
   await tenant.click('Download key and create project');
   keyFile = readFileSync(await (await download).path(), 'utf8');
-  await tenant.sees('Add funds to begin');
+  // The local cluster gives everybody welcome credit, which a public provider does not.
+  await tenant.sees('10,000,000 sat');
   project = new URL(tenant.page.url()).pathname;
+  await mandala('ledger', 'adjust', projectId(), '-10000000', '--reason', 'no welcome credit');
+  await tenant.sees('Add funds to begin');
   await tenant.inspect('project-unpaid');
 
   await tenant.type('Voucher', voucher);

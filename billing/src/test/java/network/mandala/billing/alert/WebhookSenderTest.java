@@ -88,7 +88,8 @@ class WebhookSenderTest {
         .isEqualTo(
             "{\"at\":\"2026-01-01T12:00:00Z\",\"balanceSatoshis\":\"-1250000\",\"direction\":\"fell\","
                 + "\"id\":\"0123456789abcdef0123456789abcdef-7\",\"node\":\"node.provider.io\","
-                + "\"project\":{\"displayName\":\"The \\\"Shop\\\"\",\"id\":\"0123456789abcdef0123456789abcdef\","
+                + "\"project\":{\"depositAddress\":\"1BgGZ9tcN4rm9KBzDn7KprQz87SZ26SAMH\","
+                + "\"displayName\":\"The \\\"Shop\\\"\",\"id\":\"0123456789abcdef0123456789abcdef\","
                 + "\"name\":\"shop\",\"network\":\"main\"},\"thresholdsSatoshis\":[\"0\",\"-1000000\"],"
                 + "\"type\":\"mandala.balance-alert.v1\",\"urgency\":\"Urgent\"}")
         .isEqualTo(CanonicalJson.of(body));

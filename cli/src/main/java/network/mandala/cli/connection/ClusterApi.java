@@ -19,7 +19,6 @@ import network.mandala.tenant.api.request.Blob;
 import network.mandala.tenant.client.BridgeClient;
 import network.mandala.tenant.client.BridgeUrl;
 import network.mandala.tenant.client.TokenConnection;
-import network.mandala.tenant.service.Installation;
 import network.mandala.tenant.service.NamespaceProof;
 import network.mandala.tenant.service.TenantService;
 

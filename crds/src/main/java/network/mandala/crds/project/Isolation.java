@@ -30,7 +30,7 @@ public record Isolation(
     @Size(max = 20)
         @JsonPropertyDescription(
             "Labels that the nodes of all pods must have. Changes restart pods.")
-        Map<String, String> nodeSelector,
+        Map<String, @Size(max = 63) String> nodeSelector,
     @JsonPropertyDescription("Outgoing ports 25, 465 and 587. Unset: the chart's network.mail.")
         Mail mail) {
   public Isolation {
