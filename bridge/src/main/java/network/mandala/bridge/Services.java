@@ -132,7 +132,12 @@ final class Services implements AutoCloseable {
             config.freeBalance(),
             config.providerKeys(),
             new JdbiCodes(database, clock));
-    var unpaidLimit = new UnpaidLimit(config.signUp().mostUnpaid(), projects::unpaid);
+    var unpaidLimit =
+        new UnpaidLimit(
+            config.signUp().mostUnpaid(),
+            config.signUp().unpaidLifetime(),
+            projects::unpaid,
+            clock);
     creation = new ProjectCreation(projects, logs, signUp, quota, unpaidLimit, random);
     unpaid = new UnpaidProjects(projects, new ProjectBalances(ledger.accounts()), unpaidLimit);
     expiry =

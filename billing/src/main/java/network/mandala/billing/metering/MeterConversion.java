@@ -52,6 +52,11 @@ public record MeterConversion(
     return new MeterConversion(Kind.GAUGE, 1, millisPerQuantum, highest, Long.MAX_VALUE);
   }
 
+  /** Stored bytes belong to no pod: a pod in their labels is the one that was scraped. */
+  boolean isOfPods() {
+    return !equals(DISK);
+  }
+
   /** The quanta that a counter has counted. */
   long counted(double value) {
     return Math.round(value * scale);

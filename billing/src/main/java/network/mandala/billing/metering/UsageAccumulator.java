@@ -136,12 +136,12 @@ public final class UsageAccumulator {
   }
 
   /** Identifies a series regardless of who scraped it. */
-  private static String identity(Series series) {
+  private String identity(Series series) {
     return String.join(
         "\n",
         own(series, "namespace"),
-        own(series, "pod"),
-        own(series, "container"),
+        measure.isOfPods() ? own(series, "pod") : "",
+        measure.isOfPods() ? own(series, "container") : "",
         series.label("id"),
         series.label("interface"),
         series.label("cpu"),

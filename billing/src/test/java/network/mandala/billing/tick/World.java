@@ -160,7 +160,24 @@ final class World {
       own.put("pod", pod.name());
       prometheus.scrape("mandala_cpu_requested_millicores", own, at, 1000);
       prometheus.scrape("mandala_memory_requested_bytes", own, at, 2L << 30);
-      prometheus.scrape("mandala_registry_bytes", project, at, 3L << 30);
+      // Each replica of the operator exports it, and the scrape adds that replica's names.
+      for (var replica : List.of("one", "two")) {
+        prometheus.scrape(
+            "mandala_registry_bytes",
+            Map.of(
+                "job",
+                "operator",
+                "instance",
+                replica,
+                "namespace",
+                "mandala-system",
+                "pod",
+                replica,
+                "exported_namespace",
+                pod.namespace()),
+            at,
+            3L << 30);
+      }
       if (kubeletDown) {
         continue;
       }

@@ -1,5 +1,8 @@
 package network.mandala.bridge.project;
 
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
@@ -17,15 +20,20 @@ public final class UnpaidLimit {
   private static final int NAMESPACE_SHARE = 10;
 
   private final int most;
+  private final Duration lifetime;
+  private final Clock clock;
   private final Supplier<List<Project>> unpaid;
   private final AtomicInteger creating = new AtomicInteger();
   private final AtomicInteger preparing = new AtomicInteger();
 
   /**
    * @param most 0: any number
+   * @param lifetime of an empty project; zero: unlimited
    */
-  public UnpaidLimit(int most, Supplier<List<Project>> unpaid) {
+  public UnpaidLimit(int most, Duration lifetime, Supplier<List<Project>> unpaid, Clock clock) {
     this.most = most;
+    this.lifetime = lifetime;
+    this.clock = clock;
     this.unpaid = unpaid;
   }
 
@@ -34,7 +42,7 @@ public final class UnpaidLimit {
     within(
         most,
         creating,
-        _ -> true,
+        this::isWithinLifetime,
         create,
         "This provider has too many unpaid projects: try again later, or ask for an invitation");
   }
@@ -47,6 +55,13 @@ public final class UnpaidLimit {
         project -> !FirstDeposit.isAwaitedEmpty(project),
         request,
         "This provider stores no more keys or variables for unpaid projects: top up a project first, then set them");
+  }
+
+  /** One that cannot expire, as with one satoshi on it, must not take a place for good. */
+  private boolean isWithinLifetime(Project project) {
+    return lifetime.isZero()
+        || Instant.parse(project.getMetadata().getCreationTimestamp())
+            .isAfter(clock.instant().minus(lifetime));
   }
 
   private void within(

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executors;
 import network.mandala.bridge.chain.StandInArcade;
 import network.mandala.bridge.chain.StandInChain;
@@ -25,8 +26,11 @@ import network.mandala.cli.connection.Target;
 import network.mandala.cli.console.Console;
 import network.mandala.cli.console.OutputFormat;
 import network.mandala.crds.project.Network;
+import network.mandala.crds.project.Project;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.identity.bsv.WalletKey;
+import network.mandala.kubernetes.FieldManager;
+import network.mandala.kubernetes.tenant.FirstDeposit;
 import network.mandala.ledger.money.Satoshis;
 import network.mandala.ledger.testing.MySqlServer;
 import org.junit.jupiter.api.AfterAll;
@@ -202,6 +206,23 @@ class PaymentCommandsIT {
     assertThat(provider.asProvider("ledger transfer --include-granted " + from + " " + to).ok())
         .startsWith("moved 500 sat");
     assertThat(provider.balance(to)).isEqualTo(1500);
+  }
+
+  @Test
+  void aFirstDepositStartsOneProjectOnly() throws IOException {
+    var from = provider.createProject("c9", "first");
+    var to = provider.createProject("c9", "second");
+    FieldManager.CLI.merge(
+        api.client().resources(Project.class).withName(from),
+        Map.of("metadata", Map.of("annotations", Map.of(FirstDeposit.SATOSHIS, "900"))));
+    provider.asProvider("ledger credit --reason paid " + from + " 1000").ok();
+
+    assertThat(provider.asKey("c9", "project transfer first second -y").ok())
+        .startsWith("moved 100 sat");
+    assertThat(provider.asKey("c9", "project transfer first second 1 -y").failed())
+        .contains("900 sat are left of the first deposit");
+    assertThat(provider.asProvider("ledger transfer " + from + " " + to).ok())
+        .startsWith("moved 900 sat");
   }
 
   @Test

@@ -49,6 +49,7 @@ final class DepositStatus {
   private static ProjectStatus status(
       Project project, String namespace, FundingAssessment funding, Condition ready, Instant now) {
     var generation = project.getMetadata().getGeneration();
+    var before = ProjectStatuses.ours(project.getStatus());
     var conditions =
         Stream.concat(
                 Stream.of(ready, awaiting(ProjectCondition.NAMESPACE_READY, ready.getMessage())),
@@ -62,7 +63,7 @@ final class DepositStatus {
         funding.balance(),
         0,
         Conditions.merge(
-            ProjectStatuses.ours(project.getStatus()).conditions(), conditions, generation, now));
+            before.conditions(), BlockStatus.apply(project, before, conditions), generation, now));
   }
 
   private static Condition awaiting(ProjectCondition type, String message) {

@@ -13,7 +13,7 @@ import network.mandala.ledger.account.Amounts;
 record BalanceParts(long paid, long granted, long unconfirmed) {
   /**
    * @param vouchers are booked like payments, but no wallet has received them
-   * @param reversible credited for payments that are in no block yet
+   * @param reversible credited for payments in no block yet, and for deposits that are not final
    */
   static BalanceParts of(Amounts account, long vouchers, long reversible) {
     long balance = Math.max(0, account.tenantFunds());
@@ -24,9 +24,14 @@ record BalanceParts(long paid, long granted, long unconfirmed) {
     return new BalanceParts(paid, balance - unconfirmed - paid, unconfirmed);
   }
 
-  /** The satoshis of the portion, if there are as many. */
-  long take(Portion portion, String project) {
-    long most = portion.source() == Portion.Source.PAID ? paid : paid + granted;
+  /**
+   * The satoshis of the portion, if there are as many.
+   *
+   * @param staying what the project has yet to spend of its first deposit
+   */
+  long take(Portion portion, long staying, String project) {
+    long ofSource = portion.source() == Portion.Source.PAID ? paid : paid + granted;
+    long most = Math.clamp(paid + granted + unconfirmed - staying, 0, ofSource);
     long satoshis = portion.satoshis() == null ? most : portion.satoshis();
     if (satoshis >= 1 && satoshis <= most) {
       return satoshis;
@@ -35,13 +40,19 @@ record BalanceParts(long paid, long granted, long unconfirmed) {
     if (satoshis > 0) {
       message.append(", not ").append(satoshis);
     }
-    if (most < paid + granted) {
+    if (most < ofSource) {
+      message.append(
+          "; %d sat are left of the first deposit, which only the provider can move"
+              .formatted(staying));
+    }
+    if (ofSource < paid + granted) {
       message.append(
           "; %d sat are credit that the provider granted, which only the provider can move"
               .formatted(granted));
     }
     if (unconfirmed > 0) {
-      message.append("; %d sat can move once their payment is confirmed".formatted(unconfirmed));
+      message.append(
+          "; %d sat can move once their payment is final, in about an hour".formatted(unconfirmed));
     }
     throw new MoveRefused(message.toString());
   }

@@ -29,7 +29,9 @@ public final class JdbiMoves {
     }
     requireReachable(sender, receiver);
     var parts = parts(tx, accounts.get(transfer.from()));
-    long satoshis = parts.take(transfer.portion(), sender.name());
+    long spent = accounts.get(transfer.from()).balances().providerRevenue();
+    long staying = Math.max(0, transfer.firstDepositSatoshis() - spent);
+    long satoshis = parts.take(transfer.portion(), staying, sender.name());
     long paid = Math.min(satoshis, parts.paid());
     // What was granted arrives as granted, so that it cannot move on or be refunded.
     var arriving = new Amounts(satoshis, 0, 0, 0, -paid, paid - satoshis);
@@ -44,7 +46,7 @@ public final class JdbiMoves {
   public static Entry refund(
       Handle tx, String projectId, Portion portion, String key, String address, String actor) {
     var account = JdbiAccountRows.lock(tx, projectId);
-    long satoshis = parts(tx, account).take(portion, party(tx, projectId).name());
+    long satoshis = parts(tx, account).take(portion, 0, party(tx, projectId).name());
     var leaving = new Amounts(-satoshis, 0, 0, 0, satoshis, 0);
     return post(tx, account, "refund:" + key, leaving, "Refund to " + address, actor);
   }
@@ -76,7 +78,10 @@ public final class JdbiMoves {
     long reversible =
         tx.createQuery(
                 """
-                select coalesce(sum(satoshis), 0) from bridge_payment
+                select coalesce(sum(satoshis), 0) + (
+                  select coalesce(sum(satoshis), 0) from deposit
+                  where project_id = :project and state = 'OPEN' and credit_entry is not null)
+                from bridge_payment
                 where project_id = :project and credit_entry is not null and reversal_entry is null
                   and state not in ('MINED', 'TRUSTED')
                 """)

@@ -19,10 +19,18 @@ import org.jdbi.v3.core.Handle;
 
 /** {@link Statements} in MySQL. Each answer is of one snapshot. */
 public final class JdbiStatements implements Statements {
-  /** Live entries with the columns of {@code archived_entries}. */
+  /**
+   * Live entries with the columns of {@code archived_entries}. Transfers, refunds and vouchers are
+   * never archived, so their keys can always tell them from other entries of their kind.
+   */
   private static final String LIVE_ENTRIES =
       """
-      (select project_id, at, kind, 1 as entries, greatest(tenant_funds + holds, 0) as added,
+      (select project_id, at,
+        case when kind = 'ADJUSTMENT' and idempotency_key like 'transfer:%' then 'TRANSFER'
+          when kind = 'ADJUSTMENT' and idempotency_key like 'refund:%' then 'REFUND'
+          when kind = 'TOP_UP' and idempotency_key like 'voucher:%' then 'VOUCHER'
+          else kind end as kind,
+        1 as entries, greatest(tenant_funds + holds, 0) as added,
         greatest(-tenant_funds - holds, 0) as removed,
         if(provider_revenue > 0, greatest(-tenant_funds - holds, 0), 0) as charged, tenant_funds
       from entry) live

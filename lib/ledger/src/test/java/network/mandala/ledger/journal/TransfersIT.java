@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Instant;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
@@ -119,6 +123,57 @@ class TransfersIT {
   }
 
   @Test
+  void aDepositMovesOnlyWhenNoReorganizationCanUndoIt() {
+    var from = project(Network.MAIN, 1000);
+    var to = project(Network.MAIN, 0);
+    execute(
+        """
+        insert into deposit (network, txid, output, address, project_id, satoshis, state, needed,
+          confirmations, credit_entry, seen_at, due_at)
+        values ('main', 'credited', 0, 'a', '%1$s', 800, 'OPEN', 1, 1, 1, now(), now()),
+          ('main', 'unmined', 0, 'a', '%1$s', 50, 'OPEN', 1, 0, null, now(), now())
+        """
+            .formatted(from));
+
+    assertThatThrownBy(() -> transfer(from, to, 201L, "k"))
+        .hasMessageContaining("has 200 sat to move, not 201; 800 sat can move once");
+
+    execute("update deposit set state = 'SETTLED' where txid = 'credited'");
+    assertThat(transfer(from, to, null, "k").amount().value()).isEqualTo(-1000);
+  }
+
+  @Test
+  void aStatementNamesTransfersRefundsAndVouchers() {
+    var from = project(Network.MAIN, 1000);
+    ledger.journal().credit(from, Satoshis.of(500), "voucher:1:1", "Voucher 1", "tenant");
+    ledger.journal().adjust(from, Satoshis.of(7), "gift", "gift", "provider");
+    transfer(from, project(Network.MAIN, 0), 300L, "k");
+    var some = new Portion(40L, Source.PAID);
+    ledger.database().inTransaction(tx -> JdbiMoves.refund(tx, from, some, "k", "a", "provider"));
+
+    var kinds = new HashMap<String, Long>();
+    ledger.journal().entries(from, EntryQuery.latest(10)).stream()
+        .map(entry -> YearMonth.from(entry.at().atOffset(ZoneOffset.UTC)))
+        .distinct()
+        .flatMap(month -> ledger.statements().ofProject(from, month).kinds().entrySet().stream())
+        .forEach(kind -> kinds.merge(kind.getKey(), kind.getValue().tenantFunds(), Long::sum));
+
+    assertThat(kinds)
+        .isEqualTo(
+            Map.of(
+                "TOP_UP",
+                1000L,
+                "VOUCHER",
+                500L,
+                "ADJUSTMENT",
+                7L,
+                "TRANSFER",
+                -300L,
+                "REFUND",
+                -40L));
+  }
+
+  @Test
   void concurrentTransfersInBothDirectionsNeverOverdraw() throws Exception {
     var one = project(Network.MAIN, 250);
     var two = project(Network.MAIN, 0);
@@ -158,6 +213,10 @@ class TransfersIT {
       ledger.journal().credit(id, Satoshis.of(paid), id, "paid", "tenant");
     }
     return id;
+  }
+
+  private void execute(String sql) {
+    ledger.database().inTransaction(tx -> tx.execute(sql));
   }
 
   private long balance(String project) {

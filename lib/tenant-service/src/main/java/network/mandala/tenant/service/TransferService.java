@@ -1,5 +1,6 @@
 package network.mandala.tenant.service;
 
+import network.mandala.kubernetes.tenant.FirstDeposit;
 import network.mandala.ledger.journal.KeyReused;
 import network.mandala.ledger.journal.MoveRefused;
 import network.mandala.ledger.journal.Portion;
@@ -30,7 +31,9 @@ record TransferService(Scope scope) implements Transfers {
             .projectId();
     try {
       var portion = new Portion(satoshis, Portion.Source.PAID);
-      var transfer = new Transfer(from, receiver, portion, idempotencyKey, scope.caller());
+      // Otherwise one deposit could start any number of projects.
+      long deposit = FirstDeposit.satoshis(scope.original());
+      var transfer = new Transfer(from, receiver, portion, idempotencyKey, scope.caller(), deposit);
       var entry = ledger.journal().transfer(transfer);
       return new TransferView(
           from, receiver, -entry.amount().value(), entry.balanceAfter().value());
