@@ -121,7 +121,7 @@ pack_everything() {
   pack "$stage/charts/mandala" mandala | gzip -n >"$out/mandala-chart-$version.tgz"
   pack "$stage" "mandala-$version" >"$out/mandala-$version-linux-x64.tar" # most of it is compressed already
   "$JDK/bin/java" -cp "$(cat "$(cli_folder)/cli.classpath")" network.mandala.suite.SystemSbom "$stage" "$out/mandala-$version-linux-x64.tar" "$version" \
-    >"$out/mandala-$version-system.cdx.json"
+    "$REPOSITORY/console/package-lock.json" >"$out/mandala-$version-system.cdx.json"
 }
 
 [ -z "$key" ] || openssl dgst -sha256 -sign "$key" </dev/null >/dev/null 2>&1 || die "$key is not an unencrypted ECDSA or RSA private key in PEM form"

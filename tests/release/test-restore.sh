@@ -58,7 +58,7 @@ can_be_changed() {
 require "the package is built" build_package
 check "its checksums and signature hold" is_signed
 check "it lists its libraries" grep -q 'pkg:maven/io.fabric8/kubernetes-client@' "$DIST"/*.cdx.json
-check "and its Debian packages and Go modules" jq -e '[.components[].name] | contains(["libc6", "github.com/libp2p/go-libp2p"])' "$DIST"/*-system.cdx.json
+check "and its Debian, Go and npm packages" jq -e '[.components[].name] | contains(["libc6", "github.com/libp2p/go-libp2p", "preact"])' "$DIST"/*-system.cdx.json
 check "its chart passes Helm's linter" package/tools/helm lint "$DIST"/mandala-chart-*.tgz --set domain=example.com --kube-version 1.31.0
 check "both Linux archives have p2p" test -x cli/tools/p2p -a -x package/tools/p2p
 check "its command line needs no JDK" env JAVA_HOME=/nonexistent cli/mandala agent plan package/examples/hello-python

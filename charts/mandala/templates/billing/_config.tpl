@@ -128,7 +128,7 @@ alerts:
 audit:
   interval: {{ .Values.billing.audit.interval | quote }}
 archive:
-  keep: {{ .Values.billing.archive.keep | quote }}
+  keep: {{ (.Values.billing.archive).keep | default "7d" | quote }}
 {{- end }}
 
 {{- define "mandala.billing.prices" -}}

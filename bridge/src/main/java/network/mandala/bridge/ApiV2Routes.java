@@ -92,7 +92,7 @@ final class ApiV2Routes {
           endpoint.path(":id"),
           access.like(
               endpoint.name(),
-              services.unpaid.serving(endpoint, new OperationResource(tenants, endpoint))));
+              services.unpaid.serving(endpoint, new OperationResource(tenants, endpoint, tokens))));
       if (endpoint.operation().effect() == Effect.READS) {
         routes.reading(endpoint.path(":id"));
       }

@@ -220,6 +220,24 @@ class DeploysIT {
   }
 
   @Test
+  void fetchesNoBlobThatIsLargerThanASourceMayBe() throws Exception {
+    var request =
+        upload(new Tarball().file("server.js", SERVER))
+            .replaceAll("'sizeBytes': [0-9]+", "'sizeBytes': 20000000000");
+
+    assertThat(tenant.refused("deploy.plan", request, 400)).contains("20000000000", "at most");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"directory", "command", "volume", "model"})
+  void refusesAnOverlongOption(String option) {
+    var request =
+        CHAT.replace("}}", "}, 'options': {'%s': '%s'}}".formatted(option, "a".repeat(4097)));
+
+    assertThat(tenant.refused("deploy.plan", request, 400)).contains("at most 4096 characters");
+  }
+
+  @Test
   void setsAndRemovesVariablesInOneGenerationUnlessAnotherCameFirst() {
     tenant.call(
         "deploy.apply",

@@ -12,24 +12,25 @@ import network.mandala.tenant.service.ProviderCodes;
 public record CodeResource(CodeKind kind, ProviderCodes codes, SignedTokens signedTokens) {
   private static final int KEY_LENGTH = 66;
 
-  /** 201, with the code, which is never shown again. */
+  /** 201, with the code, which only a repeat of this request shows again. */
   public Reply create(Call call) {
     var fields = new Fields(call.body());
     var note = fields.text("note", ProviderCodes.LONGEST_NOTE).orElse(null);
     var lifetime = whole(fields, "expiresInSeconds").map(Duration::ofSeconds).orElse(null);
+    var once = codes.with(IdempotencyKey.secrets(call, signedTokens, kind.word()));
     return Reply.json(
         201,
         switch (kind) {
           case INVITATION -> {
             var key = fields.text("identityKey", KEY_LENGTH).orElse(null);
             fields.failIfAnythingIsWrong();
-            yield codes.createInvitation(key, note, lifetime, call.actor());
+            yield once.createInvitation(key, note, lifetime, call.actor());
           }
           case VOUCHER -> {
             fields.require("satoshis");
             var satoshis = whole(fields, "satoshis");
             fields.failIfAnythingIsWrong();
-            yield codes.createVoucher(satoshis.orElseThrow(), note, lifetime, call.actor());
+            yield once.createVoucher(satoshis.orElseThrow(), note, lifetime, call.actor());
           }
         });
   }

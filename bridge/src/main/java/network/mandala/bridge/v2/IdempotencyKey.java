@@ -1,8 +1,15 @@
 package network.mandala.bridge.v2;
 
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import network.mandala.bridge.route.Call;
+import network.mandala.bridge.session.SignedTokens;
+import network.mandala.http.Json;
+import network.mandala.identity.Sha256;
+import network.mandala.tenant.service.SecretSource;
 
 /** The header by which a client says that a request is the same as one before. */
 final class IdempotencyKey {
@@ -23,5 +30,23 @@ final class IdempotencyKey {
           "Idempotency-Key: must be 1 to 200 visible ASCII characters without spaces");
     }
     return key;
+  }
+
+  /**
+   * Gives the same caller, key and body the same secret on every replica.
+   *
+   * @param what is created, and where
+   */
+  static SecretSource secrets(Call call, SignedTokens tokens, String what) {
+    return of(call)
+        .map(key -> Json.text(List.of(what, call.actor(), key, call.body())))
+        .map(
+            request ->
+                SecretSource.seeded(
+                    tokens.seal(
+                        "secret",
+                        HexFormat.of()
+                            .formatHex(Sha256.of(request.getBytes(StandardCharsets.UTF_8))))))
+        .orElse(SecretSource.RANDOM);
   }
 }

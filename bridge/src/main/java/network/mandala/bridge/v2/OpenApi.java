@@ -1,5 +1,6 @@
 package network.mandala.bridge.v2;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,13 +27,14 @@ final class OpenApi {
     try (var in = OpenApi.class.getResourceAsStream("openapi.json")) {
       var document = Json.PLAIN.readTree(in);
       var schemas = new Schemas();
+      var idempotencyKey = document.at("/paths/~1v2~1provider~1vouchers/post/parameters/0");
       Catalog.endpoints()
           .forEach(
               endpoint ->
                   document
                       .withObjectProperty("paths")
                       .putObject(endpoint.path("{id}"))
-                      .set("post", operation(endpoint, schemas)));
+                      .set("post", operation(endpoint, schemas, idempotencyKey)));
       document
           .withObject("/components/schemas/NewUpload/properties")
           .set("blob", schemas.request(Catalog.get("artifact.register")).at("/properties/blob"));
@@ -43,7 +45,7 @@ final class OpenApi {
     }
   }
 
-  private static ObjectNode operation(Endpoint endpoint, Schemas schemas) {
+  private static ObjectNode operation(Endpoint endpoint, Schemas schemas, JsonNode idempotencyKey) {
     var operation =
         Json.object()
             .put("operationId", endpoint.name())
@@ -59,6 +61,9 @@ final class OpenApi {
         .put("required", true)
         .putObject("schema")
         .put("type", "string");
+    if (OperationResource.CREATE_SECRETS.contains(endpoint.name())) {
+      operation.withArrayProperty("parameters").add(idempotencyKey);
+    }
     operation
         .withObject("/requestBody/content/application~1json")
         .set("schema", schemas.request(endpoint));

@@ -12,7 +12,7 @@ import network.mandala.tenant.api.Operation;
 
 /**
  * Asks for a recent sign-in before what would let a stolen session last or do lasting harm: new
- * credentials and members, commands in an agent, and deletion.
+ * credentials and members, commands in an agent, deletion, and the provider's gifts and blocks.
  */
 public final class RecentSignIn implements SessionGuard {
   private static final Duration MAX_AGE = Duration.ofMinutes(5);
@@ -30,6 +30,11 @@ public final class RecentSignIn implements SessionGuard {
                   "POST /v2/passkeys/challenges",
                   "POST /v2/passkeys",
                   "DELETE /v2/passkeys/:passkey",
+                  "POST /v2/provider/invitations",
+                  "POST /v2/provider/vouchers",
+                  "POST /v2/provider/projects/:id/credit",
+                  "PUT /v2/provider/projects/:id/block",
+                  "DELETE /v2/provider/projects/:id/block",
                   "DELETE " + PROJECT,
                   "PUT " + PROJECT + "/admins/:key",
                   "DELETE " + PROJECT + "/admins/:key",

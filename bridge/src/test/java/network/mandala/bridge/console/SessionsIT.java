@@ -143,6 +143,29 @@ class SessionsIT {
     page.call(page.signIn(person), "DELETE " + project, null, 202);
   }
 
+  @Test
+  void theProviderNeedsARecentSignInToGiveAndBlockButNotToReadOrRevoke() {
+    var provider = bridge.stranger("a0");
+    var token = page.signIn(provider);
+    var voucher = page.call(token, "POST /v2/provider/vouchers", Map.of("satoshis", 1), 201);
+
+    age(provider, 5, 0);
+
+    assertThat(
+            List.of(
+                "POST /v2/provider/vouchers",
+                "POST /v2/provider/invitations",
+                "POST /v2/provider/projects/shop/credit",
+                "PUT /v2/provider/projects/shop/block",
+                "DELETE /v2/provider/projects/shop/block"))
+        .allSatisfy(
+            route ->
+                assertThat(page.call(token, route, Map.of(), 403).get("type").asText())
+                    .isEqualTo("/v2/problems/sign-in-too-old"));
+    page.call(token, "GET /v2/provider/vouchers", null, 200);
+    page.call(token, "DELETE /v2/provider/vouchers/" + voucher.get("id"), null, 200);
+  }
+
   @ParameterizedTest
   @CsvSource({"b1, 50, 50, 200", "b2, 60, 60, 401", "b3, 710, 2, 200", "b4, 720, 2, 401"})
   void aSessionEndsAfterAnIdleHourOrTwelveInAll(String key, int minutes, int idle, int status) {

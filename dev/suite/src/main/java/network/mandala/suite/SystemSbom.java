@@ -13,7 +13,7 @@ import network.mandala.registry.sbom.Sbom;
 
 /**
  * Prints the SBOM of what a package has besides Java libraries: the system packages of its images,
- * the Go modules of its tools, and the JDK that runs this.
+ * the Go modules of its tools, the console's npm packages, and the JDK that runs this.
  */
 public final class SystemSbom {
   private static final List<String> GO_PROGRAMS = List.of("tools/p2p", "tools/helm");
@@ -23,7 +23,7 @@ public final class SystemSbom {
 
   private SystemSbom() {}
 
-  /** Takes the package's folder, its archive and its version. */
+  /** Takes the package's folder, its archive, its version and the console's lock file. */
   public static void main(String[] arguments) throws IOException {
     var digest = ImageLayout.digestOf(Path.of(arguments[1]));
     var sbom =
@@ -31,7 +31,7 @@ public final class SystemSbom {
             "mandala",
             arguments[2],
             digest.value().substring("sha256:".length()),
-            in(Path.of(arguments[0])));
+            in(Path.of(arguments[0])).plus(Packages.inNpmLock(Path.of(arguments[3]))));
     System.out.write(sbom.json());
     System.out.flush();
   }

@@ -27,7 +27,7 @@ public final class ApiKeySecret {
     this.text = text;
   }
 
-  static ApiKeySecret generate(SecureRandom random) {
+  public static ApiKeySecret generate(SecureRandom random) {
     var digits = new StringBuilder();
     var rest = new BigInteger(BITS, random);
     for (int i = 0; i < LENGTH; i++) {

@@ -13,6 +13,10 @@ public interface ApiKeys {
    */
   NewApiKey create(String projectId, String name, KeyLimits limits, Instant expiresAt);
 
+  /** Fails if a key has this secret already. */
+  NewApiKey create(
+      ApiKeySecret secret, String projectId, String name, KeyLimits limits, Instant expiresAt);
+
   /**
    * Creates an agent's key and revokes its previous one.
    *

@@ -35,7 +35,13 @@ public final class JdbiApiKeys implements ApiKeys {
 
   @Override
   public NewApiKey create(String projectId, String name, KeyLimits limits, Instant expiresAt) {
-    return database.inTransaction(tx -> create(tx, projectId, name, "", limits, expiresAt));
+    return create(ApiKeySecret.generate(random), projectId, name, limits, expiresAt);
+  }
+
+  @Override
+  public NewApiKey create(
+      ApiKeySecret secret, String projectId, String name, KeyLimits limits, Instant expiresAt) {
+    return database.inTransaction(tx -> create(tx, secret, projectId, name, "", limits, expiresAt));
   }
 
   @Override
@@ -43,13 +49,19 @@ public final class JdbiApiKeys implements ApiKeys {
     return database.inTransaction(
         tx -> {
           revokeOfAgent(tx, projectId, agent);
-          return create(tx, projectId, "agent " + agent, agent, limits, null);
+          return create(
+              tx, ApiKeySecret.generate(random), projectId, "agent " + agent, agent, limits, null);
         });
   }
 
   private NewApiKey create(
-      Handle tx, String projectId, String name, String agent, KeyLimits limits, Instant expiresAt) {
-    var secret = ApiKeySecret.generate(random);
+      Handle tx,
+      ApiKeySecret secret,
+      String projectId,
+      String name,
+      String agent,
+      KeyLimits limits,
+      Instant expiresAt) {
     long id =
         tx.createUpdate(
                 "insert into api_key (project_id, hash, hint, name, agent, per_minute, budget,"

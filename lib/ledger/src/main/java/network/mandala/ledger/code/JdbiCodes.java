@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import network.mandala.identity.PublicKey;
 import network.mandala.ledger.database.LedgerDatabase;
 import network.mandala.ledger.journal.JdbiTopUps;
@@ -50,6 +51,10 @@ public record JdbiCodes(LedgerDatabase database, Clock clock) {
               .execute();
           return lock(tx, terms.kind(), code);
         });
+  }
+
+  public Optional<IssuedCode> find(Code code) {
+    return database.read(handle -> find(handle, code));
   }
 
   /** Newest first. */
@@ -179,13 +184,18 @@ public record JdbiCodes(LedgerDatabase database, Clock clock) {
     return found;
   }
 
+  private static Optional<IssuedCode> find(Handle handle, Code code) {
+    return handle
+        .createQuery(SELECT + "hash = :hash")
+        .bind("hash", code.hash())
+        .map(JdbiCodes::issued)
+        .findOne();
+  }
+
   /** Always locks by ID, so that using and revoking take their locks in one order. */
   private static IssuedCode lock(Handle tx, CodeKind kind, Code code) {
     var found =
-        tx.createQuery(SELECT + "hash = :hash")
-            .bind("hash", code.hash())
-            .map(JdbiCodes::issued)
-            .findOne()
+        find(tx, code)
             .orElseThrow(
                 () ->
                     new CodeRefused(

@@ -40,6 +40,21 @@ final class NodePackages {
     return packages.found;
   }
 
+  /** What a lock file installs on every platform, without the packages for development. */
+  static List<InstalledPackage> lockedIn(Path file) throws IOException {
+    var found = new ArrayList<InstalledPackage>();
+    for (var entry : Json.PLAIN.readTree(file.toFile()).required("packages").properties()) {
+      var locked = entry.getValue();
+      if (!entry.getKey().isEmpty()
+          && !locked.path("dev").asBoolean()
+          && !locked.path("optional").asBoolean()) {
+        var name = entry.getKey().replaceFirst(".*node_modules/", "");
+        found.add(describe(name, locked.path("version").asText(), locked, locked));
+      }
+    }
+    return found;
+  }
+
   private void addFrom(Path folder) throws IOException {
     for (Path child : folders(folder)) {
       var name = child.getFileName().toString();
@@ -58,7 +73,9 @@ final class NodePackages {
     var name = manifest.path("name").asText("");
     var version = manifest.path("version").asText("");
     if (!name.isEmpty() && !version.isEmpty() && found.size() < MOST) {
-      found.add(describe(folder, name, version, manifest));
+      found.add(
+          describe(
+              name, version, manifest, lock.path("node_modules/" + modules.relativize(folder))));
     }
     var nested = folder.resolve("node_modules");
     if (Files.isDirectory(nested, LinkOption.NOFOLLOW_LINKS)) {
@@ -66,11 +83,11 @@ final class NodePackages {
     }
   }
 
-  private InstalledPackage describe(Path folder, String name, String version, JsonNode manifest) {
+  private static InstalledPackage describe(
+      String name, String version, JsonNode manifest, JsonNode locked) {
     int slash = name.startsWith("@") ? name.indexOf('/') : -1;
     var group = slash < 0 ? "" : name.substring(0, slash);
     var own = name.substring(slash + 1);
-    var locked = lock.path("node_modules/" + modules.relativize(folder));
     return new InstalledPackage(
         group,
         own,

@@ -51,6 +51,11 @@ public record Packages(List<InstalledPackage> all) {
     return new Packages(GoModules.in(program));
   }
 
+  /** For a bundle, which has no node_modules: the packages of its package-lock.json. */
+  public static Packages inNpmLock(Path lock) throws IOException {
+    return new Packages(NodePackages.lockedIn(lock));
+  }
+
   /** One that no package manager installed. */
   public static Packages generic(String name, String version) {
     var purl = "pkg:generic/%s@%s".formatted(PackageUrl.encode(name), PackageUrl.encode(version));

@@ -21,6 +21,22 @@ class SbomTest {
   @TempDir Path folder;
 
   @Test
+  void listsTheLockedPackagesOfABundleWithoutItsTools() throws Exception {
+    write(
+        "package-lock.json",
+        """
+        {'packages': {'': {'name': 'app'},
+          'node_modules/a/node_modules/@acme/b': {'version': '1.0.0', 'license': 'MIT', 'integrity': 'sha512-AAE='},
+          'node_modules/linter': {'version': '2.0.0', 'dev': true},
+          'node_modules/linux-x64': {'version': '3.0.0', 'optional': true}}}
+        """);
+
+    assertThat(Packages.inNpmLock(folder.resolve("package-lock.json")).all())
+        .containsExactly(
+            new InstalledPackage("@acme", "b", "1.0.0", "pkg:npm/%40acme/b@1.0.0", "MIT", "0001"));
+  }
+
+  @Test
   void listsWhatNpmInstalled() throws Exception {
     write("node_modules/ms/package.json", "{'name':'ms','version':'2.1.3','license':'MIT'}");
     write(

@@ -21,8 +21,12 @@ public record BearerToken(String kind, String project, String secret) {
       Pattern.compile("(m[tc])_([a-z0-9][a-z0-9-]{0,62})_([0-9a-f]{64})");
 
   public static BearerToken generate(String kind, String project) {
+    return generate(kind, project, new SecureRandom());
+  }
+
+  public static BearerToken generate(String kind, String project, SecureRandom random) {
     var secret = new byte[32];
-    new SecureRandom().nextBytes(secret);
+    random.nextBytes(secret);
     return new BearerToken(kind, project, HexFormat.of().formatHex(secret));
   }
 

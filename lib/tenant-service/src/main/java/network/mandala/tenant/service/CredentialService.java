@@ -8,9 +8,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import network.mandala.ledger.apikey.ApiKeySecret;
 import network.mandala.ledger.apikey.ApiKeys;
 import network.mandala.ledger.apikey.KeyLimits;
+import network.mandala.ledger.apikey.NewApiKey;
 import network.mandala.ledger.money.Satoshis;
+import network.mandala.tenant.api.BearerToken;
 import network.mandala.tenant.api.Credentials;
 import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
@@ -20,7 +23,7 @@ import network.mandala.tenant.api.view.NewKeyView;
 import network.mandala.tenant.api.view.TokenView;
 
 /** Issues and revokes a project's API keys and tokens. */
-record CredentialService(Scope scope) implements Credentials {
+record CredentialService(Scope scope, SecretSource secrets) implements Credentials {
   private static final int MAX_NAME = 100;
   private static final int MAX_ACTIVE = 1000;
   private static final Duration MAX_KEY_LIFETIME = Duration.ofDays(100_000);
@@ -42,14 +45,22 @@ record CredentialService(Scope scope) implements Credentials {
     TenantError.require(
         budgetSatoshis >= 0 && requestsPerMinute >= 0,
         "a limit must be more than zero; omit the option for no limit");
-    requireRoom(keys().stream().map(KeyView::state), "keys");
-    return LedgerViews.newKey(
-        apiKeys()
-            .create(
-                scope.account().projectId(),
-                label(name),
-                new KeyLimits(requestsPerMinute, Satoshis.of(budgetSatoshis)),
-                lifetimeSeconds == null ? null : expiry(lifetimeSeconds, MAX_KEY_LIFETIME)));
+    var secret = ApiKeySecret.generate(secrets.generator());
+    var made =
+        secrets.findOrCreate(
+            () -> apiKeys().find(secret).map(key -> new NewApiKey(key, secret)),
+            () -> {
+              requireRoom(keys().stream().map(KeyView::state), "keys");
+              return apiKeys()
+                  .create(
+                      secret,
+                      scope.account().projectId(),
+                      label(name),
+                      new KeyLimits(requestsPerMinute, Satoshis.of(budgetSatoshis)),
+                      lifetimeSeconds == null ? null : expiry(lifetimeSeconds, MAX_KEY_LIFETIME));
+            });
+    requireNotRevoked(made.key().revokedAt() != null, "key", made.key().id());
+    return LedgerViews.newKey(made);
   }
 
   @Override
@@ -66,14 +77,32 @@ record CredentialService(Scope scope) implements Credentials {
   @Override
   public TokenView createToken(String name, TenantRole role, long lifetimeSeconds) {
     TenantError.require(role != TenantRole.OWNER, "a token's role is viewer, deployer or admin");
-    requireRoom(tokens().stream().map(TokenView::state), "tokens");
-    return store()
-        .create(
-            scope.account(),
-            label(name),
-            role,
-            scope.caller(),
-            expiry(lifetimeSeconds, MAX_TOKEN_LIFETIME));
+    var account = scope.account();
+    var token = BearerToken.generate(BearerToken.ISSUED, account.name(), secrets.generator());
+    var made =
+        secrets.findOrCreate(
+            () -> store().find(token, account.projectId()),
+            () -> {
+              requireRoom(tokens().stream().map(TokenView::state), "tokens");
+              return store()
+                  .create(
+                      token,
+                      account,
+                      label(name),
+                      role,
+                      scope.caller(),
+                      expiry(lifetimeSeconds, MAX_TOKEN_LIFETIME));
+            });
+    requireNotRevoked(made.state().equals("revoked"), "token", made.id());
+    return new TokenView(
+        made.id(),
+        made.name(),
+        made.role(),
+        made.state(),
+        made.createdBy(),
+        made.createdAt(),
+        made.expiresAt(),
+        token.reveal());
   }
 
   @Override
@@ -97,6 +126,15 @@ record CredentialService(Scope scope) implements Credentials {
         ErrorCode.NOT_FOUND,
         "there is no %1$s %2$d: see 'mandala %1$s list --project %3$s'"
             .formatted(what, id, scope.project()));
+  }
+
+  private static void requireNotRevoked(boolean revoked, String what, long id) {
+    if (revoked) {
+      throw new TenantError(
+          ErrorCode.CONFLICT,
+          "this request has created %s %d before, which was revoked: use a new Idempotency-Key"
+              .formatted(what, id));
+    }
   }
 
   private static void requireRoom(Stream<String> states, String what) {

@@ -184,6 +184,11 @@ record DeployService(Scope scope) implements Deploys {
   }
 
   private void unpack(Blob upload, Path archive, Path folder, Limits limits) throws IOException {
+    // A blob can also reach the registry without passing the bridge's limit for uploads.
+    TenantError.require(
+        upload.sizeBytes() <= limits.expandedBytes(),
+        "the upload has %d bytes, and a source has at most %d"
+            .formatted(upload.sizeBytes(), limits.expandedBytes()));
     new ArtifactRegistry(scope).download(upload, archive);
     try (var in = Files.newInputStream(archive)) {
       SourceArchive.extract(in, folder, limits);

@@ -47,8 +47,12 @@ public record JdbiTokens(LedgerDatabase database, Clock clock) {
   }
 
   TokenView create(
-      LedgerProject account, String name, TenantRole role, String creator, Instant expiry) {
-    var token = BearerToken.generate(BearerToken.ISSUED, account.name());
+      BearerToken token,
+      LedgerProject account,
+      String name,
+      TenantRole role,
+      String creator,
+      Instant expiry) {
     var now = clock.instant();
     long id =
         database.inTransaction(
@@ -72,7 +76,7 @@ public record JdbiTokens(LedgerDatabase database, Clock clock) {
                   .one();
             });
     return new TokenView(
-        id, name, role, "active", creator, text(column(now)), text(column(expiry)), token.reveal());
+        id, name, role, "active", creator, text(column(now)), text(column(expiry)), null);
   }
 
   void revoke(String projectId, long id) {

@@ -1,6 +1,5 @@
 package network.mandala.tenant.service;
 
-import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -29,10 +28,20 @@ public final class ProviderCodes {
   private static final Duration LONGEST_LIFE = Duration.ofDays(3650);
 
   private final JdbiCodes codes;
-  private final SecureRandom random = new SecureRandom();
+  private final SecretSource secrets;
 
   public ProviderCodes(Ledger ledger, Clock clock) {
-    codes = new JdbiCodes(ledger.database(), clock);
+    this(new JdbiCodes(ledger.database(), clock), SecretSource.RANDOM);
+  }
+
+  private ProviderCodes(JdbiCodes codes, SecretSource secrets) {
+    this.codes = codes;
+    this.secrets = secrets;
+  }
+
+  /** For one request. */
+  public ProviderCodes with(SecretSource source) {
+    return new ProviderCodes(codes, source);
   }
 
   /**
@@ -88,8 +97,10 @@ public final class ProviderCodes {
   }
 
   private CodeView create(JdbiCodes.Terms terms, String actor) {
-    var code = Code.random(random);
-    return view(codes.issue(code, terms, actor), terms.usedBy() == null ? code.text() : null);
+    var code = Code.random(secrets.generator());
+    var issued =
+        secrets.findOrCreate(() -> codes.find(code), () -> codes.issue(code, terms, actor));
+    return view(issued, terms.usedBy() == null ? code.text() : null);
   }
 
   private static String key(String identityKey) {

@@ -41,8 +41,24 @@ public record TenantService(
     FieldManager manager,
     String caller,
     Installation installation,
-    Clock clock)
+    Clock clock,
+    SecretSource secrets)
     implements TenantApi {
+
+  public TenantService(
+      KubernetesClient client,
+      FieldManager manager,
+      String caller,
+      Installation installation,
+      Clock clock) {
+    this(client, manager, caller, installation, clock, SecretSource.RANDOM);
+  }
+
+  /** For one request. */
+  public TenantService with(SecretSource source) {
+    return new TenantService(client, manager, caller, installation, clock, source);
+  }
+
   @Override
   public Object call(String project, Endpoint endpoint, Object[] arguments) {
     var scope = scope(project);
@@ -69,7 +85,7 @@ public record TenantService(
                 StatementService::new,
                 InvoiceService::new,
                 TransferService::new,
-                CredentialService::new,
+                in -> new CredentialService(in, secrets),
                 in -> new RemovedData(client, manager, in.namespace()))
             .map(service -> service.apply(scope))
             .filter(endpoint.method().getDeclaringClass()::isInstance)

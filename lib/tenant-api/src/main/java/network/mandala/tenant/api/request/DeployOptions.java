@@ -3,6 +3,7 @@ package network.mandala.tenant.api.request;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import network.mandala.tenant.api.error.TenantError;
 
 /**
@@ -21,11 +22,17 @@ public record DeployOptions(
     @JsonPropertyDescription("Managed databases to add.") List<Engine> databases,
     @JsonPropertyDescription("A folder to keep on a persistent volume.") String volume,
     @JsonPropertyDescription("Of each pod, such as 512Mi.") String memory) {
+  private static final int MAX_TEXT = 4096;
+
   public static final DeployOptions NONE =
       new DeployOptions(null, null, null, null, null, null, null, null, null);
 
   public DeployOptions {
     databases = databases == null ? List.of() : List.copyOf(databases);
+    TenantError.require(
+        Stream.of(model, command, directory, volume)
+            .allMatch(text -> text == null || text.length() <= MAX_TEXT),
+        "model, command, directory and volume have at most %d characters each".formatted(MAX_TEXT));
     TenantError.require(
         port == null || (port >= 1 && port <= 65_535), "the port must be from 1 to 65535");
     TenantError.require(
