@@ -55,6 +55,9 @@ for (const [page, entry] of Object.entries(PAGES)) {
   const [script, { cssBundle }] = outputs.find(([, output]) => output.entryPoint === entry) ?? ['', {}];
   const addresses = { script, style: cssBundle, icon };
   const html = await readFile(join(source, 'src', page), 'utf8');
-  const linked = Object.entries(addresses).reduce((text, [name, path]) => text.replace(`{${name}}`, `/assets/${basename(path ?? '')}`), html);
+  const linked = Object.entries(addresses).reduce(
+    (text, [name, path]) => text.replace(`{${name}}`, `/assets/${basename(path ?? '')}`),
+    html,
+  );
   await write(join(out, page), linked);
 }

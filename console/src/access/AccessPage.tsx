@@ -18,13 +18,27 @@ function Members() {
   const [key, role] = [useSignal(''), useSignal('admin')];
   const member = { identityKey: key.value.trim().toLowerCase(), role: role.value as MembersOf<'member.put'>['member']['role'] };
   const add = (
-    <DialogButton label="Add member" title="Add a member, or change a role" submit="Save" forbidden={needs('admin')} command={`mandala project admin add ${word} ${shellWord(member.identityKey || 'KEY')} --role ${role}`} work={() => call('member.put', { member })}>
+    <DialogButton
+      label="Add member"
+      title="Add a member, or change a role"
+      submit="Save"
+      forbidden={needs('admin')}
+      command={`mandala project admin add ${word} ${shellWord(member.identityKey || 'KEY')} --role ${role}`}
+      work={() => call('member.put', { member })}
+    >
       <Field label="Identity key" value={key} required hint="They find it under Account, or with mandala whoami." />
       <Field label="Role" value={role} choices={[VIEWER, ADMIN, ['owner', 'Owner: everything']]} />
     </DialogButton>
   );
   const remove = ({ identityKey = '' }) => (
-    <DialogButton dangerous label="Remove" title={`Remove ${shortKey(identityKey)}`} forbidden={needs('admin')} command={`mandala project admin remove ${word} ${identityKey}`} work={() => call('member.remove', { identityKey })}>
+    <DialogButton
+      dangerous
+      label="Remove"
+      title={`Remove ${shortKey(identityKey)}`}
+      forbidden={needs('admin')}
+      command={`mandala project admin remove ${word} ${identityKey}`}
+      work={() => call('member.remove', { identityKey })}
+    >
       <p>This key loses its access at once. The last owner cannot be removed.</p>
     </DialogButton>
   );
@@ -36,7 +50,14 @@ function Members() {
             rows={members}
             id={({ identityKey }) => identityKey}
             columns={[
-              { title: 'Key', cell: ({ identityKey = '' }) => [<code>{shortKey(identityKey)}</code>, <CopyButton text={identityKey} what="key" />, identityKey === session.value?.identityKey && 'you'] },
+              {
+                title: 'Key',
+                cell: ({ identityKey = '' }) => [
+                  <code>{shortKey(identityKey)}</code>,
+                  <CopyButton text={identityKey} what="key" />,
+                  identityKey === session.value?.identityKey && 'you',
+                ],
+              },
               { title: 'Role', cell: (member) => member.role },
               { title: 'Actions', kind: 'actions', cell: remove },
             ]}
@@ -51,18 +72,34 @@ function Tokens() {
   const { call, command } = useProject();
   const [name, role, days] = [useSignal(''), useSignal('deployer'), useSignal('90')];
   async function create(idempotencyKey: string) {
-    const members = { name: name.value.trim() || undefined, role: role.value as MembersOf<'token.create'>['role'], lifetimeSeconds: Number(days.value) * 86_400 };
+    const members = {
+      name: name.value.trim() || undefined,
+      role: role.value as MembersOf<'token.create'>['role'],
+      lifetimeSeconds: Number(days.value) * 86_400,
+    };
     return new OneTimeValue('token', (await call('token.create', members, idempotencyKey)).token ?? '');
   }
   const add = (
-    <DialogButton label="New token" title="New token" submit="Create" command={command(`token create --role ${role} --expires ${days}d`)} work={create}>
+    <DialogButton
+      label="New token"
+      title="New token"
+      submit="Create"
+      command={command(`token create --role ${role} --expires ${days}d`)}
+      work={create}
+    >
       <Field label="Name" value={name} placeholder="ci" />
       <Field label="Role" value={role} choices={[VIEWER, ['deployer', 'Deployer: pushes, and changes agents'], ADMIN]} />
       <Field label="Valid for" value={days} choices={['7', '30', '90', '365'].map((count) => [count, `${count} days`])} />
     </DialogButton>
   );
   const revoke = ({ id = 0 }) => (
-    <DialogButton dangerous label="Revoke" title="Revoke this token" command={command(`token revoke ${id}`)} work={() => call('token.revoke', { id })}>
+    <DialogButton
+      dangerous
+      label="Revoke"
+      title="Revoke this token"
+      command={command(`token revoke ${id}`)}
+      work={() => call('token.revoke', { id })}
+    >
       <p>It stops working at once.</p>
     </DialogButton>
   );
@@ -79,7 +116,11 @@ function Tokens() {
                 { title: 'Role', cell: (token) => token.role },
                 { title: 'Created by', cell: ({ createdBy }) => shortKey(createdBy) },
                 { title: 'Expires', cell: ({ expiresAt }) => day(expiresAt) },
-                { title: 'Actions', kind: 'actions', cell: (token) => (token.state === 'active' ? revoke(token) : <span class="muted">{token.state}</span>) },
+                {
+                  title: 'Actions',
+                  kind: 'actions',
+                  cell: (token) => (token.state === 'active' ? revoke(token) : <span class="muted">{token.state}</span>),
+                },
               ]}
             />
           ) : (
@@ -94,7 +135,14 @@ function Tokens() {
 }
 
 function AuditLog() {
-  const outcome = (status?: number) => (status == null ? <Status tone="off" word="Unknown" /> : status < 400 ? <Status tone="ok" word="Done" /> : <Status tone="bad" word={`Refused (${status})`} />);
+  const outcome = (status?: number) =>
+    status == null ? (
+      <Status tone="off" word="Unknown" />
+    ) : status < 400 ? (
+      <Status tone="ok" word="Done" />
+    ) : (
+      <Status tone="bad" word={`Refused (${status})`} />
+    );
   return (
     <Panel title="Audit log" about="The last 50 changes through the API.">
       <Loaded query={useOperation('project.changes', {}, 15_000)}>
@@ -105,7 +153,10 @@ function AuditLog() {
             columns={[
               { title: 'When', cell: ({ at }) => dateTime(at) },
               { title: 'Who', cell: ({ by }) => shortKey(by) },
-              { title: 'What', cell: ({ action = '' }) => <code>{action.replace(/^POST .*\/operations\//, '').replace('/v2/projects/:id/', '')}</code> },
+              {
+                title: 'What',
+                cell: ({ action = '' }) => <code>{action.replace(/^POST .*\/operations\//, '').replace('/v2/projects/:id/', '')}</code>,
+              },
               { title: 'Outcome', cell: ({ status }) => outcome(status) },
             ]}
           />

@@ -19,7 +19,8 @@ function Methods({ accept }: { accept: (session: Session) => Promise<void> }) {
   const signIn = useAction(async (_, method: () => Promise<Session>) => accept(await method()));
   function onFile({ currentTarget: input }: { currentTarget: HTMLInputElement }) {
     const file = input.files?.[0];
-    if (file) void signIn.run(async () => signInWithKeyFile(await file.slice(0, MOST_KEY_FILE_BYTES).text())).then(() => (input.value = ''));
+    if (file)
+      void signIn.run(async () => signInWithKeyFile(await file.slice(0, MOST_KEY_FILE_BYTES).text())).then(() => (input.value = ''));
   }
   return (
     <div class="stack methods">
@@ -34,7 +35,10 @@ function Methods({ accept }: { accept: (session: Session) => Promise<void> }) {
         <Icon name="wallet" /> Use a BRC-100 wallet
       </Button>
       <Failure error={signIn.error} />
-      <small class="muted">A key file never leaves this browser. For a wallet, your browser may ask to reach programs on this device. Or get a link from the command line:</small>
+      <small class="muted">
+        A key file never leaves this browser. For a wallet, your browser may ask to reach programs on this device. Or get a link from the
+        command line:
+      </small>
       <Command text="mandala console" />
     </div>
   );
@@ -49,7 +53,9 @@ function Link({ code, accept }: { code: string; accept: (session: Session) => Pr
         <div class="stack methods">
           <p>This link signs you in as the key below. Continue only if you asked for it yourself.</p>
           <Copyable text={key} what="key" />
-          {session.value && session.value.identityKey !== key && <Notice tone="off">You are signed in with another key now. Continuing signs that one out.</Notice>}
+          {session.value && session.value.identityKey !== key && (
+            <Notice tone="off">You are signed in with another key now. Continuing signs that one out.</Notice>
+          )}
           <Failure error={signIn.error} />
           <Button kind="primary" busy={signIn.busy} onClick={signIn.run}>
             Continue
@@ -105,7 +111,8 @@ export function RenewalDialog() {
   const { reason, finish } = renewal.value ?? {};
   if (!finish) return null;
   async function accept(next: Session) {
-    if (next.identityKey !== session.value?.identityKey) throw new Error('That is another key. Use the one that was signed in, or close this.');
+    if (next.identityKey !== session.value?.identityKey)
+      throw new Error('That is another key. Use the one that was signed in, or close this.');
     await setSession(next);
   }
   function decline() {
@@ -115,7 +122,11 @@ export function RenewalDialog() {
   return (
     <Dialog title={reason === 'expired' ? 'Your sign-in has expired' : 'Confirm that it is you'} onClose={decline}>
       <div class="stack">
-        <p>{reason === 'expired' ? 'Sign in again to go on. What you typed is kept; closing this signs you out.' : 'This needs a sign-in from the last five minutes.'}</p>
+        <p>
+          {reason === 'expired'
+            ? 'Sign in again to go on. What you typed is kept; closing this signs you out.'
+            : 'This needs a sign-in from the last five minutes.'}
+        </p>
         <Methods accept={accept} />
       </div>
     </Dialog>

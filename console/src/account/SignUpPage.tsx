@@ -33,19 +33,26 @@ export function SignUpPage() {
   return (
     <section class="panel narrow methods">
       <h1>{identity.value ? 'Keep your key' : 'Get started'}</h1>
-      {mode === 'closed' && <Notice tone="off">This provider takes no new customers. With a key you can still join somebody's project.</Notice>}
+      {mode === 'closed' && (
+        <Notice tone="off">This provider takes no new customers. With a key you can still join somebody's project.</Notice>
+      )}
       {identity.value ? (
         <Form key="finish" action={finish} kind="primary" submit={downloaded.value ? 'Create project' : 'Download key and create project'}>
           <Notice tone={identity.value.hasPasskey ? 'ok' : 'off'}>
-            {identity.value.hasPasskey ? 'Your passkey signs you in from now on. The key file is your backup, and works with the command line.' : 'No passkey was made, so the key file is the only way to sign in again.'} Nobody can
-            replace it if it is lost.
+            {identity.value.hasPasskey
+              ? 'Your passkey signs you in from now on. The key file is your backup, and works with the command line.'
+              : 'No passkey was made, so the key file is the only way to sign in again.'}{' '}
+            Nobody can replace it if it is lost.
           </Notice>
           <Field label="Name of your first project" value={name} required />
           {mode === 'invited' && <Field label="Invitation" value={invitation} required hint="The code from the provider." />}
         </Form>
       ) : (
         <Form action={makeKey} kind="primary" submit="Make my key">
-          <p>Your account is a key that is made in this browser. The provider never sees it, and asks for nothing else. Your device may offer to add a passkey.</p>
+          <p>
+            Your account is a key that is made in this browser. The provider never sees it, and asks for nothing else. Your device may offer
+            to add a passkey.
+          </p>
         </Form>
       )}
       <p class="muted">

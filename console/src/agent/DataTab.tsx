@@ -29,7 +29,15 @@ function DatabasePanel({ agent, database }: { agent: string; database: Database 
   const { call, command, needs } = useProject();
   const engine = database.name as Members<'database.backup'>['engine'];
   const restore = ({ name: backup = '' }) => (
-    <DialogButton dangerous label="Restore" title={`Restore ${backup}`} typedName={agent} forbidden={needs('admin')} command={command(`database restore ${agent} ${engine} --from ${backup}`)} work={() => call('database.restore', { agent, engine, backup })}>
+    <DialogButton
+      dangerous
+      label="Restore"
+      title={`Restore ${backup}`}
+      typedName={agent}
+      forbidden={needs('admin')}
+      command={command(`database restore ${agent} ${engine} --from ${backup}`)}
+      work={() => call('database.restore', { agent, engine, backup })}
+    >
       <p>The database's content is replaced. What was written after this backup is lost.</p>
     </DialogButton>
   );
@@ -39,10 +47,22 @@ function DatabasePanel({ agent, database }: { agent: string; database: Database 
       actions={
         <>
           <Status tone={TONES[database.state ?? ''] ?? 'off'} word={database.state ?? 'Unknown'} />
-          <DialogButton label="Change password" title="Change the password" forbidden={needs('deployer')} command={command(`database rotate ${agent} ${engine}`)} work={() => call('database.rotate', { agent, engine })}>
+          <DialogButton
+            label="Change password"
+            title="Change the password"
+            forbidden={needs('deployer')}
+            command={command(`database rotate ${agent} ${engine}`)}
+            work={() => call('database.rotate', { agent, engine })}
+          >
             <p>The agent restarts with a new password in its variables.</p>
           </DialogButton>
-          <DialogButton label="Back up" title="Back up now" forbidden={needs('deployer')} command={command(`database backup ${agent} ${engine}`)} work={() => call('database.backup', { agent, engine })}>
+          <DialogButton
+            label="Back up"
+            title="Back up now"
+            forbidden={needs('deployer')}
+            command={command(`database backup ${agent} ${engine}`)}
+            work={() => call('database.backup', { agent, engine })}
+          >
             <p>The database keeps answering. Backups are kept on a volume of their own, which is charged.</p>
           </DialogButton>
         </>
@@ -85,7 +105,14 @@ export function DataTab({ agent: { metadata, spec } }: { agent: Agent }) {
           )
         }
       </Loaded>
-      <Panel title="Volume" about={spec.storage ? `${spec.storage.size} at ${spec.storage.mountPath}. It outlasts restarts and releases.` : 'None. Files that the program writes are gone after a restart.'} />
+      <Panel
+        title="Volume"
+        about={
+          spec.storage
+            ? `${spec.storage.size} at ${spec.storage.mountPath}. It outlasts restarts and releases.`
+            : 'None. Files that the program writes are gone after a restart.'
+        }
+      />
       <RemovedData agent={agent} />
     </>
   );

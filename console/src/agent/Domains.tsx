@@ -9,7 +9,13 @@ import { Field } from '../ui/Form';
 import { Loaded, Panel } from '../ui/Panel';
 import { Status } from '../ui/Status';
 
-function Domain({ domain: { host = '', state, message = '', record }, target }: { domain: Result<'domain.list'>[number]; target?: string }) {
+function Domain({
+  domain: { host = '', state, message = '', record },
+  target,
+}: {
+  domain: Result<'domain.list'>[number];
+  target?: string;
+}) {
   const { call, command, needs } = useProject();
   return (
     <div class="stack divided">
@@ -18,7 +24,14 @@ function Domain({ domain: { host = '', state, message = '', record }, target }: 
           <strong>{host}</strong>
           <Status tone={state === 'Verified' ? 'ok' : state === 'Failed' ? 'bad' : 'off'} word={state ?? 'Pending'} />
         </div>
-        <DialogButton dangerous label="Remove" title={`Remove ${host}`} forbidden={needs('deployer')} command={command(`domains remove ${host}`)} work={() => call('domain.remove', { host })}>
+        <DialogButton
+          dangerous
+          label="Remove"
+          title={`Remove ${host}`}
+          forbidden={needs('deployer')}
+          command={command(`domains remove ${host}`)}
+          work={() => call('domain.remove', { host })}
+        >
           <p>The agent stops answering at this name.</p>
         </DialogButton>
       </div>
@@ -51,14 +64,25 @@ export function Domains({ agent: { metadata, status } }: { agent: Agent }) {
   const typed = useSignal('');
   const host = typed.value.trim().replace(/^https?:\/\/|\/.*$/g, '');
   const add = (
-    <DialogButton label="Add domain" title="Add a domain" submit="Add" forbidden={needs('deployer')} command={command(`domains add ${shellWord(host || 'HOST')} --agent ${agent}`)} work={() => call('domain.add', { host, agent })}>
+    <DialogButton
+      label="Add domain"
+      title="Add a domain"
+      submit="Add"
+      forbidden={needs('deployer')}
+      command={command(`domains add ${shellWord(host || 'HOST')} --agent ${agent}`)}
+      work={() => call('domain.add', { host, agent })}
+    >
       <Field label="Host name" value={typed} required placeholder="app.example.com" hint="You then get the DNS records to create." />
     </DialogButton>
   );
   return (
     <Panel title="Domains" about="Serve this agent at a name of your own." actions={add}>
       <Loaded query={useOperation('domain.list', {})} rows={0}>
-        {(domains) => domains.filter((domain) => domain.agent === agent).map((domain) => <Domain key={domain.host} domain={domain} target={status?.url && new URL(status.url).hostname} />)}
+        {(domains) =>
+          domains
+            .filter((domain) => domain.agent === agent)
+            .map((domain) => <Domain key={domain.host} domain={domain} target={status?.url && new URL(status.url).hostname} />)
+        }
       </Loaded>
     </Panel>
   );

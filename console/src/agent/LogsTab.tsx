@@ -39,7 +39,12 @@ export function LogsTab({ agent }: { agent: Agent }) {
     <>
       <div class="heading">
         <div class="inline">
-          <input type="search" aria-label="Search the log" placeholder="Search" onInput={(event) => (search.value = event.currentTarget.value)} />
+          <input
+            type="search"
+            aria-label="Search the log"
+            placeholder="Search"
+            onInput={(event) => (search.value = event.currentTarget.value)}
+          />
           <span class="muted">{shown && plural(shown.length, 'line')}</span>
         </div>
         <div class="actions">
@@ -52,7 +57,9 @@ export function LogsTab({ agent }: { agent: Agent }) {
         </div>
       </div>
       <Failure error={error ?? loadEarlier?.error} />
-      {notes?.map((note) => <Notice tone="off">Note: {note}.</Notice>)}
+      {notes?.map((note) => (
+        <Notice tone="off">Note: {note}.</Notice>
+      ))}
       <LogView lines={shown} empty={wanted ? 'No loaded line has this text.' : undefined} />
       <Command text={command(`agent logs ${name} --follow`)} />
     </>

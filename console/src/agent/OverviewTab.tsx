@@ -27,7 +27,11 @@ function Charts({ name }: { name: string }) {
     const recent = samples.slice(-3).findLast((sample) => sample[field] != null)?.[field];
     return (
       <Figure label={label} value={format(total && values.length ? values.reduce((sum, value) => sum + value) : (recent ?? undefined))}>
-        <Chart label={label} format={format} points={samples.map((sample) => ({ at: (sample.epochSeconds ?? 0) * 1000, value: sample[field] }))} />
+        <Chart
+          label={label}
+          format={format}
+          points={samples.map((sample) => ({ at: (sample.epochSeconds ?? 0) * 1000, value: sample[field] }))}
+        />
       </Figure>
     );
   };
@@ -35,7 +39,12 @@ function Charts({ name }: { name: string }) {
     <>
       <div class="heading">
         <h2>Usage</h2>
-        <select class="compact" aria-label="Time range" value={minutes.value} onInput={(event) => (minutes.value = Number(event.currentTarget.value))}>
+        <select
+          class="compact"
+          aria-label="Time range"
+          value={minutes.value}
+          onInput={(event) => (minutes.value = Number(event.currentTarget.value))}
+        >
           {Object.entries(RANGES).map(([title, value]) => (
             <option value={value}>{title}</option>
           ))}
@@ -63,7 +72,12 @@ function Pods({ name }: { name: string }) {
             columns={[
               { title: 'Pod', cell: (pod) => pod.name },
               { title: 'State', cell: (pod) => (pod.ready ? <Status tone="ok" word="Ready" /> : <Status tone="off" word="Not ready" />) },
-              { title: 'Restarts', kind: 'number', cell: ({ restarts, lastExit }) => `${restarts}${lastExit ? ` (${cause(lastExit.reason ?? '')}, code ${lastExit.code})` : ''}` },
+              {
+                title: 'Restarts',
+                kind: 'number',
+                cell: ({ restarts, lastExit }) =>
+                  `${restarts}${lastExit ? ` (${cause(lastExit.reason ?? '')}, code ${lastExit.code})` : ''}`,
+              },
             ]}
           />
         ) : (
@@ -87,9 +101,7 @@ function Facts({ agent: { spec, status } }: { agent: Agent }) {
     'Next run': status?.schedule?.nextRunAt && dateTime(status.schedule.nextRunAt),
   };
   return (
-    <dl class="facts">
-      {Object.entries(facts).map(([name, value]) => value && [<dt>{name}</dt>, <dd>{shortKey(printable(value))}</dd>])}
-    </dl>
+    <dl class="facts">{Object.entries(facts).map(([name, value]) => value && [<dt>{name}</dt>, <dd>{shortKey(printable(value))}</dd>])}</dl>
   );
 }
 

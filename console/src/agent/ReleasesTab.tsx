@@ -33,7 +33,8 @@ export function RollbackButton({ agent, release }: { agent: Agent; release: stri
       work={() => call('agent.rollback', { agent: name, release: to })}
     >
       <p>
-        Made {dateTime(target?.createdAt)} by {shortKey(printable(target?.createdBy ?? 'someone'))}. Its image and variables run until your next change. Secrets and data stay as they are now, and nothing is built.
+        Made {dateTime(target?.createdAt)} by {shortKey(printable(target?.createdBy ?? 'someone'))}. Its image and variables run until your
+        next change. Secrets and data stay as they are now, and nothing is built.
       </p>
       <p>{downtime(agent)}</p>
     </DialogButton>
@@ -55,10 +56,20 @@ export function ReleasesTab({ agent }: { agent: Agent }) {
               columns={[
                 { title: 'Release', cell: ({ id }) => <code>{id}</code> },
                 { title: 'State', cell: ({ state = '' }) => <Status {...(STATES[state] ?? { tone: 'off', word: 'Unknown' })} /> },
-                { title: 'Changed', cell: ({ changes, commit }) => printable([...(changes ?? []), ...(commit ? [`commit ${commit.slice(0, 8)}`] : [])].join(', ')) || <span class="muted">oldest kept</span> },
+                {
+                  title: 'Changed',
+                  cell: ({ changes, commit }) =>
+                    printable([...(changes ?? []), ...(commit ? [`commit ${commit.slice(0, 8)}`] : [])].join(', ')) || (
+                      <span class="muted">oldest kept</span>
+                    ),
+                },
                 { title: 'When', cell: ({ createdAt }) => dateTime(createdAt) },
                 { title: 'Who', cell: ({ createdBy }) => shortKey(printable(createdBy ?? 'unknown')) },
-                { title: 'Actions', kind: 'actions', cell: ({ id }) => id && id !== wanted && <RollbackButton agent={agent} release={id} /> },
+                {
+                  title: 'Actions',
+                  kind: 'actions',
+                  cell: ({ id }) => id && id !== wanted && <RollbackButton agent={agent} release={id} />,
+                },
               ]}
             />
           ) : (

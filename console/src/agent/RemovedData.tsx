@@ -10,10 +10,24 @@ function VolumeActions({ agent, name }: { agent: string; name: string }) {
   const members = { agent, volumes: [name] };
   return (
     <>
-      <DialogButton label="Restore" title={`Give ${name} back to ${agent}`} forbidden={needs('admin')} command={command(`data restore ${agent} --volume ${name}`)} work={() => call('data.restore', members)}>
+      <DialogButton
+        label="Restore"
+        title={`Give ${name} back to ${agent}`}
+        forbidden={needs('admin')}
+        command={command(`data restore ${agent} --volume ${name}`)}
+        work={() => call('data.restore', members)}
+      >
         <p>The volume that it replaces is kept here as removed data.</p>
       </DialogButton>
-      <DialogButton dangerous label="Purge" title={`Delete ${name} for good`} typedName={agent} forbidden={needs('admin')} command={command(`data purge ${agent} --volume ${name}`)} work={() => call('data.purge', members)}>
+      <DialogButton
+        dangerous
+        label="Purge"
+        title={`Delete ${name} for good`}
+        typedName={agent}
+        forbidden={needs('admin')}
+        command={command(`data purge ${agent} --volume ${name}`)}
+        work={() => call('data.purge', members)}
+      >
         <p>This cannot be undone.</p>
       </DialogButton>
     </>
@@ -34,7 +48,12 @@ export function RemovedData({ agent }: { agent?: string }) {
           { title: 'Content', cell: ({ content, size }) => `${content}, ${size}` },
           { title: 'Removed', cell: ({ removedAt }) => day(removedAt) },
           { title: 'Kept until', cell: ({ keptUntil }) => (keptUntil ? day(keptUntil) : 'it is purged') },
-          { title: 'Actions', kind: 'actions', cell: ({ agent = '', name = '', request }) => (request ? <Status tone="busy" word={request} /> : <VolumeActions agent={agent} name={name} />) },
+          {
+            title: 'Actions',
+            kind: 'actions',
+            cell: ({ agent = '', name = '', request }) =>
+              request ? <Status tone="busy" word={request} /> : <VolumeActions agent={agent} name={name} />,
+          },
         ]}
       />
     </Panel>

@@ -22,7 +22,14 @@ function Size({ agent }: { agent: Agent }) {
       about={`${pods}. Each reserves ${cpu} of CPU and ${reserved} of memory.`}
       actions={
         <>
-          <DialogButton label="Change memory" title="Change memory" submit="Apply" forbidden={needs('deployer')} command={command(`agent resize ${name} --memory ${shellWord(memory.value)}`)} work={() => call('agent.resize', { agent: name, memory: memory.value.trim() })}>
+          <DialogButton
+            label="Change memory"
+            title="Change memory"
+            submit="Apply"
+            forbidden={needs('deployer')}
+            command={command(`agent resize ${name} --memory ${shellWord(memory.value)}`)}
+            work={() => call('agent.resize', { agent: name, memory: memory.value.trim() })}
+          >
             <Field label="Memory of each pod" value={memory} required hint="Such as 512Mi or 2Gi." />
             <p>{downtime(agent)}</p>
           </DialogButton>
@@ -32,7 +39,9 @@ function Size({ agent }: { agent: Agent }) {
             submit="Apply"
             forbidden={needs('deployer')}
             command={command(`agent scale ${name} --min ${shellWord(least.value)} --max ${shellWord(most.value)}`)}
-            work={() => call('agent.scale', { agent: name, min: numberIn(least, 'The least number'), max: numberIn(most, 'The greatest number') })}
+            work={() =>
+              call('agent.scale', { agent: name, min: numberIn(least, 'The least number'), max: numberIn(most, 'The greatest number') })
+            }
           >
             <div class="fields">
               <Field label="At least" kind="number" value={least} required />
@@ -52,7 +61,14 @@ export function SettingsTab({ agent }: { agent: Agent }) {
   const { name } = agent.metadata;
   const stopped = agent.spec.suspend || agent.spec.scaling?.replicas === 0;
   const button = (label: string, verb: 'restart' | 'suspend' | 'resume', effect: string) => (
-    <DialogButton key={verb} label={label} title={`${label} ${name}`} forbidden={needs('deployer')} command={command(`agent ${verb} ${name}`)} work={() => call(`agent.${verb}`, { agent: name })}>
+    <DialogButton
+      key={verb}
+      label={label}
+      title={`${label} ${name}`}
+      forbidden={needs('deployer')}
+      command={command(`agent ${verb} ${name}`)}
+      work={() => call(`agent.${verb}`, { agent: name })}
+    >
       <p>{effect}</p>
     </DialogButton>
   );
@@ -70,14 +86,25 @@ export function SettingsTab({ agent }: { agent: Agent }) {
         actions={
           stopped
             ? button('Resume', 'resume', 'The release that ran before starts again.')
-            : [button('Restart', 'restart', `Its pods are replaced, and nothing is built. ${downtime(agent)}`), button('Suspend', 'suspend', 'It stops answering until you resume it. Its data stays.')]
+            : [
+                button('Restart', 'restart', `Its pods are replaced, and nothing is built. ${downtime(agent)}`),
+                button('Suspend', 'suspend', 'It stops answering until you resume it. Its data stays.'),
+              ]
         }
       />
       <Panel
         title="Delete"
         about="Its volumes are kept for a while, under the project's settings."
         actions={
-          <DialogButton dangerous label="Delete agent" title={`Delete ${name}`} typedName={name} forbidden={needs('admin')} command={command(`agent delete ${name}`)} work={remove}>
+          <DialogButton
+            dangerous
+            label="Delete agent"
+            title={`Delete ${name}`}
+            typedName={name}
+            forbidden={needs('admin')}
+            command={command(`agent delete ${name}`)}
+            work={remove}
+          >
             <p>Its pods, address, variables and releases are removed.</p>
           </DialogButton>
         }

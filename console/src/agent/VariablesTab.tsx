@@ -47,7 +47,12 @@ function Row({ name, stored, edits, readOnly }: { name: string; stored?: Variabl
       )}
       <span class={`change ${change === 'removed' ? 'bad' : 'info'}`}>{change}</span>
       {!readOnly && (
-        <button type="button" class="icon-button" aria-label={`${change ? 'Undo the change of' : 'Remove'} ${name}`} onClick={() => edit(edits, name, change ? undefined : null)}>
+        <button
+          type="button"
+          class="icon-button"
+          aria-label={`${change ? 'Undo the change of' : 'Remove'} ${name}`}
+          onClick={() => edit(edits, name, change ? undefined : null)}
+        >
           <Icon name={change ? 'undo' : 'close'} />
         </button>
       )}
@@ -61,22 +66,42 @@ function AddButtons({ edits, stored }: { edits: Signal<Edits>; stored: Map<strin
   async function add() {
     const wanted = name.value.trim();
     if (!isVariableName(wanted)) throw new Error('A name has letters, digits and _, and does not begin with a digit.');
-    edit(edits, wanted, { name: wanted, value: value.value, secret: kind.value ? kind.value === 'secret' : looksSecret(wanted, value.value) });
+    edit(edits, wanted, {
+      name: wanted,
+      value: value.value,
+      secret: kind.value ? kind.value === 'secret' : looksSecret(wanted, value.value),
+    });
     name.value = value.value = '';
   }
   async function paste() {
-    for (const variable of parseEnv(pasted.value)) edit(edits, variable.name, { ...variable, secret: stored.get(variable.name)?.secret ?? variable.secret });
+    for (const variable of parseEnv(pasted.value))
+      edit(edits, variable.name, { ...variable, secret: stored.get(variable.name)?.secret ?? variable.secret });
     pasted.value = '';
   }
   return (
     <>
       <DialogButton label="Paste .env" title="Paste a .env file" submit="Add" forbidden={forbidden} work={paste}>
-        <Field label="Lines of NAME=VALUE" kind="lines" value={pasted} required hint="Names such as API_KEY or TOKEN become secrets. Nothing changes until you apply." />
+        <Field
+          label="Lines of NAME=VALUE"
+          kind="lines"
+          value={pasted}
+          required
+          hint="Names such as API_KEY or TOKEN become secrets. Nothing changes until you apply."
+        />
       </DialogButton>
       <DialogButton label="Add variable" title="Add a variable" submit="Add" forbidden={forbidden} work={add}>
         <Field label="Name" value={name} required />
         <Field label="Value" value={value} />
-        <Field label="Kind" value={kind} hint="A secret cannot be read back." choices={[['', 'Secret if it looks like one'], ['secret', 'Secret'], ['plain', 'Plain']]} />
+        <Field
+          label="Kind"
+          value={kind}
+          hint="A secret cannot be read back."
+          choices={[
+            ['', 'Secret if it looks like one'],
+            ['secret', 'Secret'],
+            ['plain', 'Plain'],
+          ]}
+        />
       </DialogButton>
     </>
   );
@@ -113,7 +138,11 @@ export function VariablesTab({ agent }: { agent: Agent }) {
   const names = [...new Set([...stored.keys(), ...set.map((variable) => variable.name)])];
 
   return (
-    <Panel title="Variables" about="The program's environment. Secrets can be replaced, but not read." actions={<AddButtons edits={edits} stored={stored} />}>
+    <Panel
+      title="Variables"
+      about="The program's environment. Secrets can be replaced, but not read."
+      actions={<AddButtons edits={edits} stored={stored} />}
+    >
       <Loaded query={query}>
         {() =>
           names.length ? (
@@ -130,9 +159,15 @@ export function VariablesTab({ agent }: { agent: Agent }) {
         }
       </Loaded>
       {changes.length > 0 && (
-        <Form action={apply} kind="primary" submit={`Apply ${plural(changes.length, 'change')}`} command={commands.flatMap((text) => (text ? command(text) : [])).join(' && ')}>
+        <Form
+          action={apply}
+          kind="primary"
+          submit={`Apply ${plural(changes.length, 'change')}`}
+          command={commands.flatMap((text) => (text ? command(text) : [])).join(' && ')}
+        >
           <Notice tone="info" action={<Button onClick={() => (edits.value = new Map())}>Discard</Button>}>
-            Not applied yet. Applying makes one new release{agent.spec.release && ' of the newest source, and ends the rollback'}. {downtime(agent)}
+            Not applied yet. Applying makes one new release{agent.spec.release && ' of the newest source, and ends the rollback'}.{' '}
+            {downtime(agent)}
           </Notice>
         </Form>
       )}

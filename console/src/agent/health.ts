@@ -32,7 +32,11 @@ const NOT_FAILING: Record<string, [Tone, string]> = {
   RollingOut: ['busy', 'Starting'],
 };
 
-const CAUSES: Record<string, string> = { CrashLooping: 'The program keeps exiting', ListensElsewhere: 'Wrong port', Unhealthy: 'The health check fails' };
+const CAUSES: Record<string, string> = {
+  CrashLooping: 'The program keeps exiting',
+  ListensElsewhere: 'Wrong port',
+  Unhealthy: 'The health check fails',
+};
 
 /** A reason in words: OutOfMemory is "Out of memory". */
 export const cause = (reason: string): string => CAUSES[reason] ?? reason.replace(/(?<=.)[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
@@ -44,7 +48,9 @@ export function health({ metadata, status }: Resource): Health {
     return { tone: 'busy', word: 'Applying', reason: 'Applying', message: 'The provider has not reported on the last change yet.' };
   }
   const { reason = '', message = '' } = ready;
-  const [tone, word] = NOT_FAILING[reason] ?? (ready.status === 'True' ? ['ok', 'Running'] : ready.status === 'False' ? ['bad', 'Failing'] : ['off', 'Unknown']);
+  const [tone, word] =
+    NOT_FAILING[reason] ??
+    (ready.status === 'True' ? ['ok', 'Running'] : ready.status === 'False' ? ['bad', 'Failing'] : ['off', 'Unknown']);
   return { tone, word, reason, message };
 }
 
@@ -68,7 +74,8 @@ export function lastGoodRelease({ spec, status }: Agent): string | undefined {
 /** Where on the agent's page, or the project's, a failure is mended. */
 export function remedy(reason: string): { label: string; path: string; ofProject?: boolean } {
   if (/Balance|ProjectSuspended/.test(reason)) return { label: 'Open billing', path: 'billing', ofProject: true };
-  if (/Domain|Host|Certificate|OutOfMemory|Quota|Unschedulable|^Suspended/.test(reason)) return { label: 'Open settings', path: 'settings' };
+  if (/Domain|Host|Certificate|OutOfMemory|Quota|Unschedulable|^Suspended/.test(reason))
+    return { label: 'Open settings', path: 'settings' };
   if (/Database|Storage|Volume/.test(reason)) return { label: 'Open data', path: 'data' };
   if (/Configuration/.test(reason)) return { label: 'Open variables', path: 'variables' };
   return { label: 'Read the logs', path: 'logs' };

@@ -56,7 +56,10 @@ export function useTimeline(agent: Agent, tail: number) {
     setLog((before) => [...added, ...(before ?? [])].slice(-MOST_LINES));
   });
 
-  const lines = useMemo(() => log && merge(buildAndEvents(agent, buildLog ?? ''), log), [log, buildLog, releases?.[0]?.id, build?.finishedAt, agent.status?.readyReplicas]);
+  const lines = useMemo(
+    () => log && merge(buildAndEvents(agent, buildLog ?? ''), log),
+    [log, buildLog, releases?.[0]?.id, build?.finishedAt, agent.status?.readyReplicas],
+  );
   const hasEarlier = log !== undefined && !complete.current && log.length < MOST_LINES;
   return { lines, ...state, loadEarlier: hasEarlier ? loadEarlier : undefined };
 }

@@ -12,9 +12,11 @@ export type Edits = ReadonlyMap<string, Required<Variable> | null>;
 
 export const isVariableName = (name: string): boolean => /^[A-Za-z_]\w*$/.test(name);
 
-export const looksSecret = (name: string, value: string): boolean => /SECRET|TOKEN(?!S)|PASS|KEY|CREDENTIAL|PRIVATE/i.test(name) || /:\/\/[^/\s]*:[^/\s]*@/.test(value);
+export const looksSecret = (name: string, value: string): boolean =>
+  /SECRET|TOKEN(?!S)|PASS|KEY|CREDENTIAL|PRIVATE/i.test(name) || /:\/\/[^/\s]*:[^/\s]*@/.test(value);
 
-const ASSIGNMENT = /[ \t]*(?:export[ \t]+)?([A-Za-z_]\w*)[ \t]*=[ \t]*(?:"((?:\\[^]|[^"\\])*)"|'([^']*)'|(?!["'])(.*?))(?:[ \t]+#.*|[ \t]*)(?:\n|$)/y;
+const ASSIGNMENT =
+  /[ \t]*(?:export[ \t]+)?([A-Za-z_]\w*)[ \t]*=[ \t]*(?:"((?:\\[^]|[^"\\])*)"|'([^']*)'|(?!["'])(.*?))(?:[ \t]+#.*|[ \t]*)(?:\n|$)/y;
 const BLANK_OR_COMMENT = /[ \t]*(?:#.*)?(?:\n|$)/y;
 const ESCAPES: Record<string, string> = { n: '\n', r: '\r', t: '\t', '"': '"', '\\': '\\' };
 const MOST_CHARACTERS = 1 << 18;
@@ -24,7 +26,7 @@ export function parseEnv(file: string): Required<Variable>[] {
   if (file.length > MOST_CHARACTERS) throw new Error('The variables have more than 256 KiB. Put large values into files.');
   const text = file.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n');
   const variables = new Map<string, Required<Variable>>();
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     BLANK_OR_COMMENT.lastIndex = ASSIGNMENT.lastIndex = at;
     const match = BLANK_OR_COMMENT.exec(text) ?? ASSIGNMENT.exec(text);
     if (!match) throw new Error(`Line ${text.slice(0, at).split('\n').length} is not NAME=VALUE, or its quote is not closed.`);
@@ -47,6 +49,7 @@ export function changeOf(stored: Variable | undefined, edit: Required<Variable> 
 
 /** Values by name, as the API takes them. */
 export function bySecrecy(variables: Required<Variable>[]): { variables: Record<string, string>; secrets: Record<string, string> } {
-  const values = (secret: boolean) => Object.fromEntries(variables.filter((variable) => variable.secret === secret).map(({ name, value }) => [name, value]));
+  const values = (secret: boolean) =>
+    Object.fromEntries(variables.filter((variable) => variable.secret === secret).map(({ name, value }) => [name, value]));
   return { variables: values(false), secrets: values(true) };
 }

@@ -12,7 +12,9 @@ export interface Action<Arguments extends unknown[] = []> {
 const newKey = () => Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, '0')).join('');
 
 /** A change that a person asks for. Its idempotency key stays the same until it succeeds. */
-export function useAction<Arguments extends unknown[] = []>(work: (idempotencyKey: string, ...values: Arguments) => Promise<unknown>): Action<Arguments> {
+export function useAction<Arguments extends unknown[] = []>(
+  work: (idempotencyKey: string, ...values: Arguments) => Promise<unknown>,
+): Action<Arguments> {
   const [state, setState] = useState<{ busy: boolean; error?: Error }>({ busy: false });
   const running = useRef(false);
   const key = useRef(newKey());

@@ -42,7 +42,12 @@ export async function request<T>(method: string, path: string, options: Options 
   if (options.body !== undefined) headers.set('content-type', 'application/json');
   if (options.idempotencyKey) headers.set('idempotency-key', options.idempotencyKey);
   try {
-    const response = await send(`/v2${path}`, { method, headers, body: JSON.stringify(options.body), signal: AbortSignal.timeout(180_000) });
+    const response = await send(`/v2${path}`, {
+      method,
+      headers,
+      body: JSON.stringify(options.body),
+      signal: AbortSignal.timeout(180_000),
+    });
     return await response.json();
   } catch (error) {
     const reason = error instanceof ApiError && (error.type === 'sign-in-too-old' ? 'too-old' : error.status === 401 && 'expired');
@@ -56,7 +61,10 @@ export async function allPages<T>(path: string): Promise<T[]> {
   const items: T[] = [];
   let cursor: string | null | undefined;
   do {
-    const page: { items: T[]; nextCursor?: string | null } = await request('GET', cursor ? `${path}?cursor=${encodeURIComponent(cursor)}` : path);
+    const page: { items: T[]; nextCursor?: string | null } = await request(
+      'GET',
+      cursor ? `${path}?cursor=${encodeURIComponent(cursor)}` : path,
+    );
     items.push(...page.items);
     cursor = page.nextCursor;
   } while (cursor);
@@ -66,10 +74,19 @@ export async function allPages<T>(path: string): Promise<T[]> {
 type Json<T> = NonNullable<T> extends { content: { 'application/json': infer Content } } ? Content : never;
 export type OperationName = Extract<keyof operations, `${string}.${string}`>;
 export type Members<Name extends OperationName> = Json<operations[Name]['requestBody']>;
-export type Result<Name extends OperationName> = Json<operations[Name]['responses'][200]> extends { result?: infer Value } ? NonNullable<Value> : never;
+export type Result<Name extends OperationName> =
+  Json<operations[Name]['responses'][200]> extends { result?: infer Value } ? NonNullable<Value> : never;
 
 /** Carries out an operation of the tenant API. */
-export async function operation<Name extends OperationName>(project: string, name: Name, members: Members<Name>, idempotencyKey?: string): Promise<Result<Name>> {
-  const answer = await request<{ result: Result<Name> }>('POST', `/projects/${encodeURIComponent(project)}/operations/${name}`, { body: members, idempotencyKey });
+export async function operation<Name extends OperationName>(
+  project: string,
+  name: Name,
+  members: Members<Name>,
+  idempotencyKey?: string,
+): Promise<Result<Name>> {
+  const answer = await request<{ result: Result<Name> }>('POST', `/projects/${encodeURIComponent(project)}/operations/${name}`, {
+    body: members,
+    idempotencyKey,
+  });
   return answer.result;
 }

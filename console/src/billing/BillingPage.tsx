@@ -26,7 +26,13 @@ function DailyLimit() {
       command={`mandala project limit ${word} ${limit.value.trim() ? `--per-day ${shellWord(limit.value.trim())}` : '--clear'}`}
       work={() => call('billing.set-limit', { satoshisPerDay: numberIn(limit, 'The limit') })}
     >
-      <Field label="Satoshis a day" kind="number" value={limit} placeholder="No limit" hint="At the limit, agents and model calls stop until 00:00 UTC. Data stays." />
+      <Field
+        label="Satoshis a day"
+        kind="number"
+        value={limit}
+        placeholder="No limit"
+        hint="At the limit, agents and model calls stop until 00:00 UTC. Data stays."
+      />
     </DialogButton>
   );
 }
@@ -43,15 +49,26 @@ function Funds() {
       {({ balanceSatoshis = 0, heldSatoshis, burnSatoshisPerHour: rate, runwaySeconds }) => (
         <>
           <div class="figures">
-            <Figure label={balanceSatoshis < 0 ? 'Due' : 'Balance'} value={satoshis(Math.abs(balanceSatoshis))} note={heldSatoshis ? `and ${satoshis(heldSatoshis)} reserved` : approximately(balanceSatoshis, currency)} />
+            <Figure
+              label={balanceSatoshis < 0 ? 'Due' : 'Balance'}
+              value={satoshis(Math.abs(balanceSatoshis))}
+              note={heldSatoshis ? `and ${satoshis(heldSatoshis)} reserved` : approximately(balanceSatoshis, currency)}
+            />
             <Figure label="Spending" value={rate == null ? 'nothing' : perHour(rate)} note="in the last hour" />
             <Figure label="Lasts" value={runwaySeconds == null ? UNKNOWN : duration(runwaySeconds)} note="at this rate" />
-            <Figure label="Today" value={satoshis(limit?.spentTodaySatoshis)} note={limit && (limit.satoshisPerDay ? `of at most ${satoshis(limit.satoshisPerDay)}` : 'no daily limit')} />
+            <Figure
+              label="Today"
+              value={satoshis(limit?.spentTodaySatoshis)}
+              note={limit && (limit.satoshisPerDay ? `of at most ${satoshis(limit.satoshisPerDay)}` : 'no daily limit')}
+            />
           </div>
           <Panel title="Balance" about="The dotted line continues at the current rate." actions={<DailyLimit />}>
             <Loaded query={history} rows={3}>
               {({ points = [], stepSeconds = 0 }) => {
-                const ends = points.map(({ start = '', balanceSatoshis: value }) => ({ at: Date.parse(start) + stepSeconds * 1000, value }));
+                const ends = points.map(({ start = '', balanceSatoshis: value }) => ({
+                  at: Date.parse(start) + stepSeconds * 1000,
+                  value,
+                }));
                 const past = ends.filter(({ at }) => !(at < created - stepSeconds * 1000));
                 return <Chart large label="Balance" format={satoshis} points={withForecast(past, balanceSatoshis, rate, Date.now())} />;
               }}
@@ -86,7 +103,11 @@ function Entries() {
                 { title: 'When', cell: ({ at }) => dateTime(at) },
                 { title: 'Kind', cell: ({ kind }) => kind },
                 { title: 'For', cell: ({ reason = '' }) => shortKey(printable(reason)) },
-                { title: 'Amount', kind: 'number', cell: ({ satoshis: amount = 0 }) => (amount > 0 ? <span class="status ok">+{satoshis(amount)}</span> : satoshis(amount)) },
+                {
+                  title: 'Amount',
+                  kind: 'number',
+                  cell: ({ satoshis: amount = 0 }) => (amount > 0 ? <span class="status ok">+{satoshis(amount)}</span> : satoshis(amount)),
+                },
                 { title: 'Balance', kind: 'number', cell: ({ balanceAfterSatoshis }) => satoshis(balanceAfterSatoshis) },
               ]}
             />

@@ -16,7 +16,7 @@ export function Receipts() {
   useEffect(() => () => void (open.current = false), []);
 
   async function* receipts() {
-    for (let after = 0; open.current; ) {
+    for (let after = 0; open.current;) {
       const { receipts = [], keys = [] } = await call('billing.receipts', { after });
       if (!receipts.length) return;
       yield* receipts.map((json) => ({ json, keys }));
@@ -25,7 +25,7 @@ export function Receipts() {
   }
 
   const verify = useAction(async () => {
-    const chain = new (await import('./receipts')).ReceiptChain();
+    const chain = new (await import('./chain')).ReceiptChain();
     checked.value = { count: 0, satoshis: 0 };
     for await (const { json, keys } of receipts()) {
       await chain.add(json, keys);
@@ -57,7 +57,11 @@ export function Receipts() {
       <Failure error={verify.error ?? save.error} />
       {verify.busy && <p class="muted">{plural(count, 'receipt')} checked so far.</p>}
       {checked.value && !verify.busy && !verify.error && (
-        <Notice tone={count ? 'ok' : 'info'}>{count ? `Verified: ${plural(count, 'receipt')} for ${satoshis(charged)}, signed by ${shortKey(key)}.` : 'There is no receipt yet.'}</Notice>
+        <Notice tone={count ? 'ok' : 'info'}>
+          {count
+            ? `Verified: ${plural(count, 'receipt')} for ${satoshis(charged)}, signed by ${shortKey(key)}.`
+            : 'There is no receipt yet.'}
+        </Notice>
       )}
       <Command text={`mandala ledger verify ${word}`} />
     </Panel>

@@ -24,10 +24,22 @@ function rows(month: Month): (string | number | undefined)[][] {
     ['month', 'line', 'name', 'quantity', 'unit', 'satoshis'],
     ...[
       ['balance', 'opening', undefined, undefined, month.openingSatoshis],
-      ...(month.entries ?? []).map(({ kind, count, addedSatoshis = 0, removedSatoshis = 0 }) => ['entries', kind, count, 'entries', addedSatoshis - removedSatoshis]),
+      ...(month.entries ?? []).map(({ kind, count, addedSatoshis = 0, removedSatoshis = 0 }) => [
+        'entries',
+        kind,
+        count,
+        'entries',
+        addedSatoshis - removedSatoshis,
+      ]),
       ['balance', 'closing', undefined, undefined, month.closingSatoshis],
       ...charges(month).map(({ what, amount, unit, millisatoshis = 0 }) => ['usage', what, amount, unit, millisatoshis / 1000]),
-      ...(month.projects ?? []).map(({ project, displayName, chargedSatoshis }) => ['charged', displayName ?? project, undefined, undefined, chargedSatoshis]),
+      ...(month.projects ?? []).map(({ project, displayName, chargedSatoshis }) => [
+        'charged',
+        displayName ?? project,
+        undefined,
+        undefined,
+        chargedSatoshis,
+      ]),
     ].map((row) => [month.month, ...row]),
   ];
 }
@@ -45,7 +57,9 @@ export function Statement({ id, command, load }: { id: string; command: string; 
           <option value={month.toISOString().slice(0, 7)}>{MONTH.format(month)}</option>
         ))}
       </select>
-      <Button onClick={() => query.data && download(`statement-${chosen.value}.csv`, `\uFEFF${csv(rows(query.data))}`, 'text/csv')}>CSV</Button>
+      <Button onClick={() => query.data && download(`statement-${chosen.value}.csv`, `\uFEFF${csv(rows(query.data))}`, 'text/csv')}>
+        CSV
+      </Button>
     </>
   );
   return (
@@ -54,7 +68,8 @@ export function Statement({ id, command, load }: { id: string; command: string; 
         {(month) => (
           <>
             <p>
-              Opened with {satoshis(month.openingSatoshis)}; {satoshis(month.addedSatoshis)} added, {satoshis(month.removedSatoshis)} removed; {month.complete ? 'closed with' : 'now'} <strong>{satoshis(month.closingSatoshis)}</strong>.
+              Opened with {satoshis(month.openingSatoshis)}; {satoshis(month.addedSatoshis)} added, {satoshis(month.removedSatoshis)}{' '}
+              removed; {month.complete ? 'closed with' : 'now'} <strong>{satoshis(month.closingSatoshis)}</strong>.
             </p>
             {charges(month).length > 0 && (
               <Table

@@ -20,7 +20,8 @@ function Address({ deposit: { address = '', uri = '', network, pending = [] } }:
         <QrCode text={uri} label="QR code of the address" />
         <div class="stack">
           <p>
-            Send any amount of <strong>BSV{network === 'test' && ' testnet coins'}</strong> from a wallet or an exchange. BTC sent here is lost. The address is this project's for good.
+            Send any amount of <strong>BSV{network === 'test' && ' testnet coins'}</strong> from a wallet or an exchange. BTC sent here is
+            lost. The address is this project's for good.
           </p>
           <Copyable text={address} what="address" />
           <Command text={`mandala project topup ${word}`} />
@@ -28,7 +29,8 @@ function Address({ deposit: { address = '', uri = '', network, pending = [] } }:
       </div>
       {pending.map((payment) => (
         <Notice key={payment.txid} tone="busy">
-          <strong>{satoshis(payment.satoshis)} are on their way; do not pay again.</strong> Transaction {shortKey(payment.txid)} has {payment.confirmations} of {payment.neededConfirmations} confirmations.
+          <strong>{satoshis(payment.satoshis)} are on their way; do not pay again.</strong> Transaction {shortKey(payment.txid)} has{' '}
+          {payment.confirmations} of {payment.neededConfirmations} confirmations.
         </Notice>
       ))}
     </>
@@ -88,7 +90,10 @@ function PayNow({ address }: { address?: string }) {
     // The provider finds the payment by itself too, so a failure here must not invite another.
     await call('billing.deposit-notice', { txid }).catch(() => undefined);
   });
-  const ways = [...(address ? [['wallet', 'BRC-100 wallet on this device'] as const] : []), ['lightning', 'Lightning, if the provider has it'] as const];
+  const ways = [
+    ...(address ? [['wallet', 'BRC-100 wallet on this device'] as const] : []),
+    ['lightning', 'Lightning, if the provider has it'] as const,
+  ];
   return (
     <details>
       <summary>Pay with a wallet on this device, or over Lightning</summary>
@@ -97,7 +102,11 @@ function PayNow({ address }: { address?: string }) {
           <Field label="Satoshis" kind="number" value={amount} required />
           <Field label="With" value={way} choices={ways} />
         </div>
-        {done.txid && <Notice tone="ok">Your wallet sent transaction {shortKey(done.txid)}. It is credited when it is in a block; do not pay again.</Notice>}
+        {done.txid && (
+          <Notice tone="ok">
+            Your wallet sent transaction {shortKey(done.txid)}. It is credited when it is in a block; do not pay again.
+          </Notice>
+        )}
         {done.invoice && <Invoice id={done.invoice} />}
       </Form>
     </details>

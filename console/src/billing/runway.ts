@@ -8,5 +8,12 @@ export function withForecast(past: Point[], balance: number, satoshisPerHour: nu
   if (!satoshisPerHour || balance <= 0) return known;
   const hours = Math.min(balance / satoshisPerHour, Math.max(1, (now - (known[0]?.at ?? now)) / 3_600_000));
   const future = Array.from({ length: FORECAST_STEPS }, (_, step) => (hours * (step + 1)) / FORECAST_STEPS);
-  return [...known, ...future.map((after) => ({ at: now + after * 3_600_000, value: Math.max(0, Math.round(balance - after * satoshisPerHour)), forecast: true }))];
+  return [
+    ...known,
+    ...future.map((after) => ({
+      at: now + after * 3_600_000,
+      value: Math.max(0, Math.round(balance - after * satoshisPerHour)),
+      forecast: true,
+    })),
+  ];
 }

@@ -5,7 +5,8 @@ import { findWallet } from '../signin/wallet';
 /** Returns the transaction's ID. */
 export async function payAddress(address: string, satoshis: number, network: 'main' | 'test'): Promise<string> {
   const wallet = await findWallet();
-  if ((await wallet.getNetwork({})).network !== `${network}net`) throw new Error(`This project is paid on ${network}net. Switch your wallet to it.`);
+  if ((await wallet.getNetwork({})).network !== `${network}net`)
+    throw new Error(`This project is paid on ${network}net. Switch your wallet to it.`);
   const { txid } = await wallet.createAction({
     description: 'Top up a Mandala project',
     outputs: [{ satoshis, lockingScript: new P2PKH().lock(address).toHex(), outputDescription: 'Project balance' }],

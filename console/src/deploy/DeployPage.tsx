@@ -33,7 +33,13 @@ export function DeployPage({ path: [kind = 'template', template] }: { path: stri
     );
   }
   if (template) {
-    return <Plan key={template} choice={{ source: { template }, name: template, title: `Template ${template}`, pushArguments: template }} onBack={() => route(base)} />;
+    return (
+      <Plan
+        key={template}
+        choice={{ source: { template }, name: template, title: `Template ${template}`, pushArguments: template }}
+        onBack={() => route(base)}
+      />
+    );
   }
   if (chosen.value) return <Plan choice={chosen.value} onBack={() => (chosen.value = undefined)} />;
   return (

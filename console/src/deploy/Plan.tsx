@@ -31,7 +31,10 @@ function Summary({ plan: { found = [], warnings = [], agents = [], estimate } }:
   const currency = useOffer().data?.priceList?.currency;
   const { satoshisPerHourMin: least, satoshisPerHourMax: most } = estimate ?? {};
   const month = least == null ? undefined : least * HOURS_PER_MONTH;
-  const note = month === undefined ? 'This provider has no price list.' : `${satoshis(month)} a month ${approximately(month, currency)}, without traffic and models. You pay for what it really uses.`;
+  const note =
+    month === undefined
+      ? 'This provider has no price list.'
+      : `${satoshis(month)} a month ${approximately(month, currency)}, without traffic and models. You pay for what it really uses.`;
   return (
     <>
       <ul class="found">
@@ -43,7 +46,11 @@ function Summary({ plan: { found = [], warnings = [], agents = [], estimate } }:
       {warnings.map((warning) => (
         <Notice tone="off">{printable(warning)}</Notice>
       ))}
-      <Figure label="Estimated cost" value={perHour(least)} note={most && most !== least ? `Up to ${perHour(most)} under load. ${note}` : note} />
+      <Figure
+        label="Estimated cost"
+        value={perHour(least)}
+        note={most && most !== least ? `Up to ${perHour(most)} under load. ${note}` : note}
+      />
     </>
   );
 }
@@ -61,35 +68,74 @@ export function Plan({ choice, onBack }: { choice: Choice; onBack: () => void })
 
   const typed = useSettled(JSON.stringify([name, fields]));
   const members = () => ({ agent: name.value.trim(), source: choice.source, options: readOptions(fields) });
-  const plan = useQuery(`${id} plan ${JSON.stringify(choice)} ${typed}`, async () => call('deploy.plan', { ...members(), ...bySecrecy(parseEnv(fields.env.value)) }), 0);
+  const plan = useQuery(
+    `${id} plan ${JSON.stringify(choice)} ${typed}`,
+    async () => call('deploy.plan', { ...members(), ...bySecrecy(parseEnv(fields.env.value)) }),
+    0,
+  );
   for (const variable of plan.data?.needs ?? []) needed.set(variable, needed.get(variable) ?? signal(''));
   const answers = [...needed].filter(([, field]) => field.value).map(([name, { value }]) => ({ name, value, secret: isSecret(name) }));
 
   const deploy = useAction(async () => {
-    if (!plan.data) throw new Error(plan.error ? 'There is no plan. Mend what it says first.' : 'The plan and its price are not there yet. Try again when they are shown.');
+    if (!plan.data)
+      throw new Error(
+        plan.error
+          ? 'There is no plan. Mend what it says first.'
+          : 'The plan and its price are not there yet. Try again when they are shown.',
+      );
     const [first] = await call('deploy.apply', { ...members(), ...bySecrecy([...parseEnv(fields.env.value), ...answers]) });
     route(`${path}/agents/${first?.agent?.metadata.name ?? name.value.trim()}`);
   });
 
   const secrets = [...needed.keys()].map((variable) => `--secret ${variable}`);
-  const push = command(['agent push', choice.pushArguments, '--name', shellWord(name.value.trim()), ...optionFlags(fields), ...secrets].join(' '));
+  const push = command(
+    ['agent push', choice.pushArguments, '--name', shellWord(name.value.trim()), ...optionFlags(fields), ...secrets].join(' '),
+  );
   return (
     <div class="columns">
-      <Panel title={printable(choice.title)} about={template && sentence(template.description)} actions={<Button onClick={onBack}>Change</Button>}>
+      <Panel
+        title={printable(choice.title)}
+        about={template && sentence(template.description)}
+        actions={<Button onClick={onBack}>Change</Button>}
+      >
         <Loaded query={plan} rows={3}>
           {(made) => <Summary plan={made} />}
         </Loaded>
       </Panel>
       <Panel title="Your agent">
-        <Form action={deploy} kind="primary" submit="Deploy" forbidden={needs('deployer')} command={template ? `mandala agent new ${template.name} && ${push}` : push}>
+        <Form
+          action={deploy}
+          kind="primary"
+          submit="Deploy"
+          forbidden={needs('deployer')}
+          command={template ? `mandala agent new ${template.name} && ${push}` : push}
+        >
           <Field label="Name" value={name} required hint="It is part of the agent's address." />
           {[...needed].map(([variable, field]) => (
-            <Field key={variable} label={variable} value={field} kind={isSecret(variable) ? 'secret' : 'text'} required={plan.data?.needs?.includes(variable)} hint={template?.variables.find(({ name }) => name === variable)?.description} />
+            <Field
+              key={variable}
+              label={variable}
+              value={field}
+              kind={isSecret(variable) ? 'secret' : 'text'}
+              required={plan.data?.needs?.includes(variable)}
+              hint={template?.variables.find(({ name }) => name === variable)?.description}
+            />
           ))}
           {models.length > 0 && (
             <div class="fields">
-              <Field label="Model" value={fields.model} choices={[['', 'As the source says'], ...models.map(({ id = '' }) => [id, id] as const)]} />
-              <Field label="Satoshis a day for models" kind="number" value={fields.budget} placeholder={String(plan.data?.agents?.[0]?.dailyBudgetSatoshis ?? (plan.data?.agents?.[0]?.models ? 'No limit' : 'No access'))} />
+              <Field
+                label="Model"
+                value={fields.model}
+                choices={[['', 'As the source says'], ...models.map(({ id = '' }) => [id, id] as const)]}
+              />
+              <Field
+                label="Satoshis a day for models"
+                kind="number"
+                value={fields.budget}
+                placeholder={String(
+                  plan.data?.agents?.[0]?.dailyBudgetSatoshis ?? (plan.data?.agents?.[0]?.models ? 'No limit' : 'No access'),
+                )}
+              />
             </div>
           )}
           <MoreOptions fields={fields} open={Boolean(choice.directory)} />

@@ -19,7 +19,12 @@ export function FolderSource({ choose }: Props) {
   const take = useAction(async (_, read: () => Folder | Promise<Folder>) => {
     const folder = await read();
     const name = agentName(folder.name);
-    choose({ source: { upload: await upload(path, name, folder) }, name, title: `${folder.name}, ${plural(folder.files.length, 'file')}`, pushArguments: '.' });
+    choose({
+      source: { upload: await upload(path, name, folder) },
+      name,
+      title: `${folder.name}, ${plural(folder.files.length, 'file')}`,
+      pushArguments: '.',
+    });
   });
   function onDrop(event: DragEvent) {
     event.preventDefault();
@@ -34,7 +39,12 @@ export function FolderSource({ choose }: Props) {
   const picker = (
     <label class="button primary">
       <Icon name="folder" /> Choose a folder
-      <input class="file" type="file" {...{ webkitdirectory: true }} onChange={({ currentTarget: { files } }) => take.run(() => chosenFolder([...(files ?? [])]))} />
+      <input
+        class="file"
+        type="file"
+        {...{ webkitdirectory: true }}
+        onChange={({ currentTarget: { files } }) => take.run(() => chosenFolder([...(files ?? [])]))}
+      />
     </label>
   );
   return (
@@ -54,12 +64,26 @@ export function GitSource({ choose }: Props) {
   const next = useAction(async () => {
     const { url, directory, ...found } = gitAddress(address.value);
     const revision = branch.value.trim() || found.revision;
-    const pushArguments = [shellWord(url), revision && `--branch ${shellWord(revision)}`, token.value && '--git-token'].filter(Boolean).join(' ');
-    choose({ source: { git: { url, revision, token: token.value.trim() || undefined } }, directory, name: agentName(directory ?? url), title: url, pushArguments });
+    const pushArguments = [shellWord(url), revision && `--branch ${shellWord(revision)}`, token.value && '--git-token']
+      .filter(Boolean)
+      .join(' ');
+    choose({
+      source: { git: { url, revision, token: token.value.trim() || undefined } },
+      directory,
+      name: agentName(directory ?? url),
+      title: url,
+      pushArguments,
+    });
   });
   return (
     <Form action={next} submit="Continue" kind="primary">
-      <Field label="Repository" value={address} required placeholder="https://github.com/you/app" hint="Each new commit is built and deployed." />
+      <Field
+        label="Repository"
+        value={address}
+        required
+        placeholder="https://github.com/you/app"
+        hint="Each new commit is built and deployed."
+      />
       <div class="fields">
         <Field label="Branch" value={branch} placeholder="The default branch" />
         <Field label="Access token" kind="secret" value={token} placeholder="Only if it is private" />
@@ -71,7 +95,9 @@ export function GitSource({ choose }: Props) {
 export function ImageSource({ choose }: Props) {
   const typed = useSignal('');
   const image = typed.value.trim();
-  const next = useAction(async () => choose({ source: { image }, name: agentName(image), title: image, pushArguments: `--image ${shellWord(image)}` }));
+  const next = useAction(async () =>
+    choose({ source: { image }, name: agentName(image), title: image, pushArguments: `--image ${shellWord(image)}` }),
+  );
   return (
     <Form action={next} submit="Continue" kind="primary">
       <Field label="Image" value={typed} required placeholder="ghcr.io/you/app:1.0" hint="A public image that does not run as root." />

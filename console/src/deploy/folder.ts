@@ -18,7 +18,9 @@ function checked(folder: Folder): Folder {
   const size = folder.files.reduce((sum, { content }) => sum + content.size, 0);
   if (!folder.files.length) throw new Error(`The folder ${folder.name} has no files. Choose the folder with your program.`);
   if (folder.files.length > MOST_FILES || size > MOST_BYTES) {
-    throw new Error(`A browser uploads at most ${number(MOST_FILES)} files and ${bytes(MOST_BYTES)}. Remove build output, or use mandala agent push.`);
+    throw new Error(
+      `A browser uploads at most ${number(MOST_FILES)} files and ${bytes(MOST_BYTES)}. Remove build output, or use mandala agent push.`,
+    );
   }
   return folder;
 }
@@ -37,7 +39,11 @@ async function collect(folder: FileSystemDirectoryEntry, prefix: string, files: 
   for (let entries = await next(); entries.length && files.length <= MOST_FILES; entries = await next()) {
     for (const entry of entries.filter(({ name }) => !SKIPPED.has(name))) {
       if (entry.isDirectory) await collect(entry as FileSystemDirectoryEntry, `${prefix}${entry.name}/`, files);
-      else files.push({ path: prefix + entry.name, content: await new Promise<File>((resolve, reject) => (entry as FileSystemFileEntry).file(resolve, reject)) });
+      else
+        files.push({
+          path: prefix + entry.name,
+          content: await new Promise<File>((resolve, reject) => (entry as FileSystemFileEntry).file(resolve, reject)),
+        });
     }
   }
 }

@@ -6,14 +6,32 @@ import { Field, numberIn } from '../ui/Form';
 type Options = NonNullable<Members<'deploy.plan'>['options']>;
 type Engine = NonNullable<Options['databases']>[number];
 
-const FLAGS = { port: '--port', command: '--command', directory: '--dir', database: '--database', volume: '--volume', memory: '--memory', budget: '--models' };
+const FLAGS = {
+  port: '--port',
+  command: '--command',
+  directory: '--dir',
+  database: '--database',
+  volume: '--volume',
+  memory: '--memory',
+  budget: '--models',
+};
 
 /** What a person has typed; empty is "as the source says". */
 export type OptionFields = Record<keyof typeof FLAGS | 'model' | 'env', Signal<string>>;
 
 export function optionFields(directory = ''): OptionFields {
   const empty = () => signal('');
-  return { port: empty(), command: empty(), directory: signal(directory), database: empty(), volume: empty(), memory: empty(), budget: empty(), model: empty(), env: empty() };
+  return {
+    port: empty(),
+    command: empty(),
+    directory: signal(directory),
+    database: empty(),
+    volume: empty(),
+    memory: empty(),
+    budget: empty(),
+    model: empty(),
+    env: empty(),
+  };
 }
 
 const given = (field: Signal<string>) => field.value.trim() || undefined;
@@ -33,11 +51,19 @@ export function readOptions(fields: OptionFields): Options {
 
 export function optionFlags(fields: OptionFields): string[] {
   const flags = Object.entries(FLAGS).map(([name, flag]) => [flag, given(fields[name as keyof typeof FLAGS])]);
-  return [...flags, ['--env', given(fields.model) && `MODEL=${fields.model.value}`]].flatMap(([flag, value]) => (value ? `${flag} ${shellWord(value)}` : []));
+  return [...flags, ['--env', given(fields.model) && `MODEL=${fields.model.value}`]].flatMap(([flag, value]) =>
+    value ? `${flag} ${shellWord(value)}` : [],
+  );
 }
 
 export function MoreOptions({ fields, open }: { fields: OptionFields; open: boolean }) {
-  const databases = [['', 'As the source says'], ['postgres', 'PostgreSQL'], ['mysql', 'MySQL'], ['mongo', 'MongoDB'], ['redis', 'Redis']] as const;
+  const databases = [
+    ['', 'As the source says'],
+    ['postgres', 'PostgreSQL'],
+    ['mysql', 'MySQL'],
+    ['mongo', 'MongoDB'],
+    ['redis', 'Redis'],
+  ] as const;
   return (
     <details open={open || undefined}>
       <summary>Options</summary>
@@ -52,7 +78,13 @@ export function MoreOptions({ fields, open }: { fields: OptionFields; open: bool
           <Field label="Folder to keep" value={fields.volume} placeholder="/data" />
         </div>
         <Field label="Start command" value={fields.command} placeholder="Detected" />
-        <Field label="Variables" kind="lines" value={fields.env} placeholder="NAME=VALUE" hint="Paste a .env file. Names such as API_KEY become secrets." />
+        <Field
+          label="Variables"
+          kind="lines"
+          value={fields.env}
+          placeholder="NAME=VALUE"
+          hint="Paste a .env file. Names such as API_KEY become secrets."
+        />
       </div>
     </details>
   );

@@ -22,7 +22,13 @@ function header(name: string, size: number, mode: number, type: '0' | 'x'): Uint
   put(148, ' '.repeat(8));
   put(156, type);
   put(257, 'ustar\x0000');
-  put(148, `${block.reduce((sum, byte) => sum + byte, 0).toString(8).padStart(6, '0')}\0`);
+  put(
+    148,
+    `${block
+      .reduce((sum, byte) => sum + byte, 0)
+      .toString(8)
+      .padStart(6, '0')}\0`,
+  );
   return block;
 }
 

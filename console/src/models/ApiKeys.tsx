@@ -11,18 +11,36 @@ export function ApiKeys() {
   const [name, budget] = [useSignal(''), useSignal('')];
   const query = useOperation('key.list', {}, 10_000);
   async function create(idempotencyKey: string) {
-    const { key = '' } = await call('key.create', { name: name.value.trim() || undefined, budgetSatoshis: numberIn(budget, 'The budget') }, idempotencyKey);
+    const { key = '' } = await call(
+      'key.create',
+      { name: name.value.trim() || undefined, budgetSatoshis: numberIn(budget, 'The budget') },
+      idempotencyKey,
+    );
     return new OneTimeValue('key', key);
   }
   const flags = [name.value && `--name ${shellWord(name.value)}`, budget.value && `--budget ${shellWord(budget.value)}`].filter(Boolean);
   const button = (
-    <DialogButton label="New key" title="New API key" submit="Create" forbidden={needs('admin')} command={command(['key create', ...flags].join(' '))} work={create}>
+    <DialogButton
+      label="New key"
+      title="New API key"
+      submit="Create"
+      forbidden={needs('admin')}
+      command={command(['key create', ...flags].join(' '))}
+      work={create}
+    >
       <Field label="Name" value={name} />
       <Field label="Satoshis a month" kind="number" value={budget} placeholder="No limit" />
     </DialogButton>
   );
   const revoke = ({ id = 0, key }: { id?: number; key?: string }) => (
-    <DialogButton dangerous label="Revoke" title={`Revoke ${key}`} forbidden={needs('admin')} command={command(`key revoke ${id}`)} work={() => call('key.revoke', { id })}>
+    <DialogButton
+      dangerous
+      label="Revoke"
+      title={`Revoke ${key}`}
+      forbidden={needs('admin')}
+      command={command(`key revoke ${id}`)}
+      work={() => call('key.revoke', { id })}
+    >
       <p>Programs that use this key can no longer call models.</p>
     </DialogButton>
   );
@@ -40,8 +58,18 @@ export function ApiKeys() {
                 { title: 'Last call', cell: ({ lastCallAt }) => (lastCallAt ? dateTime(lastCallAt) : 'never') },
                 { title: 'Calls', kind: 'number', cell: ({ calls }) => number(calls) },
                 { title: 'Spent this month', kind: 'number', cell: ({ spentMsat }) => millisatoshis(spentMsat) },
-                { title: 'Budget', kind: 'number', cell: ({ budgetSatoshis: month, dailyBudgetSatoshis: day }) => (day ? `${satoshis(day)} a day` : month ? `${satoshis(month)} a month` : 'none') },
-                { title: 'Actions', kind: 'actions', cell: (key) => (key.state === 'revoked' || key.state === 'expired' ? <span class="muted">{key.state}</span> : revoke(key)) },
+                {
+                  title: 'Budget',
+                  kind: 'number',
+                  cell: ({ budgetSatoshis: month, dailyBudgetSatoshis: day }) =>
+                    day ? `${satoshis(day)} a day` : month ? `${satoshis(month)} a month` : 'none',
+                },
+                {
+                  title: 'Actions',
+                  kind: 'actions',
+                  cell: (key) =>
+                    key.state === 'revoked' || key.state === 'expired' ? <span class="muted">{key.state}</span> : revoke(key),
+                },
               ]}
             />
           ) : (

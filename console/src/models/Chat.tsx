@@ -38,7 +38,11 @@ export function Chat({ models }: { models: Result<'model.list'> }) {
   return (
     <Panel
       title="Chat"
-      about={turns.value.length ? `This conversation has cost ${millisatoshis(total)}.` : 'Try a model. Each answer shows what it cost, and nothing is stored.'}
+      about={
+        turns.value.length
+          ? `This conversation has cost ${millisatoshis(total)}.`
+          : 'Try a model. Each answer shows what it cost, and nothing is stored.'
+      }
       actions={turns.value.length > 0 && <Button onClick={() => (turns.value = [])}>New chat</Button>}
     >
       <div ref={log} class="chat" role="log" aria-label="Conversation" tabIndex={0} hidden={!turns.value.length}>
@@ -48,14 +52,21 @@ export function Chat({ models }: { models: Result<'model.list'> }) {
             <div class="answer">
               <p>{printable(answer.text ?? '')}</p>
               <small class="muted">
-                <strong>{millisatoshis(answer.costMillisatoshis)}</strong> for {number(answer.inputTokens)} tokens in and {number(answer.outputTokens)} out
+                <strong>{millisatoshis(answer.costMillisatoshis)}</strong> for {number(answer.inputTokens)} tokens in and{' '}
+                {number(answer.outputTokens)} out
                 {answer.finishReason === 'length' && ', cut at the limit'}
               </small>
             </div>
           </>
         ))}
       </div>
-      <Form action={ask} kind="primary" submit="Ask" forbidden={needs('deployer')} command={command(`job submit --model ${shellWord(model.value)} --wait PROMPT`)}>
+      <Form
+        action={ask}
+        kind="primary"
+        submit="Ask"
+        forbidden={needs('deployer')}
+        command={command(`job submit --model ${shellWord(model.value)} --wait PROMPT`)}
+      >
         <div class="prompt">
           <Field label="Model" value={model} choices={models.map(({ id = '' }) => [id, id])} />
           <Field label="Question" value={question} required />

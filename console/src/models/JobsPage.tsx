@@ -18,9 +18,21 @@ function Submit() {
   const models = useOperation('model.list', {}, 0).data ?? [];
   const [chosen, prompt, tokens] = [useSignal(''), useSignal(''), useSignal('64')];
   const model = chosen.value || (models[0]?.id ?? '');
-  const submit = (key: string) => call('job.submit', { job: `job-${key.slice(0, 10)}`, request: { model, prompt: prompt.value, secret: true, maxTokens: numberIn(tokens, 'The number of tokens') } });
+  const submit = (key: string) =>
+    call('job.submit', {
+      job: `job-${key.slice(0, 10)}`,
+      request: { model, prompt: prompt.value, secret: true, maxTokens: numberIn(tokens, 'The number of tokens') },
+    });
   return (
-    <DialogButton primary label="New job" title="New job" submit="Submit" forbidden={needs('deployer')} command={command(`job submit --model ${shellWord(model)} --private PROMPT`)} work={submit}>
+    <DialogButton
+      primary
+      label="New job"
+      title="New job"
+      submit="Submit"
+      forbidden={needs('deployer')}
+      command={command(`job submit --model ${shellWord(model)} --private PROMPT`)}
+      work={submit}
+    >
       <div class="fields">
         <Field label="Model" value={chosen} choices={models.map(({ id = '' }, index) => [index ? id : '', id])} />
         <Field label="Longest answer, in tokens" kind="number" value={tokens} />
@@ -51,16 +63,32 @@ export function JobsPage() {
   function actions(resource: Job) {
     const { phase = 'Pending' } = resource.status ?? {};
     const job = resource.metadata.name;
-    if (phase === 'Completed') return <Button forbidden={needs('deployer')} onClick={() => (opened.value = job)}>Output</Button>;
+    if (phase === 'Completed')
+      return (
+        <Button forbidden={needs('deployer')} onClick={() => (opened.value = job)}>
+          Output
+        </Button>
+      );
     if (TONES[phase] !== 'busy') return <span class="muted">{printable(health(resource).message)}</span>;
     return (
-      <DialogButton dangerous label="Cancel job" title={`Cancel ${job}`} forbidden={needs('deployer')} command={command(`job cancel ${job}`)} work={() => call('job.cancel', { job })}>
+      <DialogButton
+        dangerous
+        label="Cancel job"
+        title={`Cancel ${job}`}
+        forbidden={needs('deployer')}
+        command={command(`job cancel ${job}`)}
+        work={() => call('job.cancel', { job })}
+      >
         <p>What it has used so far is charged.</p>
       </DialogButton>
     );
   }
   return (
-    <Panel title="Jobs" about={`Prompts that wait in a fair queue, and end with a signed receipt. The newest ${SHOWN} are shown.`} actions={<Submit />}>
+    <Panel
+      title="Jobs"
+      about={`Prompts that wait in a fair queue, and end with a signed receipt. The newest ${SHOWN} are shown.`}
+      actions={<Submit />}
+    >
       <Loaded query={query}>
         {(jobs) =>
           jobs.length ? (

@@ -21,12 +21,23 @@ export function Calculator({ prices, currency }: { prices: Prices; currency?: Cu
           <label class="slider">
             <span>{title}</span>
             <strong>{amount}</strong>
-            <input type="range" max={steps.length - 1} value={steps.indexOf(usage[field])} aria-label={title} aria-valuetext={amount} onInput={(event) => setUsage({ ...usage, [field]: steps[event.currentTarget.valueAsNumber] })} />
+            <input
+              type="range"
+              max={steps.length - 1}
+              value={steps.indexOf(usage[field])}
+              aria-label={title}
+              aria-valuetext={amount}
+              onInput={(event) => setUsage({ ...usage, [field]: steps[event.currentTarget.valueAsNumber] })}
+            />
           </label>
         );
       })}
       <output>
-        <Figure label="A month of this" value={satoshis(month)} note={`${approximately(month, currency)} ${perHour(Math.round(month / HOURS_PER_MONTH))}`} />
+        <Figure
+          label="A month of this"
+          value={satoshis(month)}
+          note={`${approximately(month, currency)} ${perHour(Math.round(month / HOURS_PER_MONTH))}`}
+        />
       </output>
     </>
   );

@@ -16,7 +16,15 @@ export function ModelPrices({ models }: { models: Partial<Schema<'OfferedModel'>
         { title: 'Context', kind: 'number', cell: ({ contextWindow }) => number(contextWindow) },
         { title: '1,000 tokens in', kind: 'number', cell: (model) => satoshis(model.inputMillisatoshis) },
         { title: '1,000 tokens out', kind: 'number', cell: (model) => satoshis(model.outputMillisatoshis) },
-        ...(bySecond ? [{ title: 'A second', kind: 'number' as const, cell: (model: (typeof models)[number]) => millisatoshis(model.secondMillisatoshis) }] : []),
+        ...(bySecond
+          ? [
+              {
+                title: 'A second',
+                kind: 'number' as const,
+                cell: (model: (typeof models)[number]) => millisatoshis(model.secondMillisatoshis),
+              },
+            ]
+          : []),
       ]}
     />
   );

@@ -27,7 +27,14 @@ function Prices({ list }: { list: Schema<'OfferedPrices'> }) {
           id={({ title }) => title}
           columns={[
             { title: 'What', cell: ({ title }) => title },
-            { title: 'Price', kind: 'number', cell: ({ msat }) => [<strong>{millisatoshis(msat)}</strong>, <span class="muted"> {approximately(msat / 1000, list.currency)}</span>] },
+            {
+              title: 'Price',
+              kind: 'number',
+              cell: ({ msat }) => [
+                <strong>{millisatoshis(msat)}</strong>,
+                <span class="muted"> {approximately(msat / 1000, list.currency)}</span>,
+              ],
+            },
             { title: 'Per', cell: ({ unit }) => <span class="muted">{unit}</span> },
           ]}
         />

@@ -19,7 +19,9 @@ const METERS: Record<string, [title: string, unit: string]> = {
 /** The priced items other than tokens, in the order of METERS. */
 export function priceRows(prices: Prices): { title: string; unit: string; msat: number }[] {
   return Object.entries(METERS).flatMap(([meter, [title, unit]]) =>
-    Object.entries(prices).flatMap(([item, msat]) => (msat && item.split('/')[0] === meter ? { title: title + item.slice(meter.length).replace('/', ' '), unit, msat } : [])),
+    Object.entries(prices).flatMap(([item, msat]) =>
+      msat && item.split('/')[0] === meter ? { title: title + item.slice(meter.length).replace('/', ' '), unit, msat } : [],
+    ),
   );
 }
 

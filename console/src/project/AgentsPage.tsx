@@ -71,7 +71,9 @@ export function AgentsPage() {
       <Icon name="plus" /> Deploy
     </a>
   );
-  const search = <input type="search" aria-label="Filter agents" placeholder="Filter" onInput={(event) => (filter.value = event.currentTarget.value)} />;
+  const search = (
+    <input type="search" aria-label="Filter agents" placeholder="Filter" onInput={(event) => (filter.value = event.currentTarget.value)} />
+  );
   return (
     <>
       <Panel title={count ? plural(count, 'agent') : 'Agents'} actions={count > 0 && [count >= FILTER_FROM && search, deploy]}>

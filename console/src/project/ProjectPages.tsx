@@ -61,6 +61,7 @@ function Balance() {
 function Section({ path: [section = '', ...rest] }: { path: string[] }) {
   const project = useProject();
   useTitle(`${TABS.find(([, path]) => path === section)?.[0] ?? 'Deploy'} · ${project.name}`);
+  const preparing = !section && project.state === 'PREPARING' && !project.agents && !lacksFunds(project);
   const pages = {
     '': <AgentsPage />,
     deploy: <DeployPage path={rest} />,
@@ -78,7 +79,11 @@ function Section({ path: [section = '', ...rest] }: { path: string[] }) {
       </div>
       <Tabs label="Project" base={project.path} tabs={[...TABS]} />
       <Trouble />
-      {new Map(Object.entries(pages)).get(section) ?? <NotFound />}
+      {preparing ? (
+        <Notice tone="busy">Preparing the project. {printable(project.message ?? '')}</Notice>
+      ) : (
+        (new Map(Object.entries(pages)).get(section) ?? <NotFound />)
+      )}
     </>
   );
 }

@@ -12,7 +12,8 @@ import { Empty, Loaded } from '../ui/Panel';
 import { Status } from '../ui/Status';
 import { lacksFunds } from './context';
 
-export const useProjects = (everyMs?: number): Query<Schema<'Project'>[]> => useQuery('projects', () => allPages<Schema<'Project'>>('/projects'), everyMs);
+export const useProjects = (everyMs?: number): Query<Schema<'Project'>[]> =>
+  useQuery('projects', () => allPages<Schema<'Project'>>('/projects'), everyMs);
 
 export function createProject(name: string, invitation: string, idempotencyKey: string): Promise<Schema<'Project'>> {
   return request('POST', '/projects', { body: { name: name.trim(), invitation: invitation.trim() || undefined }, idempotencyKey });
@@ -32,7 +33,9 @@ function NewProject() {
       work={async (key) => route(`/projects/${(await createProject(name.value, invitation.value, key)).id}`)}
     >
       <Field label="Name" value={name} required hint="A project has its own balance, members and network." />
-      {signUp === 'invited' && <Field label="Invitation" value={invitation} hint="The code from the provider, if this is your first project." />}
+      {signUp === 'invited' && (
+        <Field label="Invitation" value={invitation} hint="The code from the provider, if this is your first project." />
+      )}
     </DialogButton>
   );
 }

@@ -19,10 +19,18 @@ function AlertForm({ contacts }: { contacts: Result<'contacts.get'> }) {
   const webhooks = useSignal(contacts.webhooks?.join(' ') ?? '');
   const saved = useSignal(false);
   const wanted = { emails: words(emails.value), webhooks: webhooks.value.split(/\s+/).filter(Boolean) };
-  const options = [...wanted.emails.map((email) => `--email ${shellWord(email)}`), ...wanted.webhooks.map((url) => `--webhook ${shellWord(url)}`)];
+  const options = [
+    ...wanted.emails.map((email) => `--email ${shellWord(email)}`),
+    ...wanted.webhooks.map((url) => `--webhook ${shellWord(url)}`),
+  ];
   const save = useAction(() => call('contacts.set', { contacts: wanted }));
   return (
-    <Form action={save} submit="Save" command={`mandala project contacts ${word} ${options.join(' ') || '--clear'}`} onDone={() => (saved.value = true)}>
+    <Form
+      action={save}
+      submit="Save"
+      command={`mandala project contacts ${word} ${options.join(' ') || '--clear'}`}
+      onDone={() => (saved.value = true)}
+    >
       <Field label="Email addresses" value={emails} placeholder="you@example.com" />
       <Field label="Webhooks" value={webhooks} placeholder="https://example.com/hook" hint="Separated by spaces." />
       {saved.value && !save.error && <Notice tone="ok">Saved.</Notice>}
@@ -88,7 +96,15 @@ export function SettingsPage() {
         actions={
           <>
             <Transfer />
-            <DialogButton dangerous label="Delete project" title="Delete this project" typedName={project.name} forbidden={project.needs('owner')} command={`mandala project delete ${project.word}`} work={remove}>
+            <DialogButton
+              dangerous
+              label="Delete project"
+              title="Delete this project"
+              typedName={project.name}
+              forbidden={project.needs('owner')}
+              command={`mandala project delete ${project.word}`}
+              work={remove}
+            >
               <p>All agents, databases, volumes and backups are deleted for good.</p>
               {left > 0 && <Notice tone="off">{satoshis(left)} are left. Transfer them first, or ask the provider for a refund.</Notice>}
             </DialogButton>

@@ -14,11 +14,24 @@ function SporeActions({ spore: { metadata, status } }: { spore: Spore }) {
   return (
     <>
       {(status?.history?.length ?? 0) > 1 && (
-        <DialogButton {...shared} label="Roll back" title={`Roll back ${spore}`} command={command(`spore rollback ${spore}`)} work={() => call('spore.rollback', { spore })}>
+        <DialogButton
+          {...shared}
+          label="Roll back"
+          title={`Roll back ${spore}`}
+          command={command(`spore rollback ${spore}`)}
+          work={() => call('spore.rollback', { spore })}
+        >
           <p>The previous bundle starts beside this one, and takes over when it is ready.</p>
         </DialogButton>
       )}
-      <DialogButton {...shared} dangerous label="Stop" title={`Stop ${spore}`} command={command(`spore stop ${spore}`)} work={() => call('spore.stop', { spore })}>
+      <DialogButton
+        {...shared}
+        dangerous
+        label="Stop"
+        title={`Stop ${spore}`}
+        command={command(`spore stop ${spore}`)}
+        work={() => call('spore.stop', { spore })}
+      >
         <p>Its address stops answering. The command mandala spore run starts it again.</p>
       </DialogButton>
     </>
@@ -35,9 +48,19 @@ export function Spores() {
         rows={spores}
         id={(spore) => spore.metadata.name}
         columns={[
-          { title: 'Name', cell: ({ metadata, status }) => <a href={webAddress(status?.url)} target="_blank" rel="noreferrer">{metadata.name}</a> },
+          {
+            title: 'Name',
+            cell: ({ metadata, status }) => (
+              <a href={webAddress(status?.url)} target="_blank" rel="noreferrer">
+                {metadata.name}
+              </a>
+            ),
+          },
           { title: 'State', cell: (spore) => <Status {...health(spore)} /> },
-          { title: 'Version', cell: ({ status }) => printable(status?.history?.find(({ digest }) => digest === status.digest)?.version ?? '') },
+          {
+            title: 'Version',
+            cell: ({ status }) => printable(status?.history?.find(({ digest }) => digest === status.digest)?.version ?? ''),
+          },
           { title: 'Details', cell: (spore) => <span class="muted">{printable(health(spore).message)}</span> },
           { title: 'Actions', kind: 'actions', cell: (spore) => <SporeActions spore={spore} /> },
         ]}

@@ -19,10 +19,12 @@ export function useProject() {
     path: `/projects/${project.id}`,
     /** Its name as an argument. */
     word,
-    call: <Name extends OperationName>(name: Name, members: Members<Name>, idempotencyKey?: string) => operation(project.id, name, members, idempotencyKey),
+    call: <Name extends OperationName>(name: Name, members: Members<Name>, idempotencyKey?: string) =>
+      operation(project.id, name, members, idempotencyKey),
     command: (text: string) => `mandala ${text} -p ${word}`,
     /** Why a control is disabled; undefined if the role is enough. */
-    needs: (role: (typeof ROLES)[number]) => (ROLES.indexOf(project.role ?? 'viewer') >= ROLES.indexOf(role) ? undefined : `needs role ${role}`),
+    needs: (role: (typeof ROLES)[number]) =>
+      ROLES.indexOf(project.role ?? 'viewer') >= ROLES.indexOf(role) ? undefined : `needs role ${role}`,
   };
 }
 

@@ -9,7 +9,10 @@ import { Empty, Loaded, Panel } from '../ui/Panel';
 import { Table } from '../ui/Table';
 
 const KINDS = {
-  invitation: { title: 'Invitations', about: 'Each lets one new key create projects, where sign-up is by invitation. The newest are shown.' },
+  invitation: {
+    title: 'Invitations',
+    about: 'Each lets one new key create projects, where sign-up is by invitation. The newest are shown.',
+  },
   voucher: { title: 'Vouchers', about: 'Credit for people who pay you in another way. Each is used once. The newest are shown.' },
 };
 
@@ -20,7 +23,10 @@ export function Codes({ kind }: { kind: keyof typeof KINDS }) {
   const isVoucher = kind === 'voucher';
   const command = `mandala ${kind} create${isVoucher ? ` ${shellWord(amount.value || 'SATOSHIS')}` : ''}`;
   async function create(idempotencyKey: string) {
-    const { code = '' } = await request<Schema<'Code'>>('POST', path, { body: { note: note.value || undefined, satoshis: numberIn(amount, 'The amount') }, idempotencyKey });
+    const { code = '' } = await request<Schema<'Code'>>('POST', path, {
+      body: { note: note.value || undefined, satoshis: numberIn(amount, 'The amount') },
+      idempotencyKey,
+    });
     return new OneTimeValue('code', code);
   }
   const add = (
@@ -30,7 +36,13 @@ export function Codes({ kind }: { kind: keyof typeof KINDS }) {
     </DialogButton>
   );
   const revoke = ({ id }: Schema<'Code'>) => (
-    <DialogButton dangerous label="Revoke" title={`Revoke ${kind} ${id}`} command={`mandala ${kind} revoke ${id}`} work={() => request('DELETE', `${path}/${id}`)}>
+    <DialogButton
+      dangerous
+      label="Revoke"
+      title={`Revoke ${kind} ${id}`}
+      command={`mandala ${kind} revoke ${id}`}
+      work={() => request('DELETE', `${path}/${id}`)}
+    >
       <p>Its code stops working.</p>
     </DialogButton>
   );
@@ -46,7 +58,9 @@ export function Codes({ kind }: { kind: keyof typeof KINDS }) {
                 { title: 'Note', cell: (code) => printable(code.note || `${kind} ${code.id}`) },
                 { title: 'Created', cell: ({ createdAt }) => day(createdAt) },
                 { title: 'State', cell: ({ state, usedBy }) => (usedBy ? `used by ${shortKey(usedBy)}` : state) },
-                ...(isVoucher ? [{ title: 'Worth', kind: 'number' as const, cell: (code: Schema<'Code'>) => satoshis(code.satoshis) }] : []),
+                ...(isVoucher
+                  ? [{ title: 'Worth', kind: 'number' as const, cell: (code: Schema<'Code'>) => satoshis(code.satoshis) }]
+                  : []),
                 { title: 'Actions', kind: 'actions', cell: (code) => code.state === 'active' && revoke(code) },
               ]}
             />

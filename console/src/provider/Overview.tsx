@@ -22,11 +22,14 @@ function share(title: string, field: keyof Node['allocatable'], format: (value: 
 }
 
 function Backup({ title, state }: { title: string; state?: Schema<'BackupState'> }) {
-  if (!state) return <Notice tone="off">{title} is not scheduled. Set backup.schedule in the chart, so that a lost disk loses no tenant.</Notice>;
+  if (!state)
+    return <Notice tone="off">{title} is not scheduled. Set backup.schedule in the chart, so that a lost disk loses no tenant.</Notice>;
   const { lastStartedAt = '', lastSucceededAt = '', schedule } = state;
   return (
     <Notice tone={lastSucceededAt && lastSucceededAt >= lastStartedAt ? 'ok' : 'off'}>
-      {title} {lastSucceededAt ? `last succeeded ${ago(lastSucceededAt, now.peek())}` : 'has never succeeded'}.{lastStartedAt > lastSucceededAt && ` The run that started ${ago(lastStartedAt, now.peek())} has not.`} Schedule: <code>{schedule}</code>
+      {title} {lastSucceededAt ? `last succeeded ${ago(lastSucceededAt, now.peek())}` : 'has never succeeded'}.
+      {lastStartedAt > lastSucceededAt && ` The run that started ${ago(lastStartedAt, now.peek())} has not.`} Schedule:{' '}
+      <code>{schedule}</code>
     </Notice>
   );
 }
@@ -35,7 +38,9 @@ export function Overview() {
   const currency = useOffer().data?.priceList?.currency;
   const query = useQuery('provider', () => request<Schema<'ProviderOverview'>>('GET', '/provider/overview'), 15_000);
   const troubled = useHostedProjects().data?.filter(({ trouble }) => trouble);
-  const money = (label: string, amount: number, note = '') => <Figure label={label} value={satoshis(amount)} note={`${approximately(amount, currency)} ${note}`} />;
+  const money = (label: string, amount: number, note = '') => (
+    <Figure label={label} value={satoshis(amount)} note={`${approximately(amount, currency)} ${note}`} />
+  );
   return (
     <>
       <Loaded query={query} rows={4}>
@@ -44,7 +49,11 @@ export function Overview() {
             <div class="figures">
               {money('Earned today', overview.earnedTodaySatoshis)}
               {money('Earned this month', overview.earnedThisMonthSatoshis)}
-              {money('Prepaid by tenants', overview.balancesSatoshis, overview.debtsSatoshis ? `and ${satoshis(overview.debtsSatoshis)} of debts` : '')}
+              {money(
+                'Prepaid by tenants',
+                overview.balancesSatoshis,
+                overview.debtsSatoshis ? `and ${satoshis(overview.debtsSatoshis)} of debts` : '',
+              )}
               <Figure label="Projects" value={number(overview.projects)} note={troubled && `${troubled.length} in trouble`} />
             </div>
             <Panel title="Capacity" about="What pods have reserved on each node.">
@@ -53,7 +62,17 @@ export function Overview() {
                 id={({ name }) => name}
                 columns={[
                   { title: 'Node', cell: ({ name }) => name },
-                  { title: 'State', cell: ({ ready, schedulable }) => (!ready ? <Status tone="bad" word="Not ready" /> : schedulable ? <Status tone="ok" word="Ready" /> : <Status tone="off" word="Cordoned" />) },
+                  {
+                    title: 'State',
+                    cell: ({ ready, schedulable }) =>
+                      !ready ? (
+                        <Status tone="bad" word="Not ready" />
+                      ) : schedulable ? (
+                        <Status tone="ok" word="Ready" />
+                      ) : (
+                        <Status tone="off" word="Cordoned" />
+                      ),
+                  },
                   share('Cores', 'cpuMillicores', (millicores) => number(millicores / 1000)),
                   share('Memory', 'memoryBytes', bytes),
                   share('Pods', 'pods', number),

@@ -19,19 +19,37 @@ export const useHostedProjects = (): Query<Project[]> => useQuery('hosted projec
 function Actions({ project: { id, name, state } }: { project: Project }) {
   const [amount, reason, blockReason] = [useSignal(''), useSignal(''), useSignal('')];
   const path = `/provider/projects/${id}`;
-  const credit = (idempotencyKey: string) => request('POST', `${path}/credit`, { body: { satoshis: numberIn(amount, 'The amount'), reason: reason.value }, idempotencyKey });
+  const credit = (idempotencyKey: string) =>
+    request('POST', `${path}/credit`, { body: { satoshis: numberIn(amount, 'The amount'), reason: reason.value }, idempotencyKey });
   return (
     <>
-      <DialogButton label="Credit" title={`Credit ${printable(name)}`} command={`mandala ledger credit ${id} ${shellWord(amount.value || 'SATOSHIS')} --reason ${shellWord(reason.value || 'TEXT')}`} work={credit}>
+      <DialogButton
+        label="Credit"
+        title={`Credit ${printable(name)}`}
+        command={`mandala ledger credit ${id} ${shellWord(amount.value || 'SATOSHIS')} --reason ${shellWord(reason.value || 'TEXT')}`}
+        work={credit}
+      >
         <Field label="Satoshis" kind="number" value={amount} required />
         <Field label="Reason" value={reason} required hint="The tenant sees it in the journal." />
       </DialogButton>
       {state === 'BLOCKED' ? (
-        <DialogButton key="unblock" label="Unblock" title={`Unblock ${printable(name)}`} command={`mandala project unblock ${id}`} work={() => request('DELETE', `${path}/block`)}>
+        <DialogButton
+          key="unblock"
+          label="Unblock"
+          title={`Unblock ${printable(name)}`}
+          command={`mandala project unblock ${id}`}
+          work={() => request('DELETE', `${path}/block`)}
+        >
           <p>Its agents, keys and tokens work again, with their data.</p>
         </DialogButton>
       ) : (
-        <DialogButton dangerous label="Block" title={`Block ${printable(name)}`} command={`mandala project block ${id} --reason ${shellWord(blockReason.value || 'TEXT')}`} work={() => request('PUT', `${path}/block`, { body: { reason: blockReason.value } })}>
+        <DialogButton
+          dangerous
+          label="Block"
+          title={`Block ${printable(name)}`}
+          command={`mandala project block ${id} --reason ${shellWord(blockReason.value || 'TEXT')}`}
+          work={() => request('PUT', `${path}/block`, { body: { reason: blockReason.value } })}
+        >
           <p>Its addresses, pods, keys and tokens stop within seconds. Its data is kept.</p>
           <Field label="Reason" value={blockReason} required hint="Its members see it." />
         </DialogButton>
@@ -47,14 +65,25 @@ export function ProjectTable({ projects }: { projects: Project[] }) {
         rows={projects.slice(0, SHOWN)}
         id={({ id }) => id}
         columns={[
-          { title: 'Project', cell: ({ id, name }) => [<strong>{printable(name)}</strong>, id !== name && <div class="muted">{shortKey(id)}</div>] },
-          { title: 'State', cell: ({ state, trouble, blockReason }) => [<Status tone={TONES[state] ?? 'off'} word={state.charAt(0) + state.slice(1).toLowerCase()} />, <div class="muted">{printable(blockReason ?? trouble ?? '')}</div>] },
+          {
+            title: 'Project',
+            cell: ({ id, name }) => [<strong>{printable(name)}</strong>, id !== name && <div class="muted">{shortKey(id)}</div>],
+          },
+          {
+            title: 'State',
+            cell: ({ state, trouble, blockReason }) => [
+              <Status tone={TONES[state] ?? 'off'} word={state.charAt(0) + state.slice(1).toLowerCase()} />,
+              <div class="muted">{printable(blockReason ?? trouble ?? '')}</div>,
+            ],
+          },
           { title: 'Agents', kind: 'number', cell: ({ agents }) => number(agents) },
           { title: 'Balance', kind: 'number', cell: ({ balanceSatoshis }) => satoshis(balanceSatoshis) },
           { title: 'Actions', kind: 'actions', cell: (project) => <Actions project={project} /> },
         ]}
       />
-      {projects.length > SHOWN && <p class="muted">And {plural(projects.length - SHOWN, 'more project')}: narrow the search under Projects.</p>}
+      {projects.length > SHOWN && (
+        <p class="muted">And {plural(projects.length - SHOWN, 'more project')}: narrow the search under Projects.</p>
+      )}
     </>
   );
 }
@@ -63,7 +92,17 @@ export function Projects() {
   const search = useSignal('');
   const wanted = search.value.trim().toLowerCase();
   return (
-    <Panel title="Projects" actions={<input type="search" aria-label="Search projects" placeholder="Name, ID or host" onInput={(event) => (search.value = event.currentTarget.value)} />}>
+    <Panel
+      title="Projects"
+      actions={
+        <input
+          type="search"
+          aria-label="Search projects"
+          placeholder="Name, ID or host"
+          onInput={(event) => (search.value = event.currentTarget.value)}
+        />
+      }
+    >
       <Loaded query={useHostedProjects()} rows={3}>
         {(all) => {
           const projects = all.filter(({ id, name }) => `${id} ${name}`.toLowerCase().includes(wanted) || wanted.includes(`.${id}.`));

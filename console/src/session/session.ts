@@ -6,7 +6,9 @@ import { loadSession, saveSession } from './storage';
 export const session = signal<Session | undefined>(undefined);
 
 /** Set while requests wait for the person to sign in again. */
-export const renewal = signal<{ reason: 'expired' | 'too-old'; done: Promise<boolean>; finish: (renewed: boolean) => void } | undefined>(undefined);
+export const renewal = signal<{ reason: 'expired' | 'too-old'; done: Promise<boolean>; finish: (renewed: boolean) => void } | undefined>(
+  undefined,
+);
 
 const otherTabs = new BroadcastChannel('session');
 

@@ -43,7 +43,14 @@ export function App() {
       </a>
       <Header project={segments[0] === 'projects' ? segments[1] : undefined} />
       <main ref={main} id="content" class="stack" tabIndex={-1}>
-        {fault ? <Failure error={new Error('This page could not be shown. Your agents are not affected.')} action={<Button onClick={() => location.reload()}>Reload</Button>} /> : <Page path={segments} />}
+        {fault ? (
+          <Failure
+            error={new Error('This page could not be shown. Your agents are not affected.')}
+            action={<Button onClick={() => location.reload()}>Reload</Button>}
+          />
+        ) : (
+          <Page path={segments} />
+        )}
       </main>
       <footer class="inline">
         <a href="/offer">Prices</a>

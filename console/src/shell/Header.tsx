@@ -35,7 +35,9 @@ function Search({ project }: { project?: string }) {
       <button type="button" class="search" aria-keyshortcuts="Control+K" onClick={() => setOpen(true)}>
         <Icon name="search" />
         <span>Go to</span>
-        <kbd class="wide" aria-hidden="true">Ctrl K</kbd>
+        <kbd class="wide" aria-hidden="true">
+          Ctrl K
+        </kbd>
       </button>
       {open && <Palette project={project} onClose={() => setOpen(false)} />}
     </>

@@ -48,7 +48,16 @@ export function Palette({ project, onClose }: { project?: string; onClose: () =>
   }
   return (
     <Dialog title="Go to" onClose={onClose}>
-      <input type="text" role="combobox" aria-label="Agent, project or page" aria-expanded aria-controls="places" aria-activedescendant={places.length ? `place-${chosen}` : undefined} onInput={onInput} onKeyDown={onKeyDown} />
+      <input
+        type="text"
+        role="combobox"
+        aria-label="Agent, project or page"
+        aria-expanded
+        aria-controls="places"
+        aria-activedescendant={places.length ? `place-${chosen}` : undefined}
+        onInput={onInput}
+        onKeyDown={onKeyDown}
+      />
       <ul id="places" class="places" role="listbox" aria-label="Places">
         {places.map(([title, kind, path], index) => (
           <li id={`place-${index}`} role="option" aria-selected={index === chosen.value} onClick={() => go(path)}>

@@ -33,7 +33,11 @@ export async function findWallet(): Promise<WalletInterface> {
 }
 
 export async function signInWithWallet(): Promise<Session> {
-  return signIn(await findWallet(), APPROVAL_MILLIS, 'The wallet did not sign you in. Approve its requests, check your connection, then try again.');
+  return signIn(
+    await findWallet(),
+    APPROVAL_MILLIS,
+    'The wallet did not sign you in. Approve its requests, check your connection, then try again.',
+  );
 }
 
 /** @param key 64 hexadecimal digits; it never leaves the page */

@@ -71,7 +71,13 @@ function ActionDialog({ onClose, ...props }: DialogButtonProps & { onClose: () =
           </div>
         </div>
       ) : (
-        <Form action={action} submit={props.submit ?? props.label} kind={props.dangerous ? 'danger' : 'primary'} command={props.command} onCancel={onClose}>
+        <Form
+          action={action}
+          submit={props.submit ?? props.label}
+          kind={props.dangerous ? 'danger' : 'primary'}
+          command={props.command}
+          onCancel={onClose}
+        >
           {props.children}
           {props.typedName && <Field label={`Type ${props.typedName} to confirm`} value={typed} required />}
         </Form>

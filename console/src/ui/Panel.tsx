@@ -8,7 +8,17 @@ import { Failure, Notice } from './Status';
 
 const SLOW_MS = 10_000;
 
-export function Panel({ title, about, actions, children }: { title: string; about?: string; actions?: ComponentChildren; children?: ComponentChildren }) {
+export function Panel({
+  title,
+  about,
+  actions,
+  children,
+}: {
+  title: string;
+  about?: string;
+  actions?: ComponentChildren;
+  children?: ComponentChildren;
+}) {
   return (
     <section class="panel">
       <header>
@@ -68,7 +78,17 @@ export function Loaded<T>({ query, rows = 2, children }: { query: Query<T>; rows
 }
 
 /** One sentence, one button, one command. */
-export function Empty({ icon, action, command, children }: { icon: IconName; action?: ComponentChildren; command?: string; children: ComponentChildren }) {
+export function Empty({
+  icon,
+  action,
+  command,
+  children,
+}: {
+  icon: IconName;
+  action?: ComponentChildren;
+  command?: string;
+  children: ComponentChildren;
+}) {
   return (
     <div class="empty">
       <span class="tile">
@@ -81,7 +101,17 @@ export function Empty({ icon, action, command, children }: { icon: IconName; act
   );
 }
 
-export function Figure({ label, value, note, children }: { label: string; value: string; note?: ComponentChildren; children?: ComponentChildren }) {
+export function Figure({
+  label,
+  value,
+  note,
+  children,
+}: {
+  label: string;
+  value: string;
+  note?: ComponentChildren;
+  children?: ComponentChildren;
+}) {
   return (
     <div class="figure">
       <div class="muted">{label}</div>

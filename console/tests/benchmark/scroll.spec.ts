@@ -12,7 +12,10 @@ function agent(index: number) {
 }
 
 const lines = (count: number, from: number) =>
-  Array.from({ length: count }, (_, index) => ({ at: new Date(1e12 + from + index).toISOString(), line: `GET /items/${from + index} 200 ${'.'.repeat(60)}` }));
+  Array.from({ length: count }, (_, index) => ({
+    at: new Date(1e12 + from + index).toISOString(),
+    line: `GET /items/${from + index} 200 ${'.'.repeat(60)}`,
+  }));
 
 async function open(page: Page, path: string) {
   let newest = 100_000;
@@ -25,8 +28,10 @@ async function open(page: Page, path: string) {
   };
   await page.route('**', (route) => {
     const { pathname } = new URL(route.request().url());
-    if (pathname === '/v2/projects/p') return route.fulfill({ json: { id: 'p', name: 'large', role: 'owner', state: 'READY', agents: 1000 } });
-    if (pathname.startsWith('/v2/')) return route.fulfill({ json: { result: results[pathname.split('/').pop() ?? '']?.(route.request().postDataJSON()) } });
+    if (pathname === '/v2/projects/p')
+      return route.fulfill({ json: { id: 'p', name: 'large', role: 'owner', state: 'READY', agents: 1000 } });
+    if (pathname.startsWith('/v2/'))
+      return route.fulfill({ json: { result: results[pathname.split('/').pop() ?? '']?.(route.request().postDataJSON()) } });
     const file = process.env.CONSOLE_FILES + pathname;
     return route.fulfill({ path: pathname.includes('.') && existsSync(file) ? file : `${process.env.CONSOLE_FILES}/index.html` });
   });
@@ -58,7 +63,10 @@ function scroll(page: Page, selector: string, drawAll: boolean) {
         list.scrollTop = (list.scrollHeight * step) / frames;
         times.push(await frame());
       }
-      const lengths = times.slice(1).map((time, index) => Math.round(time - times[index])).sort((a, b) => a - b);
+      const lengths = times
+        .slice(1)
+        .map((time, index) => Math.round(time - times[index]))
+        .sort((a, b) => a - b);
       return `median ${lengths[frames / 2]} ms, longest ${lengths.at(-1)} ms`;
     },
     { drawAll, frames: FRAMES },

@@ -41,7 +41,9 @@ test.afterAll(async () => {
 test('the public page shows prices, models and templates in under 100 KB', async () => {
   await tenant.page.goto('/');
   for (const text of ['core-hour', '1,000 tokens in', 'chat-agent']) await tenant.sees(text);
-  const transferred = await tenant.page.evaluate(() => performance.getEntries().reduce((sum, entry) => sum + ((entry as PerformanceResourceTiming).transferSize ?? 0), 0));
+  const transferred = await tenant.page.evaluate(() =>
+    performance.getEntries().reduce((sum, entry) => sum + ((entry as PerformanceResourceTiming).transferSize ?? 0), 0),
+  );
   console.log(`# first view: ${transferred} bytes`);
   expect(transferred).toBeGreaterThan(10_000);
   expect(transferred).toBeLessThan(100_000);
@@ -174,8 +176,17 @@ test('an agent on a sibling host can neither read nor act', async () => {
   }).toPass({ timeout: 60_000 });
   const api = `${process.env.CONSOLE_URL}/v2${project}`;
   const reached = await neighbor.evaluate(async (api) => {
-    const read = (url: string) => fetch(url, { credentials: 'include' }).then(() => 'read', () => 'refused');
-    await fetch(`${api}/operations/agent.delete`, { method: 'POST', mode: 'no-cors', credentials: 'include', body: '{"agent":"chat"}' }).catch(() => undefined);
+    const read = (url: string) =>
+      fetch(url, { credentials: 'include' }).then(
+        () => 'read',
+        () => 'refused',
+      );
+    await fetch(`${api}/operations/agent.delete`, {
+      method: 'POST',
+      mode: 'no-cors',
+      credentials: 'include',
+      body: '{"agent":"chat"}',
+    }).catch(() => undefined);
     const frame = document.body.appendChild(Object.assign(document.createElement('iframe'), { src: new URL(api).origin }));
     await new Promise((resolve) => (frame.onload = resolve));
     return [await read(api), await read(`${new URL(api).origin}/v2/offer`), ...(await indexedDB.databases())];
@@ -327,7 +338,9 @@ test('receipts are verified in the browser, and a changed one is found', async (
     const real = fetch;
     window.fetch = async (url, init) => {
       const response = await real(url, init);
-      return String(url).endsWith('billing.receipts') ? new Response((await response.text()).replace('balanceAfter\\":\\"', '$&1')) : response;
+      return String(url).endsWith('billing.receipts')
+        ? new Response((await response.text()).replace('balanceAfter\\":\\"', '$&1'))
+        : response;
     };
   });
   await tenant.click('Verify');
@@ -390,7 +403,9 @@ test('after signing out, the key file signs in again', async () => {
   await tenant.page.goto(`${project}/settings`);
   await tenant.sees('Use a passkey');
   await tenant.inspect('sign-in');
-  await tenant.page.locator('input[type=file]').setInputFiles({ name: 'my.key', mimeType: 'text/plain', buffer: Buffer.from(`\uFEFF${keyFile.trim()}\r\n`) });
+  await tenant.page
+    .locator('input[type=file]')
+    .setInputFiles({ name: 'my.key', mimeType: 'text/plain', buffer: Buffer.from(`\uFEFF${keyFile.trim()}\r\n`) });
   await tenant.sees('Your role');
   await tenant.inspect('project-settings');
 });

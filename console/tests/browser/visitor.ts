@@ -20,7 +20,11 @@ export class Visitor {
   private constructor(readonly page: Page) {}
 
   static async open(browser: Browser): Promise<Visitor> {
-    const context = await browser.newContext({ viewport: WIDE, reducedMotion: 'reduce', deviceScaleFactor: Number(process.env.SCREENSHOT_SCALE ?? 1) });
+    const context = await browser.newContext({
+      viewport: WIDE,
+      reducedMotion: 'reduce',
+      deviceScaleFactor: Number(process.env.SCREENSHOT_SCALE ?? 1),
+    });
     const visitor = new Visitor(await context.newPage());
     const { page, faults } = visitor;
     page.on('pageerror', (error) => faults.push(error.stack ?? error.message));
@@ -29,7 +33,13 @@ export class Visitor {
     page.on('request', (request) => new URL(request.url()).origin !== process.env.CONSOLE_URL && faults.push(request.url()));
     const devTools = await context.newCDPSession(page);
     await devTools.send('WebAuthn.enable');
-    const options = { protocol: 'ctap2', transport: 'internal', hasResidentKey: true, hasUserVerification: true, isUserVerified: true } as const;
+    const options = {
+      protocol: 'ctap2',
+      transport: 'internal',
+      hasResidentKey: true,
+      hasUserVerification: true,
+      isUserVerified: true,
+    } as const;
     await devTools.send('WebAuthn.addVirtualAuthenticator', { options });
     return visitor;
   }
@@ -42,7 +52,10 @@ export class Visitor {
 
   async control(name: string | RegExp): Promise<Locator> {
     const scope = await this.scope();
-    return scope.getByRole('button', { name, exact: true }).or(scope.getByRole('link', { name, exact: true })).first();
+    return scope
+      .getByRole('button', { name, exact: true })
+      .or(scope.getByRole('link', { name, exact: true }))
+      .first();
   }
 
   async click(...names: (string | RegExp)[]): Promise<void> {
@@ -76,10 +89,15 @@ export class Visitor {
     const { page } = this;
     await expect(page.locator('.placeholder:visible')).toHaveCount(0);
     if (!(await page.evaluate('"axe" in window'))) await page.evaluate(axe.source);
-    for (const [colorScheme, size] of [['dark', NARROW], ['light', WIDE]] as const) {
+    for (const [colorScheme, size] of [
+      ['dark', NARROW],
+      ['light', WIDE],
+    ] as const) {
       await page.emulateMedia({ colorScheme });
       await page.setViewportSize(size);
-      const { violations } = await page.evaluate<axe.AxeResults>('axe.run({ iframes: false, preload: false, resultTypes: ["violations"] })');
+      const { violations } = await page.evaluate<axe.AxeResults>(
+        'axe.run({ iframes: false, preload: false, resultTypes: ["violations"] })',
+      );
       const found = violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html.slice(0, 200)}`));
       if (await page.evaluate('document.documentElement.scrollWidth > innerWidth')) found.push('wider than the screen');
       expect.soft(found, `${name}, ${colorScheme}`).toEqual([]);
@@ -92,11 +110,13 @@ export class Visitor {
   }
 
   private async screenshot(name: string): Promise<void> {
-    if (process.env.SCREENSHOTS) await this.page.screenshot({ path: `${process.env.SCREENSHOTS}/${name}.png`, fullPage: true, caret: 'initial' });
+    if (process.env.SCREENSHOTS)
+      await this.page.screenshot({ path: `${process.env.SCREENSHOTS}/${name}.png`, fullPage: true, caret: 'initial' });
   }
 
   async assertNoFaults(): Promise<void> {
-    if (test.info().status !== 'passed') await this.page.screenshot({ path: test.info().outputPath(`failure-${this.clicks}.png`), fullPage: true, caret: 'initial' });
+    if (test.info().status !== 'passed')
+      await this.page.screenshot({ path: test.info().outputPath(`failure-${this.clicks}.png`), fullPage: true, caret: 'initial' });
     expect(this.faults.splice(0)).toEqual([]);
   }
 }

@@ -1,24 +1,48 @@
 import { expect, test } from '@playwright/test';
 import { createHash, ECDH, generateKeyPairSync, sign } from 'node:crypto';
 import { Point } from '@noble/secp256k1';
-import { ReceiptChain } from '../../src/billing/receipts';
+import { ReceiptChain } from '../../src/billing/chain';
 import { withForecast } from '../../src/billing/runway';
 import { satoshisPerMonth } from '../../src/offer/prices';
 
 const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'secp256k1' });
-const KEY = ECDH.convertKey(publicKey.export({ type: 'spki', format: 'der' }).subarray(-65), 'secp256k1', undefined, 'hex', 'compressed') as string;
+const KEY = ECDH.convertKey(
+  publicKey.export({ type: 'spki', format: 'der' }).subarray(-65),
+  'secp256k1',
+  undefined,
+  'hex',
+  'compressed',
+) as string;
 
 function signed(body: object) {
   const bytes = Buffer.from(JSON.stringify(body));
   for (;;) {
     const signature = sign('sha256', bytes, privateKey);
     const s = BigInt(`0x${signature.subarray(6 + signature[3]).toString('hex')}`);
-    if (s <= Point.CURVE().n / 2n) return { body, hash: createHash('sha256').update(bytes).digest('hex'), publicKey: KEY, signature: signature.toString('hex') };
+    if (s <= Point.CURVE().n / 2n)
+      return { body, hash: createHash('sha256').update(bytes).digest('hex'), publicKey: KEY, signature: signature.toString('hex') };
   }
 }
 
-const READING = { item: 'cpu', quantity: '1000001', price: '5000001', divisor: '3600000000', carryBefore: '0', msat: '1388', carryAfter: '3206000001' };
-const FIRST = { projectId: 'p', sequence: '1', previousHash: '0'.repeat(64), readings: [READING], msat: '1388', msatCarryBefore: '0', satoshis: '1', msatCarryAfter: '388' };
+const READING = {
+  item: 'cpu',
+  quantity: '1000001',
+  price: '5000001',
+  divisor: '3600000000',
+  carryBefore: '0',
+  msat: '1388',
+  carryAfter: '3206000001',
+};
+const FIRST = {
+  projectId: 'p',
+  sequence: '1',
+  previousHash: '0'.repeat(64),
+  readings: [READING],
+  msat: '1388',
+  msatCarryBefore: '0',
+  satoshis: '1',
+  msatCarryAfter: '388',
+};
 const first = signed(FIRST);
 const SECOND = {
   ...FIRST,
@@ -52,7 +76,8 @@ test('each kind of wrong receipt is named', async () => {
     [signed({ ...SECOND, readings: [{ ...SECOND.readings[0], divisor: '1', msat: '5003212000002', carryAfter: '0' }] }), 'cost of cpu'],
     [signed({ ...SECOND, satoshis: '2' }), 'its sum'],
   ];
-  for (const [receipt, problem] of wrong) await expect(verify([first, receipt])).rejects.toThrow(new RegExp(`^Receipt 2 is wrong: .*${problem}`));
+  for (const [receipt, problem] of wrong)
+    await expect(verify([first, receipt])).rejects.toThrow(new RegExp(`^Receipt 2 is wrong: .*${problem}`));
   await expect(verify([first], [`02${'1'.repeat(64)}`])).rejects.toThrow('did not sign');
 });
 

@@ -1,10 +1,27 @@
 import { expect, test } from '@playwright/test';
 import { execFileSync } from 'node:child_process';
-import { approximately, bytes, csv, duration, millisatoshis, printable, satoshis, shellWord, webAddress, wholeNumber } from '../../src/format';
+import {
+  approximately,
+  bytes,
+  csv,
+  duration,
+  millisatoshis,
+  printable,
+  satoshis,
+  shellWord,
+  webAddress,
+  wholeNumber,
+} from '../../src/format';
 
 test('what is unknown is not shown as zero', () => {
   expect([satoshis(undefined), millisatoshis(null), bytes(undefined)]).toEqual(['unknown', 'unknown', 'unknown']);
-  expect([satoshis(0), millisatoshis(1_234_567), bytes(0), bytes(1536), bytes(300 << 20)]).toEqual(['0 sat', '1,234.567 sat', '0 B', '1.5 KiB', '300 MiB']);
+  expect([satoshis(0), millisatoshis(1_234_567), bytes(0), bytes(1536), bytes(300 << 20)]).toEqual([
+    '0 sat',
+    '1,234.567 sat',
+    '0 B',
+    '1.5 KiB',
+    '300 MiB',
+  ]);
 });
 
 test('a duration has its largest whole unit', () => {
@@ -13,7 +30,11 @@ test('a duration has its largest whole unit', () => {
 
 test('a currency is shown only with a rate, and small amounts keep two digits', () => {
   const dollars = { code: 'USD', satoshisPerUnit: 4_000_000 };
-  expect([approximately(10, undefined), approximately(10_000_000, dollars), approximately(12_000, dollars)]).toEqual(['', '≈ $2.50', '≈ $0.003']);
+  expect([approximately(10, undefined), approximately(10_000_000, dollars), approximately(12_000, dollars)]).toEqual([
+    '',
+    '≈ $2.50',
+    '≈ $0.003',
+  ]);
 });
 
 test('terminal escapes and direction overrides are dropped, and markup stays', () => {
@@ -27,7 +48,12 @@ test('a shell reads a quoted word as it was', () => {
 });
 
 test('only web addresses become links', () => {
-  expect(['https://a.example/', 'javascript:alert(1)', 'data:,a', undefined].map(webAddress)).toEqual(['https://a.example/', undefined, undefined, undefined]);
+  expect(['https://a.example/', 'javascript:alert(1)', 'data:,a', undefined].map(webAddress)).toEqual([
+    'https://a.example/',
+    undefined,
+    undefined,
+    undefined,
+  ]);
 });
 
 test('no text in a CSV file is a formula, and numbers keep their sign', () => {

@@ -1,7 +1,8 @@
 import { expect, test } from '@playwright/test';
 import { bySecrecy, changeOf, parseEnv } from '../../src/agent/variables';
 
-const CLEAN = '# settings\nexport A=1 # one\n\nB = "two\\nlines"\nC=\'$x # y\'\nD=a#b\nE=\nF="first\nsecond"\nAPI_KEY=k\nDB=postgres://u:p@db/app\nMAX_TOKENS=5\nA=last';
+const CLEAN =
+  '# settings\nexport A=1 # one\n\nB = "two\\nlines"\nC=\'$x # y\'\nD=a#b\nE=\nF="first\nsecond"\nAPI_KEY=k\nDB=postgres://u:p@db/app\nMAX_TOKENS=5\nA=last';
 
 test('a .env file gives the same variables however it was saved', () => {
   for (const saved of [CLEAN, `${CLEAN}\n`, `\uFEFF${CLEAN.replaceAll('\n', '\r\n')}\r\n`]) {
@@ -23,5 +24,9 @@ test('an edit back to the stored value is no change, but retyping a secret is', 
   const plain = { name: 'A', value: '1', secret: false };
   expect(changeOf(plain, plain)).toBeUndefined();
   expect(changeOf(undefined, null)).toBeUndefined();
-  expect([changeOf(undefined, plain), changeOf(plain, null), changeOf({ name: 'A', secret: true }, { ...plain, secret: true })]).toEqual(['added', 'removed', 'changed']);
+  expect([changeOf(undefined, plain), changeOf(plain, null), changeOf({ name: 'A', secret: true }, { ...plain, secret: true })]).toEqual([
+    'added',
+    'removed',
+    'changed',
+  ]);
 });

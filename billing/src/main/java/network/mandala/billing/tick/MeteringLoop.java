@@ -70,7 +70,7 @@ public final class MeteringLoop implements AutoCloseable {
         again = false;
         result = "ledger";
         tell("The ledger is unavailable: " + e.getMessage());
-      } catch (RuntimeException e) {
+      } catch (RuntimeException | LinkageError e) {
         // Catch everything, so the next run always starts.
         again = false;
         result = "failed";

@@ -22,4 +22,15 @@ public record Passkey(
    * @param signCount stays 0 with authenticators that do not count
    */
   public record Credential(byte[] id, byte[] data, long signCount) {}
+
+  /** The result of {@code navigator.credentials.create}. */
+  public record Attestation(String challenge, byte[] clientDataJson, byte[] attestationObject) {}
+
+  /** The result of {@code navigator.credentials.get}. */
+  public record Assertion(
+      String challenge,
+      byte[] credentialId,
+      byte[] clientDataJson,
+      byte[] authenticatorData,
+      byte[] signature) {}
 }

@@ -29,7 +29,7 @@ final class PasskeyVerifier {
   }
 
   /** Refuses with 400. */
-  Passkey.Credential verify(Passkeys.Attestation given) {
+  Passkey.Credential verify(Passkey.Attestation given) {
     try {
       var authenticator =
           manager
@@ -47,7 +47,7 @@ final class PasskeyVerifier {
   }
 
   /** Returns the new signature count. Refuses with 401. */
-  long verify(Passkeys.Assertion given, Passkey.Credential stored) {
+  long verify(Passkey.Assertion given, Passkey.Credential stored) {
     try {
       var data = credentials.convert(stored.data());
       var known =

@@ -33,17 +33,6 @@ public final class Passkeys {
   /** Made on first use, because its library would slow the bridge's start. */
   private PasskeyVerifier verifier;
 
-  /** The result of {@code navigator.credentials.create}. */
-  public record Attestation(String challenge, byte[] clientDataJson, byte[] attestationObject) {}
-
-  /** The result of {@code navigator.credentials.get}. */
-  public record Assertion(
-      String challenge,
-      byte[] credentialId,
-      byte[] clientDataJson,
-      byte[] authenticatorData,
-      byte[] signature) {}
-
   public Passkeys(
       LedgerDatabase database, SignedTokens tokens, ConsoleAddress address, Clock clock) {
     this.store = new JdbiPasskeys(database);
@@ -63,7 +52,7 @@ public final class Passkeys {
     return challenge(ADDITION + identityKey);
   }
 
-  public Passkey add(String identityKey, String name, Attestation attestation) {
+  public Passkey add(String identityKey, String name, Passkey.Attestation attestation) {
     requireRoom(identityKey);
     var challenge = open(ADDITION + identityKey, attestation.challenge(), 400);
     var credential = verifier().verify(attestation);
@@ -75,7 +64,7 @@ public final class Passkeys {
   }
 
   /** The passkey that made the assertion. Refuses with 401. */
-  public Passkey authenticate(Assertion assertion) {
+  public Passkey authenticate(Passkey.Assertion assertion) {
     var challenge = open(SIGN_IN, assertion.challenge(), 401);
     var passkey =
         store

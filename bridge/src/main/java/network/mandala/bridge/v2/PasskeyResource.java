@@ -43,7 +43,7 @@ public record PasskeyResource(ConsoleAddress address, Passkeys passkeys, Session
     address.requireOn();
     var fields = SessionResource.fields(request);
     var assertion =
-        new Passkeys.Assertion(
+        new Passkey.Assertion(
             text(fields, "challenge", LONGEST_VALUE),
             bytes(fields, "credentialId"),
             bytes(fields, "clientDataJSON"),
@@ -73,7 +73,7 @@ public record PasskeyResource(ConsoleAddress address, Passkeys passkeys, Session
     var fields = new Fields(call.body());
     var name = text(fields, "name", LONGEST_NAME);
     var attestation =
-        new Passkeys.Attestation(
+        new Passkey.Attestation(
             text(fields, "challenge", LONGEST_VALUE),
             bytes(fields, "clientDataJSON"),
             bytes(fields, "attestationObject"));

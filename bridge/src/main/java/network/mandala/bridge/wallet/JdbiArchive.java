@@ -147,7 +147,8 @@ record JdbiArchive(LedgerDatabase database) {
           if (spend.purpose().equals("FUNDING")) {
             JdbiFundings.recovered(tx, spend.network(), transaction.outputs().getFirst(), id);
           } else if (!spend.purpose().equals("SWEEP")) {
-            JdbiWithdrawalWork.recovered(tx, spend, transaction.outputs().getFirst(), id);
+            JdbiWithdrawalWork.recovered(
+                tx, spend.purpose(), spend.txid(), transaction.outputs().getFirst(), id);
           }
           return true;
         });

@@ -121,8 +121,8 @@ record JdbiWithdrawalWork(
   }
 
   /** Gives a spend from the archive to the request that it paid, which is then not paid again. */
-  static void recovered(Handle tx, JdbiArchive.SpendRow archived, TxOutput paid, long spend) {
-    boolean refund = archived.purpose().equals(REFUND);
+  static void recovered(Handle tx, String purpose, String txid, TxOutput paid, long spend) {
+    boolean refund = purpose.equals(REFUND);
     Optional<Row> request =
         tx
             .createQuery("select id from bridge_withdrawal where state = 'WAITING' order by id")
@@ -139,7 +139,7 @@ record JdbiWithdrawalWork(
     } else if (refund) {
       log.warn(
           "Refund {} of {} sat is younger than the restored ledger: deduct it from its project with 'mandala ledger adjust'",
-          archived.txid(),
+          txid,
           paid.satoshis());
     }
   }

@@ -1,8 +1,8 @@
 package network.mandala.cli.key;
 
 import java.time.Duration;
+import network.mandala.cli.connection.LedgerTargetOption;
 import network.mandala.cli.console.OutputOption;
-import network.mandala.cli.ledger.LedgerTargetOption;
 import network.mandala.cli.ledger.SatoshisConverter;
 import network.mandala.ledger.money.Satoshis;
 import picocli.CommandLine.Command;

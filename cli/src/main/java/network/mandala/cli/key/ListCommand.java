@@ -2,9 +2,9 @@ package network.mandala.cli.key;
 
 import java.util.ArrayList;
 import java.util.List;
+import network.mandala.cli.connection.LedgerTargetOption;
 import network.mandala.cli.console.RowsOption;
 import network.mandala.cli.console.Table;
-import network.mandala.cli.ledger.LedgerTargetOption;
 import network.mandala.tenant.api.view.KeyView;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

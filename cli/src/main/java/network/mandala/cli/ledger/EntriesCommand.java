@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import network.mandala.cli.connection.LedgerTargetOption;
 import network.mandala.cli.console.RowsOption;
 import network.mandala.cli.console.Table;
 import network.mandala.cli.project.ProjectParameter;

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import network.mandala.cli.connection.LedgerTargetOption;
 import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.project.ProjectParameter;

@@ -3,6 +3,7 @@ package network.mandala.cli.ledger;
 import java.time.Clock;
 import java.util.List;
 import network.mandala.cli.connection.DefaultProject;
+import network.mandala.cli.connection.LedgerTargetOption;
 import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.RowsOption;
 import network.mandala.ledger.price.PriceListJson;

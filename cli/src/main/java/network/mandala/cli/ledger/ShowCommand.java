@@ -1,6 +1,7 @@
 package network.mandala.cli.ledger;
 
 import java.time.Duration;
+import network.mandala.cli.connection.LedgerTargetOption;
 import network.mandala.cli.connection.Target;
 import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.Table;

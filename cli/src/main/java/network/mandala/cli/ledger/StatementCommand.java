@@ -1,6 +1,7 @@
 package network.mandala.cli.ledger;
 
 import java.time.Clock;
+import network.mandala.cli.connection.LedgerTargetOption;
 import network.mandala.cli.connection.Target;
 import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.RowsOption;

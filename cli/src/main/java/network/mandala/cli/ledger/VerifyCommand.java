@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import network.mandala.cli.connection.LedgerFailure;
+import network.mandala.cli.connection.LedgerTargetOption;
 import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.OutputOption;
 import network.mandala.identity.PublicKey;

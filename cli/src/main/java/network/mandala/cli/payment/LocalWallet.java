@@ -7,6 +7,7 @@ import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import network.mandala.cli.console.Failure;
 import network.mandala.http.HttpClients;
 import network.mandala.http.Json;
@@ -14,6 +15,8 @@ import network.mandala.ledger.wallet.Address;
 
 /** A BRC-100 wallet, by the JSON substrate of {@code @bsv/sdk}: a POST to the name of each call. */
 record LocalWallet(URI url) {
+  static final Pattern TXID = Pattern.compile("\\p{XDigit}{64}");
+
   private static final Duration CONNECT = Duration.ofSeconds(5);
 
   /** A person has to approve the payment. */
@@ -44,7 +47,7 @@ record LocalWallet(URI url) {
     var unsure = "It may have paid: look at its history before you pay again";
     try {
       var txid = call("createAction", action).path("txid").asText();
-      if (!TopUpCommand.TXID.matcher(txid).matches()) {
+      if (!TXID.matcher(txid).matches()) {
         throw new Failure("the wallet named no transaction. " + unsure);
       }
       return txid.toLowerCase(Locale.ROOT);

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.mandala.cli.connection.DefaultProject;
 import network.mandala.cli.connection.NamespaceOption;
@@ -44,7 +43,6 @@ import picocli.CommandLine.Spec;
         "Shows the address that tops up a project, also another's, and waits for the credit.",
     mixinStandardHelpOptions = true)
 public final class TopUpCommand implements Runnable {
-  static final Pattern TXID = Pattern.compile("\\p{XDigit}{64}");
 
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
@@ -128,7 +126,7 @@ public final class TopUpCommand implements Runnable {
     if (Stream.of(txid, byWallet, byLightning).filter(Objects::nonNull).count() > 1) {
       throw new ParameterException(line, "Use only one of --txid, --wallet and --lightning");
     }
-    if (txid != null && !TXID.matcher(txid.strip()).matches()) {
+    if (txid != null && !LocalWallet.TXID.matcher(txid.strip()).matches()) {
       throw new ParameterException(
           line, "--txid takes 64 hexadecimal digits: copy them from your wallet's history");
     }

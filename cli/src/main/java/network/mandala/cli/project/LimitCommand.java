@@ -1,7 +1,7 @@
 package network.mandala.cli.project;
 
+import network.mandala.cli.connection.LedgerTargetOption;
 import network.mandala.cli.console.OutputOption;
-import network.mandala.cli.ledger.LedgerTargetOption;
 import network.mandala.tenant.api.view.LimitView;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;

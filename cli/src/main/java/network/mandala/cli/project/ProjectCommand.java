@@ -1,5 +1,8 @@
 package network.mandala.cli.project;
 
+import network.mandala.cli.abuse.BlockCommand;
+import network.mandala.cli.abuse.FindCommand;
+import network.mandala.cli.abuse.UnblockCommand;
 import network.mandala.cli.payment.ProjectTransferCommand;
 import network.mandala.cli.payment.TopUpCommand;
 import picocli.CommandLine.Command;

@@ -1,8 +1,8 @@
 package network.mandala.cli.project;
 
 import java.util.List;
+import network.mandala.cli.connection.LedgerTargetOption;
 import network.mandala.cli.console.OutputOption;
-import network.mandala.cli.ledger.LedgerTargetOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;

@@ -1,9 +1,9 @@
 package network.mandala.cli.token;
 
 import java.time.Duration;
+import network.mandala.cli.connection.LedgerTargetOption;
 import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.Table;
-import network.mandala.cli.ledger.LedgerTargetOption;
 import network.mandala.cli.project.ProjectOption;
 import network.mandala.tenant.api.request.TenantRole;
 import picocli.CommandLine.Command;

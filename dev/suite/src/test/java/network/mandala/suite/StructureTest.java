@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Rules that hold in every module. */
@@ -55,6 +56,17 @@ class StructureTest {
                     flatMapping(file -> file.usedPackages().stream(), toSet())));
 
     assertThat(loops(uses)).isEmpty();
+  }
+
+  /** Tests run on a whole JDK, but the images and the package have no java.desktop. */
+  @Test
+  void nothingNeedsJavaBeans() {
+    var needsThem = Pattern.compile("java\\.beans|(Constructor|Bean)Mapper|bindBean|mapToBean");
+
+    assertThat(SOURCES)
+        .filteredOn(file -> needsThem.matcher(file.code()).find())
+        .extracting(SourceFile::name)
+        .isEmpty();
   }
 
   @Test

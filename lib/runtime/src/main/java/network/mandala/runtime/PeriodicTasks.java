@@ -81,6 +81,8 @@ public final class PeriodicTasks implements AutoCloseable {
       } else {
         log.error("Periodic task {} failed and will run again", name, e);
       }
+    } catch (LinkageError e) {
+      log.error("Periodic task {} failed and will run again", Thread.currentThread().getName(), e);
     }
   }
 

@@ -28,6 +28,7 @@ class PeriodicTasksTest {
             switch (attempts.incrementAndGet()) {
               case 1 -> throw new UncheckedIOException(new IOException("unreachable"));
               case 2 -> throw new IllegalStateException("for the test");
+              case 3 -> throw new NoClassDefFoundError("for the test");
               default -> {}
             }
           },

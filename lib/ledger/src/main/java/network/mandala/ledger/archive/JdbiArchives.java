@@ -11,7 +11,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.JdbiException;
-import org.jdbi.v3.core.mapper.reflect.ConstructorMapper;
 import org.jdbi.v3.core.statement.Query;
 import org.jdbi.v3.core.statement.StatementContext;
 
@@ -37,7 +36,23 @@ public final class JdbiArchives {
                 + " windows_until from archive where "
                 + condition);
     bind.accept(query);
-    return ifMigrated(() -> query.map(ConstructorMapper.of(ArchiveIndex.class)).list());
+    return ifMigrated(() -> query.map(JdbiArchives::index).list());
+  }
+
+  private static ArchiveIndex index(ResultSet row, StatementContext context) throws SQLException {
+    return new ArchiveIndex(
+        row.getString("project_id"),
+        row.getLong("number"),
+        row.getLong("last_sequence"),
+        row.getLong("last_entry_id"),
+        row.getLong("last_call_id"),
+        row.getLong("last_hold_id"),
+        row.getLong("first_entry_id"),
+        row.getString("entry_kinds"),
+        row.getLong("entries_from"),
+        row.getLong("entries_until"),
+        row.getLong("windows_from"),
+        row.getLong("windows_until"));
   }
 
   /** Number 0 if the project has none. */
@@ -67,10 +82,11 @@ public final class JdbiArchives {
 
   public static Checkpoint.Signed checkpoint(Handle tx, ArchiveIndex archive) {
     return tx.createQuery(
-            "select checkpoint as json, signature, public_key from archive where project_id ="
+            "select checkpoint, signature, public_key from archive where project_id ="
                 + " :projectId and number = :number")
         .bindMethods(archive)
-        .map(ConstructorMapper.of(Checkpoint.Signed.class))
+        .map(
+            (row, _) -> new Checkpoint.Signed(row.getString(1), row.getString(2), row.getString(3)))
         .one();
   }
 

@@ -1,4 +1,4 @@
-package network.mandala.cli.project;
+package network.mandala.cli.abuse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

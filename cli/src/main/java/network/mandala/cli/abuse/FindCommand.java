@@ -1,4 +1,4 @@
-package network.mandala.cli.project;
+package network.mandala.cli.abuse;
 
 import java.util.List;
 import network.mandala.cli.connection.KubeconfigOption;
@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
     name = "find",
     description = "Shows which project a host name or URL belongs to.",
     mixinStandardHelpOptions = true)
-final class FindCommand implements Runnable {
+public final class FindCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private KubeconfigOption kubeconfig;
 

@@ -1,4 +1,4 @@
-package network.mandala.cli.project;
+package network.mandala.cli.abuse;
 
 import java.net.IDN;
 import java.util.Locale;

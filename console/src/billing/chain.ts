@@ -17,7 +17,16 @@ interface Receipt {
 }
 
 /** Only the number of a unit's quanta, so that a receipt cannot choose its own. */
-const DIVISORS: Record<string, string> = { cpu: '3600000000', memory: '3865470566400', disk: '3865470566400', network: '1073741824', gpu: '3600000', tee: '3600000', 'tokens-in': '1000', 'tokens-out': '1000' };
+const DIVISORS: Record<string, string> = {
+  cpu: '3600000000',
+  memory: '3865470566400',
+  disk: '3865470566400',
+  network: '1073741824',
+  gpu: '3600000',
+  tee: '3600000',
+  'tokens-in': '1000',
+  'tokens-out': '1000',
+};
 
 /** From DER to the 64 bytes of r and s. */
 function compact(der: string): Uint8Array {
@@ -33,7 +42,8 @@ async function isSigned({ signature, publicKey }: Receipt, digest: Uint8Array): 
   }
 }
 
-const divides = (total: bigint, divisor: string, quotient: string, remainder: string) => total / BigInt(divisor) === BigInt(quotient) && total % BigInt(divisor) === BigInt(remainder);
+const divides = (total: bigint, divisor: string, quotient: string, remainder: string) =>
+  total / BigInt(divisor) === BigInt(quotient) && total % BigInt(divisor) === BigInt(remainder);
 
 export class ReceiptChain {
   count = 0;
@@ -68,10 +78,13 @@ export class ReceiptChain {
     for (const { item, quantity, price, divisor, carryBefore, carryAfter, msat } of body.readings) {
       const known = DIVISORS[item.split('/')[0] ?? ''] ?? divisor;
       const total = BigInt(quantity) * BigInt(price) + BigInt(carryBefore);
-      if (carryBefore !== (this.carries.get(item) ?? '0') || !divides(total, known, msat, carryAfter)) return `the cost of ${item} is miscalculated`;
+      if (carryBefore !== (this.carries.get(item) ?? '0') || !divides(total, known, msat, carryAfter))
+        return `the cost of ${item} is miscalculated`;
       this.carries.set(item, carryAfter);
     }
     const sum = body.readings.reduce((total, { msat }) => total + BigInt(msat), 0n);
-    return sum === BigInt(body.msat) && divides(sum + BigInt(body.msatCarryBefore), '1000', body.satoshis, body.msatCarryAfter) ? undefined : 'its sum is miscalculated';
+    return sum === BigInt(body.msat) && divides(sum + BigInt(body.msatCarryBefore), '1000', body.satoshis, body.msatCarryAfter)
+      ? undefined
+      : 'its sum is miscalculated';
   }
 }

@@ -1,4 +1,4 @@
-package network.mandala.cli.project;
+package network.mandala.cli.abuse;
 
 import network.mandala.cli.console.Failure;
 import network.mandala.kubernetes.FieldManager;
@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
     name = "block",
     description = "Stops a project's workloads, routes, keys and tokens, and keeps its data.",
     mixinStandardHelpOptions = true)
-final class BlockCommand implements Runnable {
+public final class BlockCommand implements Runnable {
   @Spec private CommandSpec command;
   @Mixin private BlockChange change;
 

@@ -1,4 +1,4 @@
-package network.mandala.cli.project;
+package network.mandala.cli.abuse;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;

@@ -1,4 +1,4 @@
-package network.mandala.cli.project;
+package network.mandala.cli.abuse;
 
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.kubernetes.tenant.ProjectBlock;
@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
     name = "unblock",
     description = "Lifts a block. A funded project resumes automatically.",
     mixinStandardHelpOptions = true)
-final class UnblockCommand implements Runnable {
+public final class UnblockCommand implements Runnable {
   @Mixin private BlockChange change;
 
   @Override

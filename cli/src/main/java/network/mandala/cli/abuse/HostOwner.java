@@ -1,4 +1,4 @@
-package network.mandala.cli.project;
+package network.mandala.cli.abuse;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;

@@ -1,10 +1,6 @@
-package network.mandala.cli.ledger;
+package network.mandala.cli.connection;
 
 import java.util.function.Consumer;
-import network.mandala.cli.connection.LedgerFailure;
-import network.mandala.cli.connection.NamespaceOption;
-import network.mandala.cli.connection.Target;
-import network.mandala.cli.connection.TargetOption;
 import picocli.CommandLine.Mixin;
 
 /** Where the commands that tenants have too find the ledger. */
