@@ -84,6 +84,7 @@ groups:
     prepare: [cluster/packages.sh chromium]
     script: console/test.sh
     cluster: installed
+    images: ["redis:8"]
 
   - name: gpu
     about: Quota, placement, queueing, release and charges of GPUs that the node only advertises

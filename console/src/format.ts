@@ -62,6 +62,8 @@ export const clock = (time: Maybe<string | number>): string => (time == null ? '
 /** A long key or hash by its ends; other text stays whole. */
 export const shortKey = (key: Maybe<string>): string => (key ?? UNKNOWN).replace(/\b([0-9a-f]{8})[0-9a-f]{20,}([0-9a-f]{4})\b/g, '$1…$2');
 
+export const shortAddress = (url: string): string => shortKey(url.replace(/^https?:\/\/|\/$/g, ''));
+
 /** An amount in the provider's currency, if it has set a rate. */
 export function approximately(amountSatoshis: Maybe<number>, currency: Maybe<Currency>): string {
   if (amountSatoshis == null || !currency) return '';
@@ -72,8 +74,8 @@ export function approximately(amountSatoshis: Maybe<number>, currency: Maybe<Cur
 
 /** Drops terminal escapes and the control characters that would hide or reorder text. */
 export function printable(text: string): string {
-  // eslint-disable-next-line no-control-regex
   return text.replace(
+    // eslint-disable-next-line no-control-regex
     /\x1b\[[0-?]*[ -/]*[@-~]|\x1b\][^\x07\x1b]*(?:\x07|\x1b\\)|[\x00-\x08\x0b-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]/g,
     '',
   );

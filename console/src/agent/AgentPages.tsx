@@ -1,6 +1,6 @@
 import { now } from '../api/query';
 import type { Agent } from '../api/schema';
-import { duration, printable, webAddress } from '../format';
+import { duration, printable, shortAddress, webAddress } from '../format';
 import { useOperation, useProject } from '../project/context';
 import { NotFound, useTitle } from '../shell/page';
 import { TerminalTab } from '../terminal/TerminalTab';
@@ -69,7 +69,6 @@ function Trouble({ agent, path }: { agent: Agent; path: string }) {
   return (
     <Notice tone={tone} action={action}>
       <strong>{cause(reason)}.</strong>
-      {good === agent.status?.release && good && Boolean(agent.status?.readyReplicas) && ` Release ${good} still serves.`}
       <div>{printable(message)}</div>
     </Notice>
   );
@@ -96,7 +95,7 @@ export function AgentPages({ name, tab }: { name: string; tab: string }) {
         </div>
         {url && (
           <a class="button address" href={url} target="_blank" rel="noreferrer">
-            <span class="one-line">{url.replace(/^https?:\/\/|\/$/g, '')}</span>
+            <span class="one-line">{shortAddress(url)}</span>
             <Icon name="open" />
           </a>
         )}

@@ -62,8 +62,9 @@ function Charts({ name }: { name: string }) {
 }
 
 function Pods({ name }: { name: string }) {
+  const query = useOperation('agent.pods', { agent: name });
   return (
-    <Loaded query={useOperation('agent.pods', { agent: name })}>
+    <Loaded query={{ ...query, data: query.data?.filter(({ component }) => component !== 'build') }}>
       {(pods) =>
         pods.length ? (
           <Table
@@ -94,7 +95,7 @@ function Facts({ agent: { spec, status } }: { agent: Agent }) {
   const budget = spec.models?.dailyBudgetSatoshis;
   const facts = {
     Release: release && `${release.id}, ${ago(release.createdAt, now.value)}${spec.release ? ' (rolled back)' : ''}`,
-    Source: git ? `${git.url} ${git.revision ?? ''} ${commit?.slice(0, 8) ?? ''}` : (image ?? `Uploaded folder (${spec.runtime})`),
+    Source: git ? `${git.url} ${git.revision ?? ''} ${commit?.slice(0, 8) ?? ''}` : (image ?? `Built from source (${spec.runtime})`),
     Access: spec.visibility === 'Private' ? 'Only from this project' : status?.url && 'Public',
     Models: spec.models && (budget ? `Up to ${satoshis(budget)} a day` : 'Up to the balance'),
     Volume: spec.storage && `${spec.storage.size} at ${spec.storage.mountPath}`,

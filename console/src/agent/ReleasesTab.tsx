@@ -5,6 +5,7 @@ import { DialogButton } from '../ui/Dialog';
 import { Empty, Loaded, Panel } from '../ui/Panel';
 import { Status, type Tone } from '../ui/Status';
 import { Table } from '../ui/Table';
+import { health } from './health';
 
 const STATES: Record<string, { tone: Tone; word: string }> = {
   Active: { tone: 'ok', word: 'Serving' },
@@ -55,7 +56,17 @@ export function ReleasesTab({ agent }: { agent: Agent }) {
               id={({ id }) => id}
               columns={[
                 { title: 'Release', cell: ({ id }) => <code>{id}</code> },
-                { title: 'State', cell: ({ state = '' }) => <Status {...(STATES[state] ?? { tone: 'off', word: 'Unknown' })} /> },
+                {
+                  title: 'State',
+                  cell: ({ state = '' }) => (
+                    <Status
+                      {...(STATES[state === 'RollingOut' && health(agent).tone === 'bad' ? 'Failed' : state] ?? {
+                        tone: 'off',
+                        word: 'Unknown',
+                      })}
+                    />
+                  ),
+                },
                 {
                   title: 'Changed',
                   cell: ({ changes, commit }) =>

@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import { useAction } from '../api/action';
 import { ApiError, type Result } from '../api/client';
 import { useOffer } from '../api/offer';
-import { dateTime, satoshis, shortKey, webAddress } from '../format';
+import { dateTime, satoshis, sentence, shortKey, webAddress } from '../format';
 import { useOperation, useProject } from '../project/context';
 import { Command, Copyable } from '../ui/Copy';
 import { Dialog } from '../ui/Dialog';
@@ -121,7 +121,7 @@ export function TopUp() {
   return (
     <div class="stack">
       {notOffered ? (
-        <p class="muted">{deposit.error?.message}</p>
+        <p class="muted">{sentence(deposit.error?.message ?? '')}.</p>
       ) : (
         <Loaded query={deposit} rows={4}>
           {(view) => <Address deposit={view} />}

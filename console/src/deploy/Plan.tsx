@@ -34,7 +34,7 @@ function Summary({ plan: { found = [], warnings = [], agents = [], estimate } }:
   const note =
     month === undefined
       ? 'This provider has no price list.'
-      : `${satoshis(month)} a month ${approximately(month, currency)}, without traffic and models. You pay for what it really uses.`;
+      : `${`${satoshis(month)} ${approximately(month, currency)}`.trim()} a month, without traffic and models. You pay for what it really uses.`;
   return (
     <>
       <ul class="found">
@@ -87,9 +87,18 @@ export function Plan({ choice, onBack }: { choice: Choice; onBack: () => void })
     route(`${path}/agents/${first?.agent?.metadata.name ?? name.value.trim()}`);
   });
 
+  const budget = plan.data?.agents?.[0]?.dailyBudgetSatoshis;
   const secrets = [...needed.keys()].map((variable) => `--secret ${variable}`);
   const push = command(
-    ['agent push', choice.pushArguments, '--name', shellWord(name.value.trim()), ...optionFlags(fields), ...secrets].join(' '),
+    [
+      'agent push',
+      choice.pushArguments,
+      '--name',
+      shellWord(name.value.trim()),
+      ...optionFlags(fields),
+      ...(budget && !fields.budget.value ? [`--models ${budget}`] : []),
+      ...secrets,
+    ].join(' '),
   );
   return (
     <div class="columns">
@@ -132,9 +141,7 @@ export function Plan({ choice, onBack }: { choice: Choice; onBack: () => void })
                 label="Satoshis a day for models"
                 kind="number"
                 value={fields.budget}
-                placeholder={String(
-                  plan.data?.agents?.[0]?.dailyBudgetSatoshis ?? (plan.data?.agents?.[0]?.models ? 'No limit' : 'No access'),
-                )}
+                placeholder={String(budget ?? (plan.data?.agents?.[0]?.models ? 'No limit' : 'No access'))}
               />
             </div>
           )}

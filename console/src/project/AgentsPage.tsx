@@ -3,7 +3,7 @@ import { useMemo, useRef } from 'preact/hooks';
 import { byUrgency, cause, health } from '../agent/health';
 import type { Agent } from '../api/schema';
 import { TopUp } from '../billing/TopUp';
-import { perHour, plural } from '../format';
+import { perHour, plural, shortAddress } from '../format';
 import { Icon } from '../ui/Icon';
 import { Empty, Loaded, Panel } from '../ui/Panel';
 import { Status } from '../ui/Status';
@@ -18,7 +18,7 @@ function AgentRow({ agent }: { agent: Agent }) {
   const { path } = useProject();
   const { tone, word, reason } = health(agent);
   const { name } = agent.metadata;
-  const address = agent.status?.url?.replace(/^https?:\/\/|\/$/g, '') ?? (agent.status?.release ? 'No public address' : 'Not started yet');
+  const address = agent.status?.url ? shortAddress(agent.status.url) : agent.status?.release ? 'No public address' : 'Not started yet';
   const cost = agent.status?.estimate?.satoshisPerHourMin;
   return (
     <a class="agent-row" href={`${path}/agents/${name}`}>

@@ -29,6 +29,12 @@ const TABS = [
 
 const QUIET_REASONS = ['Ready', 'Funded', 'NotMetered', 'Preparing', 'Pending'];
 
+const WARNING_SECONDS = 7 * 86_400;
+
+function secondsLeft({ satoshis = 0, satoshisPerHour }: Schema<'Balance'> = {}): number | undefined {
+  return satoshisPerHour && satoshis > 0 ? (3600 * satoshis) / satoshisPerHour : undefined;
+}
+
 /** What the project's conditions warn of, in the operator's words. */
 function Trouble() {
   const project = useProject();
@@ -36,17 +42,20 @@ function Trouble() {
   const conditions = resource?.status?.conditions?.filter(({ reason = '' }) => !QUIET_REASONS.includes(reason)) ?? [];
   const first = conditions.find(({ reason }) => reason?.includes('Blocked')) ?? conditions[0];
   if (!first?.reason || (!project.agents && lacksFunds(project) && !first.reason.includes('Blocked'))) return null;
-  return (
-    <Notice tone={first.reason === 'BalanceLow' ? 'off' : 'bad'}>
-      <strong>{cause(first.reason)}.</strong> {printable(first.message ?? '')}
-    </Notice>
-  );
+  if (first.reason === 'BalanceLow') {
+    const seconds = secondsLeft(project.balance) ?? Infinity;
+    return seconds < WARNING_SECONDS ? (
+      <Notice tone="off">The balance lasts {duration(seconds)}. Then agents stop, and their data is kept.</Notice>
+    ) : null;
+  }
+  return <Notice tone="bad">{printable(first.message ?? cause(first.reason))}</Notice>;
 }
 
 function Balance() {
   const { balance } = useProject();
   if (balance?.satoshis == null) return null;
-  const lasts = balance.satoshisPerHour && balance.satoshis > 0 && duration((3600 * balance.satoshis) / balance.satoshisPerHour);
+  const seconds = secondsLeft(balance);
+  const lasts = seconds && duration(seconds);
   return (
     <div class="inline">
       <span>

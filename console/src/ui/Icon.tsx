@@ -5,7 +5,7 @@ const PATHS = {
   bad: 'M12 4 2.5 20h19zM12 10v4.5M12 17v.5',
   busy: 'M12 3a9 9 0 1 1-9 9',
   idle: 'M20 14.5A8 8 0 0 1 9.5 4 8 8 0 1 0 20 14.5',
-  off: `${CIRCLE}M10 9v6M14 9v6`,
+  off: `${CIRCLE}M12 7.5v5.5M12 16v.5`,
   info: `${CIRCLE}M12 11v5M12 8v.5`,
   check: 'M5 12.5l4.5 4.5L19 7',
   copy: 'M9 9h11v11H9zM15 5V4H4v11h1',

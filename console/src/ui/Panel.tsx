@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useRef } from 'preact/hooks';
 import { now, type Query } from '../api/query';
-import { ago } from '../format';
+import { ago, UNKNOWN } from '../format';
 import { Command } from './Copy';
 import { Icon, type IconName } from './Icon';
 import { Failure, Notice } from './Status';
@@ -58,9 +58,11 @@ function Placeholder({ query, rows }: { query: Query<unknown>; rows: number }) {
 
 function Stale({ query }: { query: Query<unknown> }) {
   return (
-    <Notice tone="off" action={<Retry query={query} />}>
-      Last updated {ago(query.loadedAt, now.value)}. {query.error?.message}
-    </Notice>
+    <div class="stale">
+      <Notice tone="off" action={<Retry query={query} />}>
+        Last updated {ago(query.loadedAt, now.value)}. {query.error?.message}
+      </Notice>
+    </div>
   );
 }
 
@@ -115,7 +117,7 @@ export function Figure({
   return (
     <div class="figure">
       <div class="muted">{label}</div>
-      <div class="figure-value">{value}</div>
+      <div class={value === UNKNOWN ? 'figure-value muted' : 'figure-value'}>{value}</div>
       {note && <div class="muted">{note}</div>}
       {children}
     </div>

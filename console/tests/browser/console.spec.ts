@@ -135,7 +135,7 @@ test('a bad variable is explained, and a rollback mends it', async () => {
   await tenant.inspect('agent-variables');
   await tenant.click('Apply 1 change');
   await expect(status(tenant)).toHaveText('Failing', { timeout: BUILD_MS });
-  await expect(tenant.page.getByRole('alert')).toContainText(/still serves[^]*MAX_TOKENS must be a whole number/);
+  await expect(tenant.page.getByRole('alert')).toContainText(/MAX_TOKENS must be a whole number[^]*still serving/);
   await tenant.click('Releases');
   await expect(tenant.page.locator('tbody tr').first()).toContainText('variables');
   await tenant.inspect('agent-failing');
@@ -151,13 +151,22 @@ test('a bad variable is explained, and a rollback mends it', async () => {
 });
 
 test('a folder is deployed with a variable, and its markup and escapes stay text', async () => {
-  await tenant.page.goto(`${project}/deploy/folder`);
+  await tenant.page.goto(`${project}/deploy/git`);
+  await tenant.type('Repository', 'git.example.com/me/shop/tree/dev');
+  await tenant.inspect('deploy-git');
+  await tenant.click('Continue');
+  await tenant.sees('repository https://git.example.com/me/shop, at dev');
+
+  await tenant.click('Change', 'Folder');
   await tenant.sees('Drop the folder');
   await tenant.inspect('deploy-folder');
   await tenant.page.locator('input[type=file]').setInputFiles('tests/browser/neighbor');
   await tenant.sees('Node.js');
   await tenant.page.getByText('Options', { exact: true }).click();
+  await tenant.page.getByLabel('Database').selectOption('redis');
   await tenant.type('Variables', 'GREETING="Hello from a folder"\r\nAPI_KEY=hunter2');
+  await tenant.sees('--database redis');
+  await tenant.inspect('deploy-options');
   await tenant.click('Deploy');
   await expect(status(tenant)).toHaveText('Running', { timeout: BUILD_MS });
   await tenant.click('Logs');
@@ -285,7 +294,7 @@ test('the terminal runs commands in the agent', async () => {
   await tenant.sees('ended with code 3');
 });
 
-test('a domain shows its records, and memory is changed in place', async () => {
+test('a domain shows its records, memory is changed, and a database is backed up', async () => {
   await tenant.click('Settings', 'Add domain');
   await tenant.type('Host name', 'https://shop.example.com/');
   await tenant.click('Add');
@@ -295,7 +304,8 @@ test('a domain shows its records, and memory is changed in place', async () => {
   await tenant.click('Apply');
   await tenant.sees('200Mi of memory');
   await tenant.inspect('agent-settings');
-  await tenant.click('Data');
+  await tenant.click('Data', 'Back up', 'Back up');
+  await tenant.sees('Last backup: done');
   await tenant.inspect('agent-data');
 });
 
@@ -348,6 +358,21 @@ test('receipts are verified in the browser, and a changed one is found', async (
   await tenant.page.reload();
 });
 
+test('a pending payment is shown beside the QR code, with the advice not to pay again', async () => {
+  // The local cluster watches no chain; DepositsIT pays an address.
+  const address = '1BgGZ9tcN4rm9KBzDn7KprQz87SZ26SAMH';
+  const pending = [{ txid: 'ab'.repeat(32), satoshis: 250_000, confirmations: 0, neededConfirmations: 1 }];
+  await tenant.page.route('**/billing.deposit', (route) =>
+    route.fulfill({ json: { result: { address, network: 'main', uri: `bitcoin:${address}?sv`, pending } } }),
+  );
+  await tenant.click('Top up');
+  await expect(tenant.page.getByRole('img', { name: 'QR code of the address' })).toBeVisible();
+  await tenant.sees('250,000 sat are on their way; do not pay again');
+  await tenant.inspect('top-up');
+  await tenant.click('Close');
+  await tenant.page.unrouteAll();
+});
+
 test('a member with the role viewer reads, and is told which role a change needs', async () => {
   await provider.click('Account');
   const key = await provider.page.locator('.copyable code').innerText();
@@ -392,6 +417,12 @@ test('only the provider sees capacity, and credits and blocks a project', async 
   await provider.inspect('provider-projects');
   await provider.click('Unblock', 'Unblock');
   await expect(tenant.page.locator('.agent-row')).toHaveText([/Running/, /Running/], { timeout: BUILD_MS });
+});
+
+test('the charts show what an agent has used', async () => {
+  await openAgent('chat', '');
+  await expect(tenant.page.getByRole('img', { name: /^(CPU|Memory|Estimated cost) from/ })).toHaveCount(3);
+  await tenant.inspect('agent-charts');
 });
 
 test('after signing out, the key file signs in again', async () => {
