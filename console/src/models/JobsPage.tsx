@@ -48,7 +48,13 @@ function Output({ job, onClose }: { job: string; onClose: () => void }) {
     <Dialog title={`Output of ${job}`} onClose={onClose}>
       <div class="stack">
         <Loaded query={useOperation('job.output', { job }, 0)}>
-          {({ text }) => (text == null ? <p>It is large or binary. This command downloads it.</p> : <pre>{printable(text)}</pre>)}
+          {({ text }) =>
+            text == null ? (
+              <p>It is large or binary. This command downloads it.</p>
+            ) : (
+              <pre>{printable(text).trim() || 'The output is empty.'}</pre>
+            )
+          }
         </Loaded>
         <Command text={command(`job output ${job}`)} />
       </div>

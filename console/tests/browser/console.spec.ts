@@ -1,6 +1,7 @@
 // A newcomer and the provider, each with only a browser. The tests build on each other.
 import { expect, test } from '@playwright/test';
 import { readFileSync } from 'node:fs';
+import { printable } from '../../src/format';
 import { mandala, Visitor } from './visitor';
 
 const MARKUP = '<img src=x onerror=alert(1)>';
@@ -328,8 +329,12 @@ test('the chat shows the cost of each answer, and a job its output', async () =>
   await tenant.click('Submit');
   await tenant.sees('Completed');
   await tenant.inspect('jobs');
+  const answered = tenant.page.waitForResponse('**/job.output');
   await tenant.click('Output');
-  await expect(tenant.page.locator('dialog pre')).not.toBeEmpty();
+  const job = await tenant.page.locator('td[data-title="Job"]').innerText();
+  const { text } = await (await answered).json().then(({ result }) => result);
+  await tenant.sees(`Output of ${job}`);
+  await expect(tenant.page.locator('dialog pre')).toHaveText(printable(text).trim() || 'The output is empty.');
   await tenant.click('Close');
 });
 

@@ -1,6 +1,5 @@
 package network.mandala.gateway;
 
-import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
@@ -55,7 +54,6 @@ public final class Gateway implements AutoCloseable {
       Tracing tracing,
       Clock clock) {
     this.storage = storage;
-    new JvmMemoryMetrics().bindTo(registry);
     var metrics = new GatewayMetrics(registry);
     // A key of the second generation has one name.
     var keyId = key.profile() == KeyProfile.SCHNORR ? key.publicKey().text() : config.keyId();

@@ -1,5 +1,6 @@
 package network.mandala.gateway;
 
+import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
@@ -43,6 +44,7 @@ public final class GatewayProcess implements Running {
     this.clock = clock;
     Gateway.requireKey(config, secrets.key());
     registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    new JvmMemoryMetrics().bindTo(registry);
     database = LedgerDatabase.open(secrets.ledger());
     health = new HealthServer(config.healthPort(), registry, Optional::empty, this::notReady);
   }

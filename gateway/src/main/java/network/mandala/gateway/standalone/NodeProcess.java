@@ -1,5 +1,6 @@
 package network.mandala.gateway.standalone;
 
+import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
@@ -60,6 +61,7 @@ final class NodeProcess implements Running {
   @Override
   public synchronized void start() {
     var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    new JvmMemoryMetrics().bindTo(registry);
     gateway =
         new Gateway(
             settings.gateway(), settings.http(), settings.key(), storage, registry, tracing, clock);
