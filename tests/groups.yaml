@@ -180,11 +180,17 @@ groups:
     sources: [operator, webhook, activator, crds, charts, lib/kubernetes]
     classes: ["{operator,activator,crds}.*"]
 
-  - name: bridge
-    about: The signed API, payments and metering with their servers
+  - name: payments
+    about: Deposits, payments, wallets, metering and alerts with their servers
     minutes: 5
-    sources: [bridge, billing, lib/ledger, lib/identity, lib/manifest, lib/runtime, lib/http, lib/prometheus, lib/domain-verification]
-    classes: ["{bridge,billing,identity,runtime}.*"]
+    sources: [bridge, billing, lib/ledger, lib/prometheus]
+    classes: ["bridge.{deposit,payment,wallet}.*", "billing.*"]
+
+  - name: bridge
+    about: The signed API and the console's sessions with their servers
+    minutes: 6
+    sources: [bridge, lib/ledger, lib/identity, lib/manifest, lib/runtime, lib/http, lib/domain-verification]
+    classes: ["{bridge,identity,runtime}.*"]
 
   - name: models
     about: Published agent clients with a real model, and a GPU in software

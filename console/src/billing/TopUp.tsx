@@ -114,12 +114,13 @@ function PayNow({ address }: { address?: string }) {
 }
 
 export function TopUp() {
-  const { id } = useProject();
+  const { id, state, message } = useProject();
   const deposit = useOperation('billing.deposit', {});
   const page = webAddress(useOffer().data?.topUpUrl?.replace('{project}', id));
   const notOffered = deposit.error instanceof ApiError && [403, 409, 501].includes(deposit.error.status);
   return (
     <div class="stack">
+      {state === 'UNPAID' && message && <Notice tone="info">{message}</Notice>}
       {notOffered ? (
         <p class="muted">{sentence(deposit.error?.message ?? '')}.</p>
       ) : (

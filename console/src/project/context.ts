@@ -22,9 +22,11 @@ export function useProject() {
     call: <Name extends OperationName>(name: Name, members: Members<Name>, idempotencyKey?: string) =>
       operation(project.id, name, members, idempotencyKey),
     command: (text: string) => `mandala ${text} -p ${word}`,
-    /** Why a control is disabled; undefined if the role is enough. */
-    needs: (role: (typeof ROLES)[number]) =>
-      ROLES.indexOf(project.role ?? 'viewer') >= ROLES.indexOf(role) ? undefined : `needs role ${role}`,
+    /** Why a control is disabled; undefined if it is not. */
+    needs(role: (typeof ROLES)[number]) {
+      if (ROLES.indexOf(project.role ?? 'viewer') < ROLES.indexOf(role)) return `needs role ${role}`;
+      return project.state === 'BLOCKED' ? 'needs the block lifted' : undefined;
+    },
   };
 }
 

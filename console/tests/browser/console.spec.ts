@@ -36,7 +36,7 @@ test.afterEach(async () => {
 });
 
 test.afterAll(async () => {
-  if (project && !process.env.KEEP_PROJECT) await mandala('project', 'delete', projectId(), '--yes', '--no-wait').catch(() => undefined);
+  if (project) await mandala('project', 'delete', projectId(), '--yes');
 });
 
 test('the public page shows prices, models and templates in under 100 KB', async () => {
