@@ -370,7 +370,8 @@ class TenantContractIT {
   private static void billing(ProjectApi project) {
     var billing = project.billing();
     assertThatThrownBy(project.deposits()::deposit).hasMessageContaining("takes no payments to");
-    assertThatThrownBy(() -> project.deposits().notice("ab")).hasMessageContaining("64 hex");
+    assertThatThrownBy(() -> project.deposits().notice("ab".repeat(32)))
+        .hasMessageContaining("takes no payments to");
     mandala("ledger", "credit", project.name(), "77", "--reason", "contract").ok();
     assertThat(billing.balance().balanceSatoshis()).isPositive();
     assertThat(billing.entries(null, null, Set.of("top-up"), null, null))

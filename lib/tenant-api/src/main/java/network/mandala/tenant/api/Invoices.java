@@ -9,6 +9,7 @@ public interface Invoices {
       name = "billing.invoice",
       role = TenantRole.DEPLOYER,
       effect = Effect.WRITES,
+      needsProviderRights = true,
       needsBridge = true,
       forAssistants = false,
       summary = "Creates a Lightning invoice that tops the project up.")
@@ -18,6 +19,7 @@ public interface Invoices {
       name = "billing.invoice-state",
       role = TenantRole.VIEWER,
       effect = Effect.READS,
+      needsProviderRights = true,
       needsBridge = true,
       forAssistants = false,
       summary = "Shows whether a Lightning invoice is paid and credited.")
