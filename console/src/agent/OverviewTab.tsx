@@ -15,7 +15,7 @@ import { useTimeline } from './useTimeline';
 type Sample = NonNullable<Result<'agent.series'>['points']>[number];
 
 const RANGES = { '15 minutes': 15, '1 hour': 60, '24 hours': 1440, '7 days': 10_080 };
-const cores = (millicores?: number) => (millicores == null ? UNKNOWN : `${number(millicores / 1000)} cores`);
+const cores = (millicores?: number) => (millicores == null ? UNKNOWN : `${millicores ? number(millicores / 1000) : '< 0.001'} cores`);
 const cost = (msat?: number) => perHour(msat == null ? msat : Math.round(msat / 1000));
 
 function Charts({ name }: { name: string }) {

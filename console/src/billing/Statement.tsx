@@ -2,7 +2,7 @@ import { useSignal } from '@preact/signals';
 import type { Result } from '../api/client';
 import { useQuery } from '../api/query';
 import { download } from '../download';
-import { csv, millisatoshis, number, satoshis } from '../format';
+import { csv, millisatoshis, satoshis } from '../format';
 import { Command } from '../ui/Copy';
 import { Button } from '../ui/Form';
 import { Loaded, Panel } from '../ui/Panel';
@@ -77,7 +77,11 @@ export function Statement({ id, command, load }: { id: string; command: string; 
                 id={({ what }) => what}
                 columns={[
                   { title: 'What', cell: ({ what }) => what },
-                  { title: 'Amount', kind: 'number', cell: ({ amount, unit }) => `${number(amount)} ${unit}` },
+                  {
+                    title: 'Amount',
+                    kind: 'number',
+                    cell: ({ amount, unit }) => `${amount?.toLocaleString('en-US', { maximumFractionDigits: 6 })} ${unit}`,
+                  },
                   { title: 'Cost', kind: 'number', cell: (charge) => millisatoshis(charge.millisatoshis) },
                 ]}
               />
