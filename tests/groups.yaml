@@ -72,14 +72,14 @@ groups:
 
   - name: strangers
     about: A new key pays an address, runs dry and pays again; a withdrawal; a block
-    minutes: 7
+    minutes: 4
     sources: [bridge, lib/ledger, activator, operator/src/main/java/network/mandala/operator/funding]
     classes: ["tests.e2e.{Deposits,Block}IT"]
     cluster: installed
 
   - name: console
     about: A newcomer and the provider in Chromium, with axe and passkeys
-    minutes: 7
+    minutes: 5
     sources: [console, bridge, lib/tenant-api, lib/tenant-service]
     prepare: [cluster/packages.sh chromium]
     script: console/test.sh
@@ -226,7 +226,7 @@ groups:
 
   - name: commands
     about: The command line, the builder and the manual with their servers
-    minutes: 6
+    minutes: 8
     sources: [cli, admin, builder, docs, lib/bucket, lib/legacy-settings, lib/registry, lib/source, lib/model-files]
     classes: ["{cli,admin,bucket,builder,registry,source,tests.docs}.*"]
 

@@ -143,7 +143,9 @@ class RotateIT {
         .contains("are valid");
     assertThat(mandala("ledger verify --file " + file + " --key " + keys.getLast()).failed())
         .contains("receipt 1: it names the key");
-    assertThat(ledger.audit(List.of()).run().findings()).as("a key that is not known").isNotEmpty();
+    assertThat(ledger.fullAudit(List.of()).run().findings())
+        .as("a key that is not known")
+        .isNotEmpty();
   }
 
   @Test

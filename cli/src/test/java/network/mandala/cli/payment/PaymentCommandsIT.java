@@ -31,6 +31,7 @@ import network.mandala.crds.testing.ApiServer;
 import network.mandala.identity.bsv.WalletKey;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.kubernetes.tenant.FirstDeposit;
+import network.mandala.ledger.deposit.JdbiDeposits;
 import network.mandala.ledger.money.Satoshis;
 import network.mandala.ledger.testing.MySqlServer;
 import org.junit.jupiter.api.AfterAll;
@@ -63,6 +64,8 @@ class PaymentCommandsIT {
     provider.startBridge(
         "payments: {deposits: {interval: 12s, requestsPerSecond: 2}, main: {arcUrl: '%1$s', headersUrl: '%1$s', indexUrl: '%2$s'}}"
             .formatted(arcade.url(), index.url()));
+    var deposits = new JdbiDeposits(provider.ledger().database());
+    await().atMost(PATIENCE).until(() -> deposits.findPayers(Network.MAIN).isPresent());
   }
 
   @AfterEach
