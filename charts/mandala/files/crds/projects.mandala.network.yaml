@@ -213,6 +213,7 @@ spec:
                       type: string
                     nodeSelector:
                       additionalProperties:
+                        maxLength: 63
                         type: string
                       description: Labels that the nodes of all pods must have. Changes restart pods.
                       maxProperties: 20
