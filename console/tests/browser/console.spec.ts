@@ -26,7 +26,18 @@ async function agentAddress(name: string) {
 
 test.describe.configure({ mode: 'serial' });
 
+/** As mandala up does it; a cluster that the tests installed has no model. */
+async function serveTestModel() {
+  await mandala('project', 'create', 'models');
+  if (/^tiny\s/m.test(await mandala('runner', 'list', '--project', 'models'))) return;
+  const file = test.info().outputPath('tiny.gguf');
+  await mandala('node', 'test-model', file);
+  const options = '--project models --model-id tiny --cpu 100m --memory 512Mi --price-in 100 --price-out 500';
+  await mandala('runner', 'create', 'tiny', '--model', file, ...options.split(' '));
+}
+
 test.beforeAll(async ({ browser }) => {
+  await serveTestModel();
   [tenant, provider] = [await Visitor.open(browser), await Visitor.open(browser)];
 });
 
@@ -40,6 +51,10 @@ test.afterAll(async () => {
 });
 
 test('the public page shows prices, models and templates in under 100 KB', async () => {
+  await expect(async () => {
+    await provider.page.goto('/');
+    await provider.sees('1,000 tokens in', 5000);
+  }).toPass({ timeout: 90_000 });
   await tenant.page.goto('/');
   for (const text of ['core-hour', '1,000 tokens in', 'chat-agent']) await tenant.sees(text);
   const transferred = await tenant.page.evaluate(() =>
@@ -384,6 +399,8 @@ test('a member with the role viewer reads, and is told which role a change needs
   await tenant.click('Access', 'Add member');
   await tenant.type('Identity key', key);
   await tenant.page.getByLabel('Role', { exact: true }).selectOption('viewer');
+  const tooOld = { status: 403, json: { type: '/v2/problems/sign-in-too-old', detail: 'Sign in again' } };
+  await tenant.page.route('**/member.put', (route) => route.fulfill(tooOld), { times: 1 });
   await tenant.confirm('Save', tenant.page.getByRole('cell', { name: /^(Role )?viewer$/ }));
   await tenant.click('New token');
   await tenant.confirm('Create', tenant.page.getByText('It is not shown again'));
@@ -402,6 +419,10 @@ test('only the provider sees capacity, and credits and blocks a project', async 
   await tenant.inspect('forbidden');
   await tenant.page.goto(project);
 
+  // Credit and block need a sign-in from the last five minutes.
+  await provider.page.goto(await mandala('console', '--print'));
+  await provider.click('Continue');
+  await expect(provider.page.getByRole('heading', { name: 'Projects', exact: true })).toBeVisible();
   await provider.click('Provider');
   await provider.sees('Capacity');
   await provider.inspect('provider');
