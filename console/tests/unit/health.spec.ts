@@ -22,7 +22,9 @@ test('an agent is green only when the operator reports its current spec as ready
 });
 
 test('no temporary reason of the reference is shown as a failure', () => {
-  const healthy = readFileSync('../docs/reference/conditions.md', 'utf8').split('## Healthy or temporary reasons')[1];
+  const healthy = readFileSync(new URL('../../../docs/reference/conditions.md', import.meta.url), 'utf8').split(
+    '## Healthy or temporary reasons',
+  )[1];
   const ofOtherConditions = [
     'AnswersInTime',
     'Built',
