@@ -140,6 +140,7 @@
               <includes>
                 <include>network/mandala/gateway/testing/**</include>
                 <include>network/mandala/gateway/Simnet*</include>
+                <include>network/mandala/gateway/LlamaServer*</include>
               </includes>
             </configuration>
           </execution>
