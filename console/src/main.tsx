@@ -6,7 +6,9 @@ import { restoreTheme } from './shell/Header';
 import './styles/base.css';
 import './styles/controls.css';
 import './styles/data.css';
-import './styles/pages.css';
+import './styles/frame.css';
+import './styles/offer.css';
+import './styles/project.css';
 
 restoreTheme();
 await restoreSession();
