@@ -1,4 +1,5 @@
 import { useRef, useState } from 'preact/hooks';
+import { hex } from '../hex';
 import { reloadAll } from './query';
 
 export interface Action<Arguments extends unknown[] = []> {
@@ -9,7 +10,7 @@ export interface Action<Arguments extends unknown[] = []> {
 }
 
 /** Not randomUUID, which browsers lack on plain HTTP. */
-const newKey = () => Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, '0')).join('');
+const newKey = () => hex(crypto.getRandomValues(new Uint8Array(16)));
 
 /** A change that a person asks for. Its idempotency key stays the same until it succeeds. */
 export function useAction<Arguments extends unknown[] = []>(

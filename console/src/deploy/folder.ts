@@ -2,6 +2,7 @@
 import { type Members, request, send } from '../api/client';
 import type { Schema } from '../api/schema';
 import { bytes, number } from '../format';
+import { hex } from '../hex';
 import { type FolderFile, tar } from './tar';
 
 export interface Folder {
@@ -58,7 +59,7 @@ export async function droppedFolder(entry: FileSystemEntry | null | undefined): 
 export async function upload(projectPath: string, agent: string, { files }: Folder): Promise<Members<'artifact.register'>['blob']> {
   const archive = await new Response((await tar(files)).stream().pipeThrough(new CompressionStream('gzip'))).arrayBuffer();
   const digest = new Uint8Array(await crypto.subtle.digest('SHA-256', archive));
-  const sha256 = Array.from(digest, (byte) => byte.toString(16).padStart(2, '0')).join('');
+  const sha256 = hex(digest);
   const blob = { kind: 'SOURCE', name: agent, sha256, sizeBytes: archive.byteLength } as const;
   const { url } = await request<Schema<'Transfer'>>('POST', `${projectPath}/uploads`, { body: { blob } });
   await send(url, { method: 'POST', body: archive, headers: { 'content-type': 'application/octet-stream' } });

@@ -8,7 +8,7 @@ import { Icon } from '../ui/Icon';
 import { Empty, Loaded, Panel } from '../ui/Panel';
 import { Status } from '../ui/Status';
 import { VirtualList } from '../ui/VirtualList';
-import { lacksFunds, useAgents, useProject } from './context';
+import { lacksFunds, useOperation, useProject } from './context';
 import { Spores } from './Spores';
 
 const ROW_PIXELS = 64;
@@ -56,7 +56,7 @@ function AgentList({ agents, filter }: { agents: Agent[]; filter: string }) {
 
 export function AgentsPage() {
   const project = useProject();
-  const query = useAgents(project.agents > 100 ? 15_000 : 3000);
+  const query = useOperation('agent.list', {}, project.agents > 100 ? 15_000 : 3000);
   const filter = useSignal('');
   const count = query.data?.length ?? 0;
   if (!project.agents && lacksFunds(project)) {

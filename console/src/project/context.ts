@@ -3,7 +3,7 @@ import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import { type Members, operation, type OperationName, type Result } from '../api/client';
 import { type Query, useQuery } from '../api/query';
-import type { Agent, Schema } from '../api/schema';
+import type { Schema } from '../api/schema';
 import { shellWord } from '../format';
 
 const ROLES = ['viewer', 'deployer', 'admin', 'owner'] as const;
@@ -34,8 +34,6 @@ export function useOperation<Name extends OperationName>(name: Name, members: Me
   const { id, call } = useProject();
   return useQuery(`${id} ${name} ${JSON.stringify(members)}`, () => call(name, members), everyMs);
 }
-
-export const useAgents = (everyMs?: number): Query<Agent[]> => useOperation('agent.list', {}, everyMs);
 
 /** Whether nothing can run until it is topped up. A project without a ledger has no balance and needs none. */
 export const lacksFunds = ({ state, balance }: Schema<'Project'>): boolean => state === 'UNPAID' || (balance?.satoshis ?? 1) <= 0;

@@ -1,3 +1,5 @@
+import { hex } from '../hex';
+
 /** The order of secp256k1. A private key lies between 1 and one less. */
 const ORDER = 0xfffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141n;
 
@@ -6,7 +8,7 @@ function isKey(text: string): boolean {
 }
 
 export function randomKey(): string {
-  const key = Array.from(crypto.getRandomValues(new Uint8Array(32)), (byte) => byte.toString(16).padStart(2, '0')).join('');
+  const key = hex(crypto.getRandomValues(new Uint8Array(32)));
   return isKey(key) ? key : randomKey();
 }
 
