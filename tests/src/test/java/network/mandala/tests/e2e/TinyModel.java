@@ -22,13 +22,13 @@ final class TinyModel implements BeforeAllCallback {
   @Override
   public void beforeAll(ExtensionContext context) throws IOException {
     synchronized (TinyModel.class) {
+      mandala("project", "create", PAYER).ok(); // another group may have served only the model
       var runner = runner();
       if (runner != null
           && runner.getStatus() != null
           && StatusConditions.isTrue(runner.getStatus().conditions(), "Ready")) {
         return;
       }
-      mandala("project", "create", PAYER).ok();
       mandala("project", "create", PROJECT).ok();
       var file = Files.createTempFile("tiny-", ".gguf");
       BigramModel.write(file);
