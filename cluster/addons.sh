@@ -1,7 +1,12 @@
 # DNS, ingress, volumes and metrics: what a provider's cluster has too. Sourced, not run.
 # shellcheck shell=bash
 
-addon() { sed -e "s|@STATE@|$STATE|g; s|@REGISTRY@|$REGISTRY|g" "$HERE/addons/$1.yaml"; }
+# With workers: without the lines that end in "# one node", and with those that begin with "#workers".
+addon() {
+  local marks=""
+  [ -z "$(workers)" ] || marks='/# one node$/d; s/^\( *\)#workers /\1/'
+  sed -e "$marks" -e "s|@STATE@|$STATE|g; s|@REGISTRY@|$REGISTRY|g" "$HERE/addons/$1.yaml"
+}
 
 apply_addons() { # name...
   local name

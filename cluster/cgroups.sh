@@ -21,6 +21,23 @@ make_cgroups() {
   done
 }
 
+# MANDALA_MEMORY_MIB makes a new cluster as small as a server with that much memory: its programs and pods share one limit.
+memory_limit_mib() { cat "$STATE/memory-mib" 2>/dev/null; }
+
+limit_memory() {
+  local limit group=/sys/fs/cgroup/$CGROUP
+  if [ -n "${MANDALA_MEMORY_MIB:-}" ] && [ ! -d "$STATE/etcd" ]; then echo "$MANDALA_MEMORY_MIB" >"$STATE/memory-mib"; fi
+  limit=$(memory_limit_mib) || return 0
+  if [ -e "$group/cgroup.controllers" ]; then
+    echo +memory >"$group/cgroup.subtree_control"; echo "${limit}M" >"$group/memory.max"
+  else
+    group=/sys/fs/cgroup/memory/$CGROUP; echo "${limit}M" >"$group/memory.limit_in_bytes"
+  fi
+  mkdir -p "$group/programs"
+  # shellcheck disable=SC2034
+  LAUNCH_CGROUP=$group/programs
+}
+
 # The processes of all containers, whoever their parent is by now.
 pod_processes() {
   local root

@@ -2,7 +2,7 @@
 # shellcheck shell=bash
 
 # Everything else of the node, shims included, runs in its network namespace; a pod's own namespace is another one.
-node_processes() { [ ! -e /run/netns/"$NETNS" ] || ip netns pids "$NETNS" 2>/dev/null; }
+node_processes() { local name; for name in $(network_namespaces); do ip netns pids "$name" 2>/dev/null; done; }
 
 kill_leftovers() {
   local left

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Gives images to the cluster's containerd, as if they had been pulled. Usage: import-images.sh IMAGE...
+# Gives images to each node's containerd, as if they had been pulled. Usage: import-images.sh IMAGE...
 # An image is a folder in the OCI image layout, or a tar file. What was imported into this containerd before is skipped; what counts is its
 # content, not its name.
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-for part in lib settings; do
+for part in lib settings node-images; do
   # shellcheck source=/dev/null
   . "$HERE/$part.sh"
 done
@@ -45,4 +45,12 @@ for file; do
   require_file "$file"
   output=$(import "$file") || die "containerd could not import $file: $output"
   names_in "$file" >"$mark" || true # an archive of Docker's is imported again each time
+  mapfile -t names <"$mark"
+  pin_images "${names[@]}"
+done
+
+# A worker that does not run gets them when it starts.
+for worker in $(workers); do
+  socket=$RUN/workers/$worker/$CONTAINERD_SOCKET_IN_RUN
+  if ctr --address "$socket" --connect-timeout 1s version >/dev/null; then copy_imported_images "$STATE" "$CONTAINERD_SOCKET" "$socket"; fi
 done

@@ -10,11 +10,13 @@ issue() { # name, subject [, subjectAltName]
   mv "$1.crt.new" "$1.crt"; rm -f "$1.ext"
 }
 
+issue_node_certificate() { issue node "/O=system:nodes/CN=system:node:$NODE_NAME" "DNS:$NODE_NAME,IP:127.0.0.1,IP:$NODE_IP"; }
+
 kubeconfig() { # name
   cat >"$1.kubeconfig" <<K
 apiVersion: v1
 kind: Config
-clusters: [{name: mandala-local, cluster: {server: "https://$NODE_IP:6443", certificate-authority-data: $(base64 -w0 ca.crt)}}]
+clusters: [{name: mandala-local, cluster: {server: "https://$CONTROL_PLANE_IP:6443", certificate-authority-data: $(base64 -w0 ca.crt)}}]
 users: [{name: $1, user: {client-certificate-data: $(base64 -w0 "$1.crt"), client-key-data: $(base64 -w0 "$1.key")}}]
 contexts: [{name: mandala-local, context: {cluster: mandala-local, user: $1}}]
 current-context: mandala-local
@@ -37,7 +39,7 @@ make_keys() (
   issue scheduler /CN=system:kube-scheduler
   issue proxy /CN=system:kube-proxy
   issue network-policies /CN=mandala:network-policies
-  issue node "/O=system:nodes/CN=system:node:$NODE_NAME" "DNS:$NODE_NAME,IP:127.0.0.1,IP:$NODE_IP"
+  issue_node_certificate
   issue acme-server /CN=acme-server DNS:pebble.mandala-acme.svc # that a test starts, to get certificates for domains
   for name in admin controller-manager scheduler proxy network-policies node; do kubeconfig $name; done
 )

@@ -21,11 +21,21 @@ restore_kernel_settings() {
   done < <(tail -n +2 "$file")
 }
 
+network_namespaces() { find /run/netns -maxdepth 1 \( -name "$NETNS" -o -name "$NETNS-worker-[0-9]" \) -printf '%f\n' 2>/dev/null || true; }
+
 in_netns() { nsenter --net=/run/netns/"$NETNS" "$@"; }
 
 rule() { # -A or -D, rest: one rule of ours, marked as ours
   local table=$1 verb=$2; shift 2
   iptables -w -t "$table" "$verb" "$@" -m comment --comment $RULE_MARK
+}
+
+# An address of the cluster that nobody has yet must fail at once. Sent on by the default route it would come back, round and round,
+# and a connection so begun would not notice when its service appears.
+refuse_unused_addresses() { # the range of pods that is routed to this node
+  in_netns ip rule add pref 200 to "$SERVICE_CIDR" iif lo lookup main
+  in_netns ip rule add pref 201 to "$SERVICE_CIDR" unreachable
+  in_netns ip route add unreachable "$1" metric 4096
 }
 
 network_up() {
@@ -39,11 +49,7 @@ network_up() {
     in_netns ip addr add "$NODE_IP"/30 dev "$NODE_LINK"
     in_netns ip link set "$NODE_LINK" up
     in_netns ip route add default via "$HOST_IP"
-    # An address of the cluster that nobody has yet must fail at once. Sent on to the host it would come back by the route
-    # below, round and round, and a connection so begun would not notice when its service appears.
-    in_netns ip rule add pref 200 to "$SERVICE_CIDR" iif lo lookup main
-    in_netns ip rule add pref 201 to "$SERVICE_CIDR" unreachable
-    in_netns ip route add unreachable "$POD_CIDR" metric 4096
+    refuse_unused_addresses "$POD_CIDR"
     is_of_earlier_release || in_netns iptables -w -t nat -A POSTROUTING -s "$POD_CIDR" -o "$NODE_LINK" -j MASQUERADE # pods reach the internet
   fi
   ip route replace "$SERVICE_CIDR" via "$NODE_IP" # so that the host reaches services, such as the registry, by their address
@@ -90,7 +96,8 @@ rules_down() {
 network_down() {
   rules_down
   ip link del "$HOST_LINK" 2>/dev/null || true # takes the route and the other end with it
-  ip netns del "$NETNS" 2>/dev/null || true
+  local name
+  for name in $(network_namespaces); do ip netns del "$name" 2>/dev/null || true; done
   if [ -f "$STATE/made-run-netns" ] && [ -z "$(ls -A /run/netns 2>/dev/null)" ]; then
     umount /run/netns 2>/dev/null || true; rmdir /run/netns 2>/dev/null || true
   fi

@@ -2,7 +2,8 @@
 # shellcheck shell=bash
 
 # Folders that the programs insist on. In the node's own mount namespace they lie under $RUN/node, so that the host's
-# ones stay as they were, and whatever is mounted vanishes with the last process of the node, however it ended.
+# ones stay as they were, and whatever is mounted vanishes with the last process of the node, however it ended. Logs lie under
+# $STATE/node: /run is a small part of the memory, and no container starts when it is full.
 NODE_FOLDERS=(/run/containerd /run/cilium /run/nri /run/netns /var/lib/cni /var/lib/kubelet /var/log/pods /var/log/containers
   /etc/cni /opt/cni /opt/nri /opt/containerd /usr/libexec/kubernetes)
 
@@ -20,11 +21,14 @@ start_node_namespace() {
   launch node nsenter --net=/run/netns/"$NETNS" unshare --mount --propagation private bash -c '
     set -e
     mount --make-rshared / # pods may ask for mounts that travel between them and the node
-    for folder in "${@:2}"; do mkdir -p "$1$folder"; mount --bind "$1$folder" "$folder"; done
+    for folder in "${@:3}"; do
+      case $folder in /var/log/*) root=$2 ;; *) root=$1 ;; esac
+      mkdir -p "$root$folder"; mount --bind "$root$folder" "$folder"
+    done
     mount -t bpf bpf /sys/fs/bpf
     mkdir -p "$1/cgroup2"; mount -t cgroup2 none "$1/cgroup2"
     touch "$1/ready"
-    exec sleep infinity' node "$RUN/node" "${NODE_FOLDERS[@]}"
+    exec sleep infinity' node "$RUN/node" "$STATE/node" "${NODE_FOLDERS[@]}"
   wait_for "the namespace of the node" 10 node test -e "$RUN/node/ready"
 }
 
@@ -93,6 +97,20 @@ name_servers() { # the host's, except those on its loopback address, which a pod
   say "warning: no name server of this host can be reached from a pod, so names outside the cluster will not resolve"
 }
 
+# A developer's disk is shared with other work, and often fuller. A server removes unused images long before it evicts a pod.
+disk_thresholds() {
+  local free=1 used=99
+  if is_server; then free=5 used=85; fi
+  echo "evictionHard: {memory.available: 100Mi, nodefs.available: $free%, imagefs.available: $free%}"
+  echo "imageGCHighThresholdPercent: $used"
+}
+
+# What pods cannot have. Kubernetes' own processes are outside their control group. A worker offers a quarter of the machine.
+reserved_memory_mib() {
+  local total; total=$(awk '/^MemTotal:/ {print int($2 / 1024)}' /proc/meminfo)
+  if [ "$NODE_IP" != "$CONTROL_PLANE_IP" ]; then echo $((total - total / 4)); else echo $((total - $(memory_limit_mib || echo "$total") + KUBERNETES_MEMORY_MIB)); fi
+}
+
 start_kubelet() {
   name_servers >"$STATE/resolv.conf"
   cat >"$STATE/kubelet.yaml" <<K
@@ -110,8 +128,8 @@ tlsPrivateKeyFile: $STATE/pki/node.key
 clusterDNS: [$DNS_SERVICE_IP]
 clusterDomain: $CLUSTER_DOMAIN
 resolvConf: $STATE/resolv.conf
-evictionHard: {memory.available: 100Mi, nodefs.available: 1%, imagefs.available: 1%}
-imageGCHighThresholdPercent: 99
+$(disk_thresholds)
+systemReserved: {memory: $(reserved_memory_mib)Mi}
 serializeImagePulls: false
 registryPullQPS: 0
 podPidsLimit: 4096

@@ -18,6 +18,7 @@ launch() { # name, command...: in the background, detached from the terminal and
   # Programs in Go collect garbage half as often so: a small machine lacks cores sooner than memory.
   GOGC=200 setsid "$@" </dev/null >>"$STATE/logs/$name.log" 2>&1 9>&- &
   echo "$! $(started_at $!)" >"$RUN/pids/$name"
+  [[ -z ${LAUNCH_CGROUP:-} || $name == watch-* ]] || echo $! >"$LAUNCH_CGROUP/cgroup.procs"
 }
 
 pid_of() { # name: prints its pid when that very process still runs

@@ -3,10 +3,13 @@
 NETNS=mandala           # the network namespace that everything runs in
 NODE_NAME=local
 NODE_CPUS=6             # what pods may request together, also on a machine with fewer
+KUBERNETES_MEMORY_MIB=900 # kept from pods, for the control plane and the node's programs
 HOST_LINK=mandala0      # the host's end of the one cable into it
 NODE_LINK=uplink0       # the node's end
 HOST_IP=10.40.0.1
-NODE_IP=10.40.0.2
+CONTROL_PLANE_IP=10.40.0.2
+NODE_IP=$CONTROL_PLANE_IP
+WORKER_NETWORK=10.40.1  # worker-N has the address N in it, and pods in 10.42.N.0/24
 LINK_CIDR=10.40.0.0/30
 POD_CIDR=10.42.0.0/16
 NODE_POD_CIDR=10.42.0.0/24 # what the controller manager gives to the first node
@@ -23,8 +26,11 @@ BRIDGE=10.43.0.22:7777 # a fixed service address; the bridge itself is installed
 
 RUN=/run/mandala # sockets and pid files: gone after a reboot, as they should be
 KUBECONFIG_FILE=$STATE/pki/admin.kubeconfig
-CONTAINERD_SOCKET=$RUN/node/run/containerd/containerd.sock # how the host sees it
+CONTAINERD_SOCKET_IN_RUN=node/run/containerd/containerd.sock
+CONTAINERD_SOCKET=$RUN/$CONTAINERD_SOCKET_IN_RUN # how the host sees it
 LOCK=/run/mandala-cluster.lock
+
+workers() { [ ! -d "$STATE/workers" ] || ls "$STATE/workers"; } # the names of all nodes but the first
 
 # A cluster that release 45642b3 made goes on with the programs that it was made with.
 is_of_earlier_release() { [ -d "$STATE/cilium" ]; }
@@ -39,7 +45,7 @@ if is_server; then
   CACHE=$MANDALA_CACHE BIN=$MANDALA_CACHE/bin HTTP_PORT=80 HTTPS_PORT=443 BRIDGE_PORT=7777
   report_steps_as "$MANDALA_COMMAND_PID" # in that cache
   [ -n "${MANDALA_SERVER:-}" ] || case ${0##*/} in
-    start.sh | stop.sh | complete.sh | test*.sh | provide-test-images.sh | metadata-stand-in.sh)
+    start.sh | stop.sh | complete.sh | nodes.sh | test*.sh | provide-test-images.sh | metadata-stand-in.sh)
       die "this machine is a server, so its cluster is left as it is: use mandala server up, status or down" ;;
     provide-images.sh) exit 0 ;; # a server pulls the public images
   esac

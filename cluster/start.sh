@@ -3,7 +3,7 @@
 # its resources and volumes are kept. Gets what the first agent needs on the way: packages, programs, images. complete.sh adds metrics.
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-for part in lib settings processes images preflight cgroups network keys control-plane node network-policies addons facts clean-up; do
+for part in lib settings processes images preflight cgroups network keys control-plane node node-images network-policies addons facts clean-up workers; do
   # shellcheck source=/dev/null
   . "$HERE/$part.sh"
 done
@@ -26,6 +26,7 @@ ensure_control_plane() {
   make_keys
   network_up
   make_cgroups
+  limit_memory
   ensure node start_node_namespace
   enter_node_namespace
   if is_server; then prepare_server; fi
@@ -91,7 +92,7 @@ if is_of_earlier_release; then
   link_earlier_clients
 fi
 export PATH=$BIN:$PATH:/usr/sbin:/sbin KUBECONFIG=$KUBECONFIG_FILE
-if runs; then watch_images; watch_volumes; say "the cluster runs already"; exit 0; fi
+if runs; then start_workers; watch_images; watch_volumes; say "the cluster runs already"; exit 0; fi
 is_server || check_space # a server must start on a disk that has filled up
 "$HERE/packages.sh"
 if is_of_earlier_release; then check_earlier_programs; else
@@ -119,6 +120,7 @@ if ! is_of_earlier_release; then
   "$HERE/import-images.sh" "${files[@]}"
   if is_server || [ ! -f "$STATE/facts.properties" ]; then write_facts "${files[@]}"; fi
 fi
+start_workers
 watch_images
 watch_volumes
 unfinished=""

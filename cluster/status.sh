@@ -16,6 +16,9 @@ done
 if [ "$healthy" = 0 ]; then
   if api_server_is_ready >/dev/null 2>&1; then echo "API server                 answers   https://$NODE_IP:6443"; else echo "API server                 does not answer"; healthy=3; fi
   if node_is_ready 2>/dev/null; then echo "node                       is ready"; else echo "node                       is not ready"; healthy=3; fi
+  for name in $(workers); do
+    if NODE_NAME=$name node_is_ready 2>/dev/null; then printf '%-26s is ready\n' "$name"; else printf '%-26s is not ready\n' "$name"; healthy=3; fi
+  done
 fi
 echo "kubeconfig                 $KUBECONFIG_FILE"
 echo "started from               $(cat "$STATE/checkout")"

@@ -11,5 +11,7 @@ export PATH=$BIN:$PATH KUBECONFIG=$KUBECONFIG_FILE
 while sleep 5 && pid_of node >/dev/null && [ -d "$HERE" ]; do
   [ "$SECONDS" -ge 60 ] || continue
   SECONDS=0
-  if pid_of kube-apiserver >/dev/null && [ -d "$STATE/volumes" ]; then "$HERE/measure-volumes.sh" "$STATE/volumes" || true; fi
+  for folder in "$STATE"/volumes "$STATE"/workers/*/volumes; do
+    if pid_of kube-apiserver >/dev/null && [ -d "$folder" ]; then "$HERE/measure-volumes.sh" "$folder" || true; fi
+  done
 done

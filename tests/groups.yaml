@@ -116,6 +116,14 @@ groups:
     classes: ["tests.e2e.{Disturbed,ReleaseUnderLoad,SporeRollout}IT"]
     cluster: installed
 
+  - name: nodes
+    about: Nodes are drained, cut off, killed and added under requests and billing
+    minutes: 10
+    sources: [cluster, operator, billing, charts]
+    classes: [tests.e2e.NodesIT]
+    cluster: installed
+    images: ["redis:8"]
+
   - name: frameworks
     about: MCP servers and agent frameworks with a real model
     minutes: 5

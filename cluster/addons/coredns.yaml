@@ -49,6 +49,7 @@ spec:
     spec:
       serviceAccountName: coredns
       priorityClassName: system-cluster-critical
+      nodeSelector: {kubernetes.io/hostname: local}
       dnsPolicy: Default
       containers:
       - name: coredns

@@ -81,6 +81,7 @@ spec:
     spec:
       serviceAccountName: local-path-provisioner
       priorityClassName: system-cluster-critical
+      nodeSelector: {kubernetes.io/hostname: local}
       containers:
       - name: local-path-provisioner
         image: mandala.local/local-path-provisioner:1

@@ -38,6 +38,7 @@ spec:
     spec:
       serviceAccountName: metrics-server
       priorityClassName: system-cluster-critical
+      nodeSelector: {kubernetes.io/hostname: local}
       containers:
       - name: metrics-server
         image: mandala.local/metrics-server:1

@@ -64,6 +64,7 @@ spec:
     spec:
       serviceAccountName: prometheus
       priorityClassName: system-cluster-critical
+      nodeSelector: {kubernetes.io/hostname: local}
       containers:
       - name: prometheus
         image: mandala.local/prometheus:1

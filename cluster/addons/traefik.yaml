@@ -1,4 +1,4 @@
-# The way in: Ingress and Gateway API on ports 8080 and 8443 of the node. server-cluster.sh reads the marks in comments.
+# The way in: Ingress and Gateway API on ports 8080 and 8443 of the node. addons.sh and server-cluster.sh read the marks in comments.
 apiVersion: v1
 kind: ServiceAccount
 metadata: {name: traefik, namespace: kube-system}
@@ -35,18 +35,21 @@ spec:
     spec:
       serviceAccountName: traefik
       priorityClassName: system-cluster-critical
-      hostNetwork: true
-      dnsPolicy: ClusterFirstWithHostNet
+      nodeSelector: {kubernetes.io/hostname: local}
+      hostNetwork: true # one node
+      dnsPolicy: ClusterFirstWithHostNet # one node
       containers:
       - name: traefik
         image: mandala.local/traefik:1
         imagePullPolicy: Never
         resources: {requests: {cpu: 100m}} # without a share of its own it starves beside busy pods
+        #workers ports: [{containerPort: 8080, hostPort: 8080}, {containerPort: 8443, hostPort: 8443}]
         args:
         - --entryPoints.web.address=0.0.0.0:8080
         - --entryPoints.websecure.address=0.0.0.0:8443
         - --entryPoints.websecure.http.tls=true
-        - --entryPoints.traefik.address=127.0.0.1:9110
+        - --entryPoints.traefik.address=127.0.0.1:9110 # one node
+        #workers - --entryPoints.traefik.address=0.0.0.0:9110
         - --providers.providersThrottleDuration=250ms # a new route works at once, not after two seconds
         - --providers.kubernetesIngress=true
         - --providers.kubernetesIngress.allowEmptyServices=true # 503 while no pod is ready, and not 404
@@ -77,7 +80,8 @@ spec:
         #server - --accessLog.fields.names.ServiceName=keep
         #server - --accessLog.fields.names.DownstreamStatus=keep
         #server env: [{name: SSL_CERT_FILE, value: /acme/roots.pem}]
-        readinessProbe: {httpGet: {path: /ping, port: 9110, host: 127.0.0.1}, periodSeconds: 1, timeoutSeconds: 10}
+        readinessProbe: {httpGet: {path: /ping, port: 9110, host: 127.0.0.1}, periodSeconds: 1, timeoutSeconds: 10} # one node
+        #workers readinessProbe: {httpGet: {path: /ping, port: 9110}, periodSeconds: 1, timeoutSeconds: 10}
         volumeMounts:
         - {name: tmp, mountPath: /tmp}
         #server - {name: acme, mountPath: /acme}

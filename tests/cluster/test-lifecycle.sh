@@ -28,7 +28,7 @@ look() ( set +eo pipefail
 # Programs that run on the state of the cluster, or live in the node's or a pod's place. Tests of other kinds use the same
 # programs on state of their own: those are not looked at.
 our_processes() {
-  local exe pid
+  local exe pid name
   for exe in /proc/[0-9]*/exe; do
     pid=${exe#/proc/}; pid=${pid%/exe}
     case $(readlink "$exe" 2>/dev/null) in
@@ -36,7 +36,7 @@ our_processes() {
       "$CACHE"/packages/*) ! tr '\0' ' ' <"/proc/$pid/cmdline" 2>/dev/null | grep -qF "$STATE/" || echo "$pid" ;;
     esac
   done
-  [ ! -e /run/netns/"$NETNS" ] || ip netns pids "$NETNS"
+  for name in "$NETNS" "$NETNS-worker-1"; do [ ! -e /run/netns/"$name" ] || ip netns pids "$name"; done
   pod_processes
   if pid=$(pid_of watch-images); then echo "$pid"; fi
   if pid=$(pid_of watch-volumes); then echo "$pid"; fi
@@ -68,6 +68,13 @@ start_changes_nothing() {
 kubectl() { pid_of kube-apiserver >/dev/null && command kubectl "$@"; }
 
 offers_its_cpus() { [ "$(kubectl get node "$NODE_NAME" -o 'jsonpath={.status.allocatable.cpu}')" -ge "$NODE_CPUS" ]; }
+
+keeps_memory_for_kubernetes() {
+  kubectl get node "$NODE_NAME" -o json | jq -e --argjson kept "$KUBERNETES_MEMORY_MIB" \
+    '.status | [.capacity, .allocatable | .memory | rtrimstr("Ki") | tonumber] | .[0] - .[1] >= $kept * 1024'
+}
+
+is_pinned() { ctr images ls --quiet 'labels."io.cri-containerd.pinned"==pinned' | grep -xF "$1"; }
 
 status_is() { local code=0; "$HERE/status.sh" || code=$?; [ "$code" = "$1" ]; }
 
@@ -225,6 +232,8 @@ check "which leaves nothing" nothing_is_left
 check "the cluster starts" "$HERE/start.sh"
 check "status says that it runs" status_is 0
 check "pods may request more CPUs than a small machine has" offers_its_cpus
+check "memory is kept for Kubernetes itself" keeps_memory_for_kubernetes
+check "the image that makes volumes is never collected" is_pinned "$REGISTRY/mandala/debian:1"
 check "the ingress answers" ingress_answers
 check "a second start changes nothing" start_changes_nothing
 check "an imported image needs its file no more" imports_without_its_file
@@ -233,11 +242,16 @@ for file in missing.tar missing-0123456789ab.tar; do
 done
 check "a pod writes to a volume" write_something
 check "which it did once" writer_has_started 1
+check "its log is on the disk" compgen -G "$STATE/node/var/log/pods/lifecycle_writer-*/writer/0.log"
 check "a program that died is started again" one_is_started_again
 check "while the pods go on" writer_has_started 1
+check "ten nodes are refused" refuses "can have 1 to 9 nodes" "$HERE/nodes.sh" count 10
+check "a node is added" "$HERE/nodes.sh" count 2
+check "and is not removed by a smaller count" refuses "fewer would lose volumes" "$HERE/nodes.sh" count 1
 check "everything is killed" kill_everything
 check "status says so" status_is 3
 check "a start recovers by itself" "$HERE/start.sh"
+check "with both nodes" kubectl wait --for condition=Ready node/local node/worker-1
 check "its resources are still there" kubectl -n lifecycle get configmap marker
 check "its pods run again, with their volumes" writer_has_started 2
 check "the ingress answers again" ingress_answers

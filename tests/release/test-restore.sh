@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Proves the package: it starts the local cluster, backs it up to a bucket, installs into an empty one, and restores. It replaces the local cluster.
+# Proves the package: it starts the local cluster, backs it up to a bucket, installs into an empty one, and restores onto three nodes. It replaces the local cluster.
 # Usage: tests/release/test-restore.sh          prints one line per check; exit code 0 when all hold.
 set -euo pipefail
 # shellcheck source=/dev/null
@@ -19,14 +19,10 @@ refuses_damage() {
 
 nothing_is_installed() { [ ! -e mandala.yaml ] && kubectl get namespace default && ! kubectl get namespace mandala-system; }
 
-# The node's firewall lets everything pass while these rules come first.
 refuses_a_network_without_policies() {
-  local rule=(nsenter "--net=/run/netns/$NETNS" iptables -w) firewall result=0
-  firewall=$(pid_of network-policies) && kill -STOP "$firewall" || return 1
-  "${rule[@]}" -I FORWARD -j ACCEPT && "${rule[@]}" -t mangle -I PREROUTING -j ACCEPT &&
-    refuses "NetworkPolicies are not enforced" install || result=1
-  "${rule[@]}" -D FORWARD -j ACCEPT; "${rule[@]}" -t mangle -D PREROUTING -j ACCEPT; kill -CONT "$firewall"
-  return $result
+  local result=0
+  "$CHECKOUT/cluster/nodes.sh" policies off && refuses "NetworkPolicies are not enforced" install || result=1
+  "$CHECKOUT/cluster/nodes.sh" policies on; return $result
 }
 
 kill_a_restore() {
@@ -81,6 +77,7 @@ check "a dry run passes" install --dry-run
 check "a network that ignores policies is refused" refuses_a_network_without_policies
 check "neither changed anything" nothing_is_installed
 require "Mandala is installed from the package" install
+require "two nodes join" "$CHECKOUT/cluster/nodes.sh" count 3
 check "a restore is killed" kill_a_restore
 require "and finishes when it is run again" mandala backup restore backup
 check_tenant "after the restore"

@@ -54,6 +54,16 @@ public interface Cluster {
   /** Adds metrics-server, which autoscaling needs, where the cluster starts without it. */
   default void addMetricsServer(Progress progress) {}
 
+  /**
+   * Adds nodes until there are so many.
+   *
+   * @throws ClusterException when it has more, or is not the local cluster
+   */
+  default void growTo(int nodes, Progress progress) {
+    throw new ClusterException(
+        "only the local cluster gets its nodes from this command: leave out --nodes");
+  }
+
   /** Whether images of languages and databases are made on this machine when first wanted. */
   default boolean makesImages() {
     return false;

@@ -80,6 +80,12 @@ record LocalProgramsCluster(
         scripts.resolve("complete.sh"), List.of("metrics-server"), environment, "", progress);
   }
 
+  @Override
+  public void growTo(int nodes, Progress progress) {
+    var arguments = List.of("count", String.valueOf(nodes));
+    Script.run(scripts.resolve("nodes.sh"), arguments, environment, "", progress);
+  }
+
   /** A server pulls public images. */
   @Override
   public boolean makesImages() {

@@ -13,6 +13,7 @@ import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.process.Checkout;
 import network.mandala.cluster.Cluster;
+import network.mandala.cluster.ClusterException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -28,6 +29,8 @@ import picocli.CommandLine.Option;
             + "a cluster that you name, it only installs Mandala.",
     mixinStandardHelpOptions = true)
 public final class UpCommand implements Runnable {
+  private static final int MOST_NODES = 9;
+
   @Mixin private OutputOption output;
 
   @Mixin private ClusterOption cluster;
@@ -44,6 +47,12 @@ public final class UpCommand implements Runnable {
       description = "One chart value, such as network.enabled=true; may be repeated.")
   private List<String> assignments = List.of();
 
+  @Option(
+      names = "--nodes",
+      paramLabel = "COUNT",
+      description = "Add nodes to the local cluster until it has this many, at most 9.")
+  private Integer nodes;
+
   @Option(names = "--no-demo", description = "Skip the sample agent and model.")
   private boolean withoutDemo;
 
@@ -57,6 +66,9 @@ public final class UpCommand implements Runnable {
   public void run() {
     var checkout = Checkout.find();
     requireFiles(valueFiles);
+    if (nodes != null && (nodes < 1 || nodes > MOST_NODES)) {
+      throw new Failure("--nodes is %d: give a number from 1 to %d".formatted(nodes, MOST_NODES));
+    }
     try (var values = new ReleaseValues()) {
       valueFiles.forEach(values::add);
       if (!assignments.isEmpty()) {
@@ -78,10 +90,24 @@ public final class UpCommand implements Runnable {
       installation.finish(cluster);
     } else if (withoutDemo || !cluster.facts().importsImages()) {
       installation.install(cluster, values);
+      addNodes(console, cluster);
       tellNextStep(console, cluster, consoleUrl(cluster, values));
     } else {
       var result = installWithDemo(checkout, console, installation, cluster, values);
+      addNodes(console, cluster);
       tellReady(console, cluster, result, consoleUrl(cluster, values));
+    }
+  }
+
+  /** After the installation, so that the ledger's and the registry's volumes are on the first. */
+  private void addNodes(Console console, Cluster cluster) {
+    if (nodes == null) {
+      return;
+    }
+    try {
+      cluster.growTo(nodes, console::progressOfScript);
+    } catch (ClusterException e) {
+      throw new Failure(e.getMessage(), e);
     }
   }
 

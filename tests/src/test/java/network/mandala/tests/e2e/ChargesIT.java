@@ -3,9 +3,7 @@ package network.mandala.tests.e2e;
 import static network.mandala.tests.e2e.CommandLine.mandala;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -88,15 +86,7 @@ class ChargesIT {
 
     assertThat(mandala("ledger", "verify", PROJECT.name()).ok()).contains("are valid");
     assertThat(mandala("ledger", "audit").ok()).contains("the ledger is consistent");
-    // What was seen late has a receipt of its own: once is for each thing in a window.
-    var charged =
-        receipts().stream()
-            .flatMap(
-                body ->
-                    body.path("readings").findValuesAsText("item").stream()
-                        .map(item -> item + " at " + body.path("windowStart").asText()))
-            .toList();
-    assertThat(charged).isNotEmpty().doesNotHaveDuplicates();
+    assertThat(Receipts.itemsWithWindows(PROJECT)).isNotEmpty().doesNotHaveDuplicates();
   }
 
   /**
@@ -119,16 +109,6 @@ class ChargesIT {
 
   private static long seconds(JsonNode window) {
     return window.path("windowSeconds").asLong();
-  }
-
-  /** The bodies of all receipts of the project. */
-  private static List<JsonNode> receipts() {
-    return mandala("ledger", "export", PROJECT.name())
-        .ok()
-        .lines()
-        .filter(line -> !line.isBlank())
-        .map(line -> read(line).path("body"))
-        .toList();
   }
 
   private void compare(TreeMap<Instant, JsonNode> billed) {
@@ -156,7 +136,7 @@ class ChargesIT {
   /** Bodies of receipts with CPU, by the start of the window. */
   private static TreeMap<Instant, JsonNode> windowsAfter(Instant time) {
     var windows = new TreeMap<Instant, JsonNode>();
-    receipts().stream()
+    Receipts.bodies(PROJECT).stream()
         .filter(body -> microseconds(body) > 0)
         .forEach(body -> windows.put(Instant.parse(body.path("windowStart").asText()), body));
     // What a container used before its first sample belongs to the window of that.
@@ -231,13 +211,5 @@ class ChargesIT {
       }
     }
     return null;
-  }
-
-  private static JsonNode read(String json) {
-    try {
-      return new ObjectMapper().readTree(json);
-    } catch (JsonProcessingException e) {
-      throw new AssertionError(json, e);
-    }
   }
 }

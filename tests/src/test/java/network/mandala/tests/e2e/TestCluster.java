@@ -79,7 +79,7 @@ final class TestCluster {
     return systemPods("operator");
   }
 
-  private static List<Pod> systemPods(String component) {
+  static List<Pod> systemPods(String component) {
     return CLIENT
         .pods()
         .inNamespace(SYSTEM)
