@@ -94,8 +94,8 @@ images:
   buildah: quay.io/buildah/stable:v1.40.1
   # Also runs the ledger. Needs mysqld, mysql, mysqldump, sh and gzip.
   mysql: docker.io/library/mysql:9
-  # Needs mongod, mongosh, mongodump and mongorestore; or ferretdb 1 and sqlite3.
-  mongo: docker.io/library/mongo:8
+  # Needs mongod, mongosh, mongodump and mongorestore; or ferretdb 1 and sqlite3. Empty: Docker Hub's mongo:8.0.30, or mongo:8 where that may have run.
+  mongo: ""
   # Needs redis-server, redis-cli, sh and gzip.
   redis: docker.io/library/redis:8
   # By major version; new databases get the newest. Needs PostgreSQL's programs, pgvector, sh, gzip, and user 65532 or nss_wrapper.

@@ -82,7 +82,7 @@ images:
   languages: {{- include "mandala.allMirrored" (list . .Values.images.languages) | nindent 4 }}
   tools: {{- include "mandala.allMirrored" (list . .Values.images.tools) | nindent 4 }}
   mysql: {{ include "mandala.mirrored" (list . .Values.images.mysql) | quote }}
-  mongo: {{ include "mandala.mirrored" (list . .Values.images.mongo) | quote }}
+  mongo: {{ include "mandala.mirrored" (list . (include "mandala.mongoImage" .)) | quote }}
   redis: {{ include "mandala.mirrored" (list . .Values.images.redis) | quote }}
   {{- with .Values.images.postgres }}
   postgres: {{- include "mandala.allMirrored" (list $ .) | nindent 4 }}

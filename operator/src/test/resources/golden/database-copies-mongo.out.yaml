@@ -145,6 +145,8 @@ spec:
                 secretKeyRef:
                   key: "username"
                   name: "hello-mongo"
+            - name: "GLIBC_TUNABLES"
+              value: "glibc.pthread.rseq=1"
             - name: "COPIES_KEPT"
               value: "3"
             - name: "COPY"
@@ -325,6 +327,8 @@ spec:
             secretKeyRef:
               key: "username"
               name: "hello-mongo"
+        - name: "GLIBC_TUNABLES"
+          value: "glibc.pthread.rseq=1"
         - name: "COPIES_KEPT"
           value: "3"
         - name: "COPY"
@@ -505,6 +509,8 @@ spec:
             secretKeyRef:
               key: "username"
               name: "hello-mongo"
+        - name: "GLIBC_TUNABLES"
+          value: "glibc.pthread.rseq=1"
         - name: "COPIES_KEPT"
           value: "3"
         - name: "COPY"

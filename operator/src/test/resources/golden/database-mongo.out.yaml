@@ -200,6 +200,8 @@ spec:
             secretKeyRef:
               key: "username"
               name: "hello-mongo"
+        - name: "GLIBC_TUNABLES"
+          value: "glibc.pthread.rseq=1"
         - name: "DATABASE_CACHE_BYTES"
           value: "134217728"
         image: "registry/mongo:8"

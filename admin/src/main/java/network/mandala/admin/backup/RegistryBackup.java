@@ -19,8 +19,8 @@ import network.mandala.registry.layout.ImageLayout;
 import network.mandala.registry.layout.ImagePush;
 
 /**
- * Copies the registry's content through its API, so its storage may be of any kind. A grant lasts
- * an hour, so each project gets its own.
+ * Copies the registry's content through its API, so its storage may be of any kind. A grant lasts a
+ * day, so each project gets its own.
  */
 record RegistryBackup(KubernetesClient client, String namespace, String host) {
   /** The owner of the images that all projects may pull. */

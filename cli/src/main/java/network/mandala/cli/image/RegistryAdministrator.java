@@ -34,7 +34,10 @@ public final class RegistryAdministrator {
   private static final String VOLUME = "token-key";
 
   private static final String USER = "mandala";
-  private static final Duration LIFETIME = Duration.ofHours(1);
+
+  /** A chunked upload renews its token with the grant, and a large model takes hours. */
+  private static final Duration LIFETIME = Duration.ofDays(1);
+
   private static final Pattern PEM =
       Pattern.compile(
           "-----BEGIN (RSA )?PRIVATE KEY-----([A-Za-z0-9+/=\\s]+)-----END (RSA )?PRIVATE KEY-----");
@@ -54,7 +57,7 @@ public final class RegistryAdministrator {
   private RegistryAdministrator() {}
 
   /**
-   * Signs one that is good for an hour.
+   * Signs one that is good for a day.
    *
    * @param namespace where Mandala is installed
    */

@@ -46,13 +46,13 @@ class RegistryAdministratorTest {
   }
 
   @Test
-  void grantsTheOwnRepositoriesForAnHourAndNothingElse() throws IOException {
+  void grantsTheOwnRepositoriesForADayAndNothingElse() throws IOException {
     var parts = RegistryAdministrator.grant(pair.getPrivate(), NOW).split("\\.");
 
     var claims = new ObjectMapper().readTree(Base64.getUrlDecoder().decode(parts[1]));
     assertThat(claims.at("/access")).hasSize(1);
     assertThat(claims.at("/access/0/name").asText()).isEqualTo("mandala/*");
-    assertThat(claims.at("/exp").asLong()).isEqualTo(NOW.getEpochSecond() + 3600);
+    assertThat(claims.at("/exp").asLong()).isEqualTo(NOW.getEpochSecond() + 86_400);
     assertThat(claims.at("/aud").asText()).isEqualTo("mandala-grant");
   }
 

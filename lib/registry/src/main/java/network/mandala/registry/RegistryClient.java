@@ -6,13 +6,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,14 +24,6 @@ import network.mandala.registry.RegistryFault.Kind;
  * for as long as it lives.
  */
 public final class RegistryClient implements AutoCloseable {
-  /** How long a transfer may bring nothing before it is given up. */
-  static final Duration PATIENCE = Duration.ofSeconds(60);
-
-  private static final Duration SHORT = Duration.ofSeconds(30);
-
-  /** The slowest upload that is still waited for. */
-  private static final long SLOWEST_BYTES_PER_SECOND = 64 * 1024;
-
   private static final int PAGE = 100;
   private static final int MAX_MANIFEST = 4 * 1024 * 1024;
   private static final String MANIFESTS =
@@ -61,7 +51,7 @@ public final class RegistryClient implements AutoCloseable {
     var answer = wire.send(pullFrom(repository), request(blobPath(repository, digest)).HEAD());
     RegistryHttp.close(answer);
     if (answer.statusCode() != 200 && answer.statusCode() != 404) {
-      throw unexpected("look for a blob in " + repository, answer);
+      throw wire.unexpected("look for a blob in " + repository, answer);
     }
     return answer.statusCode() == 200;
   }
@@ -100,26 +90,7 @@ public final class RegistryClient implements AutoCloseable {
       Supplier<InputStream> content,
       Progress progress) {
     if (!hasBlob(repository, digest)) {
-      var opened =
-          wire.send(
-              pushTo(repository),
-              request("/v2/" + repository + "/blobs/uploads/").POST(BodyPublishers.noBody()));
-      RegistryHttp.close(opened);
-      if (opened.statusCode() != 202) {
-        throw unexpected("start an upload to " + repository, opened);
-      }
-      var bytes =
-          BodyPublishers.ofInputStream(() -> new CountedStream(content.get(), size, progress));
-      var finish =
-          HttpRequest.newBuilder(uploadUri(opened, digest))
-              .timeout(SHORT.plusSeconds(size / SLOWEST_BYTES_PER_SECOND))
-              .setHeader("Content-Type", "application/octet-stream")
-              .PUT(size == 0 ? BodyPublishers.noBody() : BodyPublishers.fromPublisher(bytes, size));
-      var done = wire.send(pushTo(repository), finish);
-      if (done.statusCode() != 201) {
-        throw unexpected("store a blob in " + repository, done);
-      }
-      RegistryHttp.close(done);
+      new BlobUpload(wire, pushTo(repository), repository, size, progress).send(digest, content);
     }
     progress.moved(size, size);
   }
@@ -145,7 +116,7 @@ public final class RegistryClient implements AutoCloseable {
     // which a build does not have: the
     // registry forgets unfinished uploads by itself.
     if (answer.statusCode() != 201 && answer.statusCode() != 202) {
-      throw unexpected("mount a blob from " + from + " in " + repository, answer);
+      throw wire.unexpected("mount a blob from " + from + " in " + repository, answer);
     }
     return answer.statusCode() == 201;
   }
@@ -195,7 +166,7 @@ public final class RegistryClient implements AutoCloseable {
         return names;
       }
       if (answer.statusCode() != 200) {
-        throw unexpected(purpose, answer);
+        throw wire.unexpected(purpose, answer);
       }
       var page = wire.json(wire.body(answer, MAX_MANIFEST, "the list of " + member)).path(member);
       page.forEach(name -> names.add(name.asText()));
@@ -233,7 +204,7 @@ public final class RegistryClient implements AutoCloseable {
       return Optional.empty();
     }
     if (answer.statusCode() != 200) {
-      throw unexpected("list the referrers of " + subject, answer);
+      throw wire.unexpected("list the referrers of " + subject, answer);
     }
     return Optional.of(wire.json(wire.body(answer, MAX_MANIFEST, "the list of referrers")));
   }
@@ -248,7 +219,7 @@ public final class RegistryClient implements AutoCloseable {
             .PUT(BodyPublishers.ofByteArray(content));
     var answer = wire.send(pushTo(reference.repository()), request);
     if (answer.statusCode() != 201) {
-      throw unexpected("store the manifest of " + reference, answer);
+      throw wire.unexpected("store the manifest of " + reference, answer);
     }
     RegistryHttp.close(answer);
     return answer;
@@ -279,7 +250,7 @@ public final class RegistryClient implements AutoCloseable {
     long announced = answer.headers().firstValueAsLong("Content-Length").orElse(-1);
     var hash = Digest.sha256();
     try (var in = answer.body();
-        var guard = new StallGuard(in, PATIENCE);
+        var guard = new StallGuard(in, RegistryHttp.PATIENCE);
         var out = sink.open()) {
       byte[] buffer = new byte[64 * 1024];
       long done = 0;
@@ -303,7 +274,7 @@ public final class RegistryClient implements AutoCloseable {
   }
 
   private HttpRequest.Builder request(String path) {
-    return HttpRequest.newBuilder(wire.uri(path)).timeout(SHORT);
+    return HttpRequest.newBuilder(wire.uri(path)).timeout(RegistryHttp.SHORT);
   }
 
   private static String blobPath(String repository, Digest digest) {
@@ -318,40 +289,12 @@ public final class RegistryClient implements AutoCloseable {
     return "pull from " + repository;
   }
 
-  private static URI uploadUri(HttpResponse<?> opened, Digest digest) {
-    String location = opened.headers().firstValue("Location").orElse("");
-    URI uri = opened.uri().resolve(location);
-    if (location.isEmpty() || !uri.getScheme().equals(opened.uri().getScheme())) {
-      throw new RegistryFault(
-          Kind.UNEXPECTED,
-          "registry "
-              + opened.uri().getAuthority()
-              + " wants the upload at \""
-              + location
-              + "\", which is refused");
-    }
-    String separator = uri.getRawQuery() == null ? "?" : "&";
-    return URI.create(uri + separator + "digest=" + RegistryHttp.encode(digest.value()));
-  }
-
   private RegistryFault missingOr(String what, String missing, HttpResponse<InputStream> answer) {
     if (answer.statusCode() == 404) {
       RegistryHttp.close(answer);
       return new RegistryFault(Kind.NOT_FOUND, missing + " is not in the registry");
     }
-    return unexpected(what, answer);
-  }
-
-  private RegistryFault unexpected(String what, HttpResponse<InputStream> answer) {
-    return new RegistryFault(
-        Kind.UNEXPECTED,
-        "registry "
-            + answer.uri().getAuthority()
-            + " answered "
-            + answer.statusCode()
-            + wire.explain(answer)
-            + " when asked to "
-            + what);
+    return wire.unexpected(what, answer);
   }
 
   private static RegistryFault corrupt(String what, Digest actual) {

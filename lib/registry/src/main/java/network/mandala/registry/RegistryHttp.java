@@ -24,6 +24,11 @@ import network.mandala.registry.RegistryFault.Kind;
 
 /** Sends requests to one registry and answers its challenges. Thread-safe. */
 final class RegistryHttp implements AutoCloseable {
+  /** How long a transfer may bring nothing before it is given up. */
+  static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  static final Duration SHORT = Duration.ofSeconds(30);
+
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration TOKEN_MARGIN = Duration.ofSeconds(10);
   private static final int MAX_REDIRECTS = 4;
@@ -41,8 +46,10 @@ final class RegistryHttp implements AutoCloseable {
   /**
    * A header, and until when it is worth showing: a token that ends in the middle of an upload
    * spoils it.
+   *
+   * @param challenge what it answers
    */
-  private record Authorization(String header, Instant until) {}
+  private record Authorization(String header, Instant until, Challenge challenge) {}
 
   RegistryHttp(String host, Credentials credentials, Transport transport, SSLContext trust) {
     this.http = HttpClients.builder(CONNECT_TIMEOUT).sslContext(trust).build();
@@ -72,8 +79,12 @@ final class RegistryHttp implements AutoCloseable {
    */
   HttpResponse<InputStream> send(String purpose, HttpRequest.Builder request) {
     var known = authorizations.get(purpose);
-    boolean fresh = known != null && Instant.now().isBefore(known.until());
-    var answer = once(purpose, request, fresh ? known.header() : null);
+    if (known != null && !Instant.now().isBefore(known.until())) {
+      // Renewed first, because a body that is refused cannot always be read again.
+      known = token(purpose, known.challenge());
+      authorizations.put(purpose, known);
+    }
+    var answer = once(purpose, request, known == null ? null : known.header());
     if (answer.statusCode() == 401) {
       var authorization = authorize(purpose, answer);
       answer = once(purpose, request, authorization.header());
@@ -157,6 +168,18 @@ final class RegistryHttp implements AutoCloseable {
         e);
   }
 
+  RegistryFault unexpected(String what, HttpResponse<InputStream> answer) {
+    return new RegistryFault(
+        Kind.UNEXPECTED,
+        "registry "
+            + answer.uri().getAuthority()
+            + " answered "
+            + answer.statusCode()
+            + explain(answer)
+            + " when asked to "
+            + what);
+  }
+
   private Authorization authorize(String purpose, HttpResponse<InputStream> refusal) {
     var challenges =
         refusal.headers().allValues("WWW-Authenticate").stream().map(Challenge::parse).toList();
@@ -165,8 +188,9 @@ final class RegistryHttp implements AutoCloseable {
     if (bearer.isPresent()) {
       return token(purpose, bearer.get());
     }
-    if (challenges.stream().anyMatch(Challenge::isBasic) && !credentials.isAnonymous()) {
-      return new Authorization(credentials.basic(), Instant.MAX);
+    var basic = challenges.stream().filter(Challenge::isBasic).findFirst();
+    if (basic.isPresent() && !credentials.isAnonymous()) {
+      return new Authorization(credentials.basic(), Instant.MAX, basic.get());
     }
     throw new RegistryFault(
         Kind.DENIED,
@@ -213,7 +237,7 @@ final class RegistryHttp implements AutoCloseable {
     // The token specification: a minute, when nothing is said.
     long seconds = body.path("expires_in").asLong(60);
     return new Authorization(
-        "Bearer " + token, Instant.now().plusSeconds(seconds).minus(TOKEN_MARGIN));
+        "Bearer " + token, Instant.now().plusSeconds(seconds).minus(TOKEN_MARGIN), challenge);
   }
 
   static String encode(String text) {
@@ -232,7 +256,7 @@ final class RegistryHttp implements AutoCloseable {
   /** The whole body, at most {@code max} bytes of it. */
   byte[] body(HttpResponse<InputStream> answer, int max, String what) {
     try (var in = answer.body();
-        var guard = new StallGuard(in, RegistryClient.PATIENCE)) {
+        var guard = new StallGuard(in, PATIENCE)) {
       byte[] bytes = in.readNBytes(max + 1);
       guard.moved();
       if (bytes.length > max) {

@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.net.URLDecoder;
 import java.security.GeneralSecurityException;
 import java.security.Signature;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,6 +35,7 @@ public final class TokenService implements AutoCloseable {
   private final HttpServer server;
   private final List<String> asked = new CopyOnWriteArrayList<>();
   private volatile Map<String, Set<String>> grants = Map.of("", Set.of("pull", "push"));
+  private volatile Duration announced = Duration.ofMinutes(1);
 
   private TokenService(TestCertificate certificate, HttpServer server) {
     this.certificate = certificate;
@@ -61,6 +63,11 @@ public final class TokenService implements AutoCloseable {
     grants = Map.of("", Set.of("pull", "push"));
   }
 
+  /** What clients are told from now on. The registry accepts a token for a minute all the same. */
+  void announceLifetime(Duration lifetime) {
+    announced = lifetime;
+  }
+
   /** Every scope that was asked for so far. */
   public List<String> asked() {
     return List.copyOf(asked);
@@ -84,7 +91,7 @@ public final class TokenService implements AutoCloseable {
         }
       }
       String token = sign(access);
-      reply(exchange, 200, Map.of("token", token, "expires_in", 60));
+      reply(exchange, 200, Map.of("token", token, "expires_in", announced.toSeconds()));
     } catch (GeneralSecurityException e) {
       throw new IOException(e);
     }

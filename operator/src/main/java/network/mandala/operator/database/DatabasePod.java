@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.List;
 import network.mandala.operator.reconcile.RestrictedSecurityContext;
 
 /** What the server and backup pods of a database share. */
@@ -19,6 +20,13 @@ final class DatabasePod {
   private static final long USER = 65532;
   private static final Quantity TEMPORARY_FILES = Quantity.parse("1Gi");
   static final Quantity CPU = Quantity.parse("50m");
+
+  /**
+   * The public image of MongoDB sets 0, which turns on its allocator's per-CPU caches. With those,
+   * mongod crashes or refuses to start on kernels from 6.19 on.
+   */
+  private static final EnvVar GLIBC_RSEQ =
+      new EnvVar("GLIBC_TUNABLES", "glibc.pthread.rseq=1", null);
 
   private DatabasePod() {}
 
@@ -62,6 +70,7 @@ final class DatabasePod {
             variable(input, "DATABASE_NAME", "database"),
             variable(input, "DATABASE_PASSWORD", "password"),
             variable(input, "DATABASE_USER", "username"))
+        .addAllToEnv(input.engine() == DatabaseEngine.MONGO ? List.of(GLIBC_RSEQ) : List.of())
         .withNewResources()
         .addToRequests("cpu", CPU)
         .addToRequests("memory", input.memory())

@@ -2,6 +2,7 @@ package network.mandala.operator.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -69,6 +70,19 @@ class DatabaseObjectsTest {
     assertThat(value(secret, "url"))
         .startsWith("mongodb://agent:mdb")
         .endsWith("@hello-mongo:27017/agent?authSource=admin");
+  }
+
+  /** With the value of the public image, mongod refuses kernels from 6.19 on. */
+  @Test
+  void everyContainerThatStartsMongodOverridesTheImagesTunables() {
+    var input = ADatabase.of(DatabaseEngine.MONGO);
+    var server = DatabaseStatefulSet.desired(input).getSpec().getTemplate().getSpec();
+
+    assertThat(List.of(server, DatabaseTools.pod(input, true)))
+        .allSatisfy(
+            pod ->
+                assertThat(pod.getContainers().getFirst().getEnv())
+                    .contains(new EnvVar("GLIBC_TUNABLES", "glibc.pthread.rseq=1", null)));
   }
 
   private static String value(Secret secret, String key) {

@@ -3,6 +3,7 @@ package network.mandala.operator.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
+import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -26,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import network.mandala.crds.testing.RunningProgram;
 import network.mandala.operator.testing.RegistryClient;
 import network.mandala.operator.testing.TestKeys;
 import network.mandala.operator.testing.TestRegistry;
@@ -245,6 +247,35 @@ class RealRegistryIT {
       assertThat(cleaner().digestOf("tags/app", "absent")).isEmpty();
       assertThat(cleaner().digestOf("tags/absent", TAG)).isEmpty();
       assertThat(mine.pull("tags/app", first.orElseThrow())).as("what the tag left").isEqualTo(200);
+    }
+  }
+
+  @Test
+  void imagesInUseOutliveTheCollectionOfUntaggedOnes() throws Exception {
+    try (var mine = client("collected", List.of(Access.pullAndPush("collected/*")))) {
+      assertThat(mine.push("collected/app", TAG, "named by its tag")).isEqualTo(201);
+      var byTag = cleaner().pin("collected/app", TAG).orElseThrow();
+      assertThat(mine.push("collected/app", TAG, "named by its digest")).isEqualTo(201);
+      var byDigest = cleaner().digestOf("collected/app", TAG).orElseThrow();
+      assertThat(mine.push("collected/app", TAG, "never used")).isEqualTo(201);
+      var unused = cleaner().digestOf("collected/app", TAG).orElseThrow();
+      assertThat(mine.push("collected/app", TAG, "newest")).isEqualTo(201);
+      var releases = "collected/app@%s collected/app@%s".formatted(byTag, byDigest);
+      assertThat(sweep(only("collected", releases), Instant::now).once()).isZero();
+
+      collectGarbage();
+
+      assertThat(List.of(byTag, byDigest, unused))
+          .map(digest -> mine.pull("collected/app", digest))
+          .containsExactly(200, 200, 404);
+    }
+  }
+
+  private static void collectGarbage() {
+    var arguments = List.of("garbage-collect", "--delete-untagged", "registry.yml");
+    try (var collector = RunningProgram.start(folder, "registry", arguments)) {
+      await().atMost(Duration.ofMinutes(2)).until(() -> !collector.isAlive());
+      assertThat(collector.describe()).contains("exit code 0");
     }
   }
 

@@ -162,6 +162,24 @@ class RunnersIT {
     assertThat(runner.models()).containsExactly(new ModelFacts("a-model", 32768));
   }
 
+  /** Its reasoning models refuse max_tokens, and all of them unknown fields. */
+  @Test
+  void openAiGetsAPromptAsAChatOfStandardFields() {
+    answer(
+        "/v1/chat/completions",
+        "{\"choices\":[{\"message\":{\"content\":\"Paris\"}}],\"usage\":{\"prompt_tokens\":3,\"completion_tokens\":1}}");
+    var url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/v1/");
+    var runner =
+        runners.open(
+            new RunnerSettings(
+                RunnerKind.OPENAI, url, "", 2048, Duration.ofSeconds(30), RunnerApiKey.NONE));
+
+    assertThat(runner.infer(JOB)).isEqualTo(new Completion("Paris", 3, 1));
+    assertThat(requests)
+        .containsExactly(
+            "{\"model\":\"a-model\",\"top_p\":0.5,\"max_completion_tokens\":16,\"messages\":[{\"role\":\"user\",\"content\":\"a prompt\"}]}");
+  }
+
   @Test
   void passesOnWhatVllmWrites() {
     answer(
