@@ -124,6 +124,14 @@ groups:
     cluster: installed
     images: ["redis:8"]
 
+  - name: doctor
+    about: mandala doctor and helm test, also without Prometheus and without policy enforcement
+    minutes: 10
+    sources: [admin/src/main/java/network/mandala/admin/doctor, charts/mandala/templates/tests]
+    classes: [tests.e2e.DoctorIT]
+    cluster: installed
+    images: ["node:22-build", "buildah:1", "redis:8"]
+
   - name: frameworks
     about: MCP servers and agent frameworks with a real model
     minutes: 5

@@ -1,4 +1,4 @@
-// The pods of `helm test`. The argument is the role: server, control or isolated.
+// The pods of the network test of `mandala install`. The argument is the role: server, control or isolated.
 const net = require("node:net");
 const { setTimeout: sleep } = require("node:timers/promises");
 

@@ -1,9 +1,9 @@
 {{- /*
 A server listens on three ports. The control pod must reach all of them. The isolated pod must reach only the first: an ingress policy closes the
 second, and an egress policy the third. All pods have owners, because EKS applies no policies to others.
-Left out of offline renderings, since kubectl would apply hooks like any other object.
+Only mandala install renders this, and runs it before anything is installed. In helm test, the doctor proves the same.
 */}}
-{{- if not (include "mandala.offline" .) }}
+{{- if (.Values.global).preflight }}
 apiVersion: v1
 kind: Service
 metadata: {{- include "mandala.test.metadata" (list . "mandala-test" 0) | nindent 2 }}
@@ -63,7 +63,6 @@ labels: {{- include "mandala.labels" (index . 0) | nindent 2 }}
 annotations:
   helm.sh/hook: test
   helm.sh/hook-weight: {{ index . 2 | quote }}
-  helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
 {{- end }}
 
 {{- define "mandala.test.pod" -}}

@@ -2,6 +2,7 @@ package network.mandala.admin;
 
 import java.util.List;
 import network.mandala.admin.backup.BackupCommand;
+import network.mandala.admin.doctor.DoctorCommand;
 import network.mandala.admin.install.DemoCommand;
 import network.mandala.admin.install.DownCommand;
 import network.mandala.admin.install.EnvCommand;
@@ -25,6 +26,7 @@ public final class AdminCommands implements CommandProvider {
         EnvCommand.class,
         InstallCommand.class,
         ServerCommand.class,
+        DoctorCommand.class,
         BackupCommand.class,
         RotateCommand.class,
         MigrateCommand.class);

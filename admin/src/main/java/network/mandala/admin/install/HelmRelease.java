@@ -93,7 +93,8 @@ final class HelmRelease {
   String render(Path kubeconfig, ReleaseValues values, String template) {
     var helm =
         helm("checking the values", List.of("template"), kubeconfig, values)
-            .withArguments("--dry-run=server", "--show-only", template);
+            .withArguments(
+                "--dry-run=server", "--set=global.preflight=true", "--show-only", template);
     return String.join("\n", runner.lines(helm));
   }
 

@@ -50,7 +50,8 @@ enum InstallScope {
     if (this != FIRST_AGENT && given.at("network.enabled").asBoolean(false)) {
       needed.add("market");
     }
-    if (this != FIRST_AGENT && !given.text("backup.schedule").isEmpty()) {
+    // helm test runs in it too.
+    if (this != FIRST_AGENT) {
       needed.add("backup");
     }
     if (this == SERVER) {

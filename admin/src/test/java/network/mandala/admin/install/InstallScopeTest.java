@@ -22,11 +22,11 @@ class InstallScopeTest {
   }
 
   @Test
-  void theBackupsImageIsBuiltOnlyForASchedule() {
+  void theBackupsImageIsBuiltForHelmTestAlsoWithoutASchedule() {
     var scheduled = ChartValues.parse(List.of("backup.schedule=0 3 * * *"));
 
     assertThat(InstallScope.ALL.images(scheduled)).contains("operator", "backup");
-    assertThat(InstallScope.ALL.images(ChartValues.EMPTY)).doesNotContain("backup");
+    assertThat(InstallScope.ALL.images(ChartValues.EMPTY)).contains("backup");
     assertThat(InstallScope.FIRST_AGENT.images(scheduled)).doesNotContain("backup");
   }
 

@@ -17,6 +17,7 @@ import network.mandala.bridge.info.Memoized;
 import network.mandala.crds.project.Project;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.account.Funds;
+import network.mandala.ledger.project.DoctorProjects;
 import network.mandala.ledger.report.JdbiEarnings;
 
 /** Reads the whole cluster and the whole ledger. Thread-safe. */
@@ -47,6 +48,7 @@ public final class ProviderReports {
     var funds = funds();
     return client.resources(Project.class).list().getItems().stream()
         .filter(project -> !project.getMetadata().getName().equals(Project.CANARY))
+        .filter(project -> !project.getMetadata().getName().startsWith(DoctorProjects.PREFIX))
         .map(
             project ->
                 ProjectSummary.of(

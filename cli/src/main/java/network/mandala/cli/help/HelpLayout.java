@@ -27,6 +27,7 @@ public final class HelpLayout {
               List.of(
                   "install",
                   "server",
+                  "doctor",
                   "ledger",
                   "prices",
                   "payments",

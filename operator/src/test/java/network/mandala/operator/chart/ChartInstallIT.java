@@ -339,9 +339,8 @@ class ChartInstallIT {
                 "--cache-dir=" + folder,
                 "--filename=" + file);
 
-    assertThat(output)
-        .contains("job.batch/mandala-test-control", "job.batch/mandala-test-isolated");
-    assertThat(Helm.objects("--values", Helm.LOCAL).toString()).doesNotContain("mandala-test");
+    assertThat(output).contains("job.batch/mandala-doctor").doesNotContain("mandala-test");
+    assertThat(Helm.objects("--values", Helm.LOCAL).toString()).doesNotContain("mandala-doctor");
   }
 
   private static void createPod(String component) {

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import network.mandala.ledger.database.LedgerDatabase;
 import network.mandala.ledger.money.Satoshis;
+import network.mandala.ledger.project.DoctorProjects;
 
 /** Sums the provider's revenue in the journal, which has hosting and inference alike. */
 public record JdbiEarnings(LedgerDatabase database) {
@@ -16,10 +17,12 @@ public record JdbiEarnings(LedgerDatabase database) {
                 handle
                     .createQuery(
                         """
-                        select (select coalesce(sum(charged), 0) from archived_entries where day >= :from)
+                        select (select coalesce(sum(charged), 0) from archived_entries where day >= :from and %1$s)
                           + coalesce(sum(provider_revenue), 0)
                         from entry where id > coalesce((select id from entry where at < :from order by id desc limit 1), 0)
-                        """)
+                          and %1$s
+                        """
+                            .formatted(DoctorProjects.OTHERS))
                     .bind("from", from.atOffset(ZoneOffset.UTC).toLocalDateTime())
                     .mapTo(Long.class)
                     .one()));

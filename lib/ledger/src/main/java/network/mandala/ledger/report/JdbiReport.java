@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import network.mandala.ledger.archive.JdbiArchives;
 import network.mandala.ledger.database.LedgerDatabase;
+import network.mandala.ledger.project.DoctorProjects;
 import network.mandala.ledger.receipt.JdbiArchivedReceipts;
 import network.mandala.ledger.usage.MeterItem;
 import org.jdbi.v3.core.Handle;
@@ -28,7 +29,7 @@ public final class JdbiReport implements Report {
 
   @Override
   public List<ReportRow> rows(Instant from, Instant to) {
-    return database.readAtOneMoment(tx -> rows(tx, "true", Map.of(), from, to));
+    return database.readAtOneMoment(tx -> rows(tx, DoctorProjects.OTHERS, Map.of(), from, to));
   }
 
   /**

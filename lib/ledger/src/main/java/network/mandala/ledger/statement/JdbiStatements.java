@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import network.mandala.ledger.archive.JdbiArchives;
 import network.mandala.ledger.archive.Row;
 import network.mandala.ledger.database.LedgerDatabase;
+import network.mandala.ledger.project.DoctorProjects;
 import network.mandala.ledger.report.JdbiReport;
 import network.mandala.ledger.statement.Statement.ModelCalls;
 import network.mandala.ledger.statement.Statement.ProjectMonth;
@@ -58,7 +59,7 @@ public final class JdbiStatements implements Statements {
 
   @Override
   public Statement ofInstallation(YearMonth month) {
-    return database.readAtOneMoment(tx -> read(tx, "true", Map.of(), month));
+    return database.readAtOneMoment(tx -> read(tx, DoctorProjects.OTHERS, Map.of(), month));
   }
 
   private static Statement read(

@@ -1,0 +1,21 @@
+package network.mandala.admin.doctor;
+
+import java.util.Locale;
+
+/** What can be tried, in the order of the report. */
+enum Check {
+  BUILD,
+  DOCKERFILE,
+  VOLUME,
+  DATABASE,
+  MODEL,
+  ISOLATION,
+  ROUTE,
+  CERTIFICATES,
+  CHARGE;
+
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}

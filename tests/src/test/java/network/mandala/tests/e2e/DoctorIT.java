@@ -1,0 +1,159 @@
+package network.mandala.tests.e2e;
+
+import static network.mandala.tests.e2e.CommandLine.mandala;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import network.mandala.crds.project.Project;
+import network.mandala.crds.testing.Programs;
+import network.mandala.http.Json;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** The doctor passes a sound installation, finds what is taken away, and leaves nothing. */
+@Isolated("it takes Prometheus and policy enforcement away")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class DoctorIT {
+  private static final String NAME = "mandala-doctor";
+
+  @AfterEach
+  void nothingIsLeft() {
+    var client = TestCluster.client();
+    assertThat(
+            Stream.<HasMetadata>concat(
+                client.resources(Project.class).list().getItems().stream(),
+                client.namespaces().list().getItems().stream()))
+        .extracting(object -> object.getMetadata().getName())
+        .noneMatch(name -> name.contains(NAME));
+    TestCluster.await()
+        .until(
+            () ->
+                client.persistentVolumes().list().getItems().stream()
+                    .map(volume -> volume.getSpec().getClaimRef())
+                    .noneMatch(claim -> claim != null && claim.getNamespace().contains(NAME)));
+  }
+
+  @Test
+  @Order(1)
+  void aSoundInstallationPassesAndItsBooksShowNoTestMoney() throws IOException {
+    var report = Json.PLAIN.readTree(mandala("doctor", "--timeout", "8m", "-o", "json").ok());
+
+    assertThat(report.path("checks"))
+        .extracting(check -> check.path("check").asText() + " " + check.path("result").asText())
+        .containsExactly(
+            "project ok",
+            "build ok",
+            "dockerfile ok",
+            "volume ok",
+            "database ok",
+            "model ok",
+            "isolation ok",
+            "route ok",
+            "certificates off",
+            "charge ok",
+            "cleanup ok");
+    assertThat(mandala("ledger", "report").ok()).doesNotContain(NAME);
+    assertThat(mandala("ledger", "audit").ok()).contains("the ledger is consistent");
+  }
+
+  @Test
+  @Order(2)
+  void helmTestPassesAndKeepsNoRights() {
+    var client = TestCluster.client();
+    var job = client.resources(Job.class).inNamespace(TestCluster.SYSTEM).withName(NAME);
+    try {
+      var helm =
+          CommandLine.run(
+              Programs.findOptional("helm").map(Path::toString).orElse("helm"),
+              "test",
+              "mandala",
+              "--namespace=" + TestCluster.SYSTEM,
+              "--timeout=6m");
+
+      var log = jobLog();
+      assertThat(helm.exitCode()).as("%s%s%s", helm.out(), helm.err(), log).isZero();
+      assertThat(log).containsPattern("isolation +ok").containsPattern("charge +ok");
+      assertThat(client.rbac().clusterRoleBindings().withName(NAME).get()).isNull();
+    } finally {
+      job.delete();
+    }
+  }
+
+  @Test
+  @Order(3)
+  void withoutPolicyEnforcementIsolationFails() throws IOException {
+    try {
+      policies("off");
+
+      assertThat(onlyFailure("isolation").path("detail").asText())
+          .contains("NetworkPolicies are not enforced", "ingress", "egress");
+    } finally {
+      policies("on");
+    }
+  }
+
+  @Test
+  @Order(4)
+  void withoutPrometheusTheChargeFails() throws IOException {
+    var prometheus =
+        TestCluster.client().apps().deployments().inNamespace("monitoring").withName("prometheus");
+    try {
+      prometheus.scale(0);
+      var pods =
+          TestCluster.client().pods().inNamespace("monitoring").withLabel("app", "prometheus");
+      TestCluster.await().until(() -> pods.list().getItems().isEmpty());
+
+      var failure = onlyFailure("charge");
+
+      assertThat(failure.path("detail").asText()).contains("Billing cannot query Prometheus");
+      assertThat(failure.path("remedy").asText()).contains("billing.prometheus.url");
+    } finally {
+      prometheus.scale(1);
+      TestCluster.await().until(prometheus::isReady);
+    }
+  }
+
+  private static JsonNode onlyFailure(String check) throws IOException {
+    var run = mandala("doctor", "--only", check, "--timeout", "4m", "-o", "json");
+    run.failed();
+    var failures =
+        Json.PLAIN
+            .readTree(run.out())
+            .path("checks")
+            .valueStream()
+            .filter(finding -> finding.path("result").asText().equals("failed"))
+            .toList();
+    assertThat(failures)
+        .as(run.out())
+        .extracting(one -> one.path("check").asText())
+        .containsExactly(check);
+    return failures.getFirst();
+  }
+
+  private static String jobLog() {
+    var pods = TestCluster.client().pods().inNamespace(TestCluster.SYSTEM);
+    return pods.withLabel("job-name", NAME).list().getItems().stream()
+        .findFirst()
+        .map(
+            pod ->
+                pod.getStatus().getPhase().equals("Pending")
+                    ? pod.getStatus().toString()
+                    : pods.resource(pod).getLog())
+        .orElse("the Job has no pod");
+  }
+
+  private static void policies(String state) {
+    CommandLine.run(
+            "bash", CommandLine.CHECKOUT.resolve("cluster/nodes.sh").toString(), "policies", state)
+        .ok();
+  }
+}
