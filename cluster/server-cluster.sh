@@ -1,7 +1,8 @@
 # How the cluster of a server differs from a developer's. Sourced last, since it replaces functions of the other parts; not run.
 # shellcheck shell=bash
 
-server_setting() { sed -n "s/^$1=//p" "$SERVER_SETTINGS"; }
+# shellcheck source=server-host.sh
+. "$HERE/server-host.sh"
 
 # Without the lines that end in "# development", and with those that begin with "#server". The command line has checked the settings' characters.
 addon() {
@@ -9,14 +10,11 @@ addon() {
     -e "s|@ACME_DIRECTORY@|$(server_setting acme.directory)|; s|@EMAIL@|$(server_setting email)|" "$HERE/addons/$1.yaml"
 }
 
-# Traefik keeps its account and certificates here. It would go on serving those of another authority, such as a staging one.
 prepare_certificates() {
-  local folder=$STATE/acme roots=$STATE/acme-ca.pem
-  install -d -m 700 -o 65532 -g 65532 "$folder"
-  [ "$(cat "$STATE/acme-directory" 2>/dev/null)" = "$(server_setting acme.directory)" ] || rm -f "$folder/acme.json"
-  server_setting acme.directory >"$STATE/acme-directory"
+  local roots=$STATE/acme-ca.pem
+  prepare_certificate_folder
   [ -s "$roots" ] || roots=/etc/ssl/certs/ca-certificates.crt
-  install -m 644 "$roots" "$folder/roots.pem"
+  install -m 644 "$roots" "$STATE/acme/roots.pem"
 }
 
 # containerd pulls images from inside the node, where a resolver on the host's loopback address does not answer. systemd-resolved replaces

@@ -1,46 +1,32 @@
-# The chart on one server. "mandala server up" adds the domain, the ACME account and Mandala's images; the provider's values come on top.
-images:
-  # Made on the server, so that Mandala itself pulls nothing. All other images are the chart's public ones.
-  registry: 10.43.0.20:5000/mandala/registry:3.1.2
-  mysql: 10.43.0.20:5000/mandala/mysql:9
-  node: 10.43.0.20:5000/mandala/node:1
+# The chart on every server. "mandala server up" adds k3s/server-values.yaml or server-built-in-values.yaml, the domain, the ACME account and
+# Mandala's images; the provider's values come on top.
 # On one node, an upgrade must evict no agent, and second replicas would protect from little.
 preemptionPolicy: Never
 operator:
   replicas: 1
+  resources: {requests: {cpu: 100m, memory: 192Mi}}
 activator:
   replicas: 1
+  resources: {requests: {cpu: 25m, memory: 64Mi}}
+# Requests near what each uses there, so that tenants fit on two cores and 4 GB. The limits stay. A benchmark reads these, one line each.
+ledger:
+  database: {cacheBytes: 33554432, resources: {requests: {cpu: 50m, memory: 160Mi}}}
 ingress:
   className: traefik
   namespace: kube-system
   inherit: true
-  ports: [] # the registry is not behind it
   annotations:
     traefik.ingress.kubernetes.io/router.entrypoints: websecure
     traefik.ingress.kubernetes.io/router.tls.certresolver: acme
 tls:
   acme:
     enabled: true
-    selfCheckUrl: http://10.40.0.2:8080
-# Only this machine reaches these addresses.
-registry:
-  host: 10.43.0.20:5000
-  insecure: true
-  realm: http://10.43.0.21:8082/token
-  clusterIP: 10.43.0.20
-  ingress:
-    enabled: false
-token:
-  clusterIP: 10.43.0.21
 billing:
-  prometheus:
-    url: http://prometheus.monitoring.svc:9090
+  resources: {requests: {cpu: 25m, memory: 112Mi}}
 bridge:
   replicas: 1
-  service:
-    clusterIP: 10.43.0.22
-  http:
-    trustedProxies: [10.40.0.2/32, 10.42.0.1/32] # the node's addresses, which Traefik uses
+  resources: {requests: {cpu: 50m, memory: 160Mi}}
 gateway:
   enabled: true
   replicas: 1
+  resources: {requests: {cpu: 50m, memory: 128Mi}}

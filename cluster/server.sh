@@ -1,19 +1,18 @@
 #!/usr/bin/env bash
-# Runs the cluster as a service of systemd, for "mandala server".
+# Runs the built-in Kubernetes as a service of systemd, for "mandala server" on a machine without K3s.
 # Usage: server.sh check      prints why this machine cannot be a server, or nothing; changes nothing
+#        server.sh profile    prints the AppArmor profile that builds get, or nothing; changes nothing
 #        server.sh install    gets the programs, copies this package and starts the service; restarts it if the cluster has changed
 #        server.sh run|stop   for systemd; the data stays
 #        server.sh remove     deletes the service, the data and the copy
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 export MANDALA_SERVER=yes PATH=$PATH:/usr/sbin:/sbin
-for part in lib settings processes preflight cgroups network clean-up conda; do
+for part in lib settings processes preflight cgroups network clean-up conda server-host; do
   # shellcheck source=/dev/null
   . "$HERE/$part.sh"
 done
-UNIT=/etc/systemd/system/mandala.service
-PACKAGE=$SERVER_HOME/package
-COMMAND=/usr/local/bin/mandala
+UNIT=$UNITS/mandala.service
 LARGEST_LOG=50M
 
 check() {
@@ -28,7 +27,7 @@ check() {
     holder=$(port_holder $port .)
     [ -z "$holder" ] || die "port $port is taken by $holder: stop and disable it"
   done
-  check_addresses "install K3s with other addresses, and run mandala install"
+  check_addresses "install K3s with other addresses, and run this again"
   is_server || need_free_space /var/lib 10 "for a server"
 }
 
@@ -39,19 +38,6 @@ download() {
   "$HERE/base-images.sh" debian node
   "$HERE/service-images.sh" mysql
   rm -rf "$CACHE/go"
-}
-
-# The folder that the provider unpacked may be gone at the next boot.
-copy_package() {
-  local source; source=$(cd "$HERE/.." && pwd -P)
-  [ "$source" != "$(readlink -f "$PACKAGE")" ] || return 0
-  rm -rf "$PACKAGE.new" "$PACKAGE.old"
-  cp -R --preserve=mode,timestamps "$source" "$PACKAGE.new"
-  [ ! -d "$PACKAGE" ] || mv "$PACKAGE" "$PACKAGE.old"
-  mv "$PACKAGE.new" "$PACKAGE"
-  rm -rf "$PACKAGE.old"
-  [ ! -f "$COMMAND" ] || [ -L "$COMMAND" ] || return 0 # the provider's own file
-  ln -sfn "$PACKAGE/mandala" "$COMMAND"
 }
 
 write_unit() {
@@ -85,7 +71,8 @@ K
 
 # Changes with everything that a start reads.
 made_of() {
-  { find "$HERE" -type f ! -name '*.md' ! -name server-values.yaml -print0 | LC_ALL=C sort -z | xargs -0 cat; cat "$SERVER_SETTINGS" "$STATE/acme-ca.pem"; } | sha256sum
+  { find "$HERE" -type f ! -name '*.md' ! -name 'server*-values.yaml' ! -name server-k3s.sh ! -path "$HERE/k3s/*" -print0 | LC_ALL=C sort -z |
+    xargs -0 cat; cat "$SERVER_SETTINGS" "$STATE/acme-ca.pem"; } | sha256sum
 }
 
 restart() {
@@ -99,6 +86,8 @@ install_service() {
   mkdir -p "$CACHE"
   download
   copy_package
+  load_build_profile
+  exempt_from_needrestart
   write_unit
   if systemctl is-active --quiet mandala && [ "$(cat "$RUN/made-of" 2>/dev/null)" = "$(made_of)" ]; then return; fi
   with_progress "starting Kubernetes" restart
@@ -135,19 +124,18 @@ stop() {
   clean_up
 }
 
-# The settings go last, so that an interrupted removal can be repeated.
 remove() {
   if [ -f "$UNIT" ]; then systemctl disable --now --quiet mandala; rm "$UNIT"; systemctl daemon-reload; fi
   clean_up
-  find "$STATE" -mindepth 1 -maxdepth 1 ! -path "$SERVER_SETTINGS" -exec rm -rf --one-file-system {} +
-  [ "$(readlink "$COMMAND")" != "$PACKAGE/mandala" ] || rm "$COMMAND"
-  rm -rf --one-file-system "$SERVER_HOME" "$STATE" "$LOCK"
+  rm -f "$LOCK"
+  remove_from_host
 }
 
-[ "${1:-}" = check ] || is_server || die "there is no server on this machine: mandala server up makes one"
+[[ ${1:-} =~ ^(check|profile)$ ]] || is_server || die "there is no server on this machine: mandala server up makes one"
 case ${1:-} in
   check) (check) 2>&1 || true ;;
+  profile) build_profile ;;
   install) install_service ;;
   run | stop | remove) "$1" ;;
-  *) die "usage: server.sh check|install|run|stop|remove" ;;
+  *) die "usage: server.sh check|profile|install|run|stop|remove" ;;
 esac

@@ -51,4 +51,7 @@ if is_server; then
   esac
 fi
 
+# shellcheck source=debian-host.sh
+. "$LIB/debian-host.sh"
+
 export CONTAINERD_ADDRESS=$CONTAINERD_SOCKET CONTAINERD_NAMESPACE=k8s.io # what ctr talks to

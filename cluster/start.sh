@@ -95,6 +95,7 @@ export PATH=$BIN:$PATH:/usr/sbin:/sbin KUBECONFIG=$KUBECONFIG_FILE
 if runs; then start_workers; watch_images; watch_volumes; say "the cluster runs already"; exit 0; fi
 is_server || check_space # a server must start on a disk that has filled up
 "$HERE/packages.sh"
+[ -d "$STATE/etcd" ] || require_debian_keys /usr/share/keyrings/debian-archive-keyring.gpg
 if is_of_earlier_release; then check_earlier_programs; else
   begin "$HERE/programs.sh" node
   begin make_node_image

@@ -51,7 +51,7 @@ prepare() {
 }
 
 look() { # at what a server changes
-  on_machine sh -c 'find /etc/systemd/system /usr/local/bin /var/lib /opt -maxdepth 2 -name "*mandala*"; ls /sys/class/net; ip netns list
+  on_machine sh -c 'find /etc/systemd/system /usr/local/bin /var/lib /opt /etc/needrestart -maxdepth 2 -name "*mandala*" 2>/dev/null; ls /sys/class/net; ip netns list
     iptables-save | grep ^-A; ss -Hltn "( sport = 80 or sport = 443 )"; ps -e -o comm | grep -E "kube|etcd|containerd|java|socat|mysql"; true'
 }
 
@@ -82,13 +82,35 @@ explains_a_closed_port() {
   on_internet iptables -w -D "${rule[@]}"; return $result
 }
 
+names_what_to_do_next() {
+  local said; said=$(mandala server up) || return 1
+  echo "$said"; grep -q "K3s is recommended" <<<"$said" && tail -1 <<<"$said" | grep -q "mandala doctor"
+}
+
+says_that_kubernetes_is_unsupported() {
+  mandala server status | grep "UNSUPPORTED.*move to K3s" && mandala server status -o json | grep -E '"supported" *: *false'
+}
+
+# As needrestart reads it. Debian's minimal system has Perl.
+is_exempt_from_needrestart() {
+  on_machine perl -e 'do "/etc/needrestart/conf.d/mandala.conf"; exit !grep { "mandala.service" =~ $_ && !$nrconf{override_rc}{$_} } keys %{$nrconf{override_rc}}'
+}
+
+create_project() {
+  tenant login && tenant project create shop && kubectl get projects -o name | grep -oE '[0-9a-f]{32}$' >"$work/project"
+}
+
+awaits_its_deposit() { kubectl get project "$(project)" -o yaml | grep AwaitingDeposit && ! kubectl get namespace "mandala-project-$(project)"; }
+
+deposit() {
+  mandala ledger credit "$(project)" 424242 --reason test && kubectl wait "project/$(project)" --for condition=Ready --timeout 3m
+}
+
 push_agent() {
   mkdir -p "$work/tenant/hello" && echo '{"name": "hello", "main": "index.js"}' >"$work/tenant/hello/package.json" &&
     echo 'require("http").createServer((request, response) => response.end("hello, " + request.headers["x-forwarded-for"])).listen(process.env.PORT)' \
       >"$work/tenant/hello/index.js" &&
-    tenant login && tenant project create shop && tenant project list -o json | grep -oEm1 '[0-9a-f]{32}' >"$work/project" &&
-    echo "$MACHINE_IP $(agent)" >>"$work/tenant/hosts" && mandala ledger credit "$(project)" 424242 --reason test &&
-    tenant agent push "$work/tenant/hello" --project shop --name hello
+    echo "$MACHINE_IP $(agent)" >>"$work/tenant/hosts" && tenant agent push "$work/tenant/hello" --project shop --name hello
 }
 
 answers() { visit --fail "https://${1:-$(agent)}/" | grep -Fx "hello, $INTERNET_IP"; }
@@ -160,6 +182,7 @@ refuses_bad_input() {
   check "a missing micromamba is named" refuses_without "micromamba is missing" /usr/local/bin/micromamba
   check "a port that is taken is refused" refuses_beside "port 80 is taken by socat" \
     "systemd-run --unit web socat TCP-LISTEN:80,bind=$MACHINE_IP,fork SYSTEM:true; until ss -Hltn 'sport = 80' | grep -q .; do sleep 0.1; done" "systemctl stop web"
+  check "a K3s that is no server is refused" refuses_beside "this machine has K3s, but no" "touch /usr/local/bin/k3s" "rm /usr/local/bin/k3s"
   check "a development cluster is refused" refuses_beside "a development cluster is on this machine" "ip netns add mandala" "ip netns del mandala"
   check "values that the chart rejects are refused" refuses_beside "the chart rejects the values" "mkdir /etc/mandala; echo 'unknown: 1' >/etc/mandala/values.yaml" "rm -r /etc/mandala"
   check "a malformed email is refused" machine_refuses "is not an email address" "${UP[@]:0:5}" --email admin
@@ -170,12 +193,17 @@ refuses_bad_input() {
 
 installs() {
   require "it installs, and explains a port that the authority cannot reach" explains_a_closed_port
-  require "a second run needs no options and gets the certificates" mandala server up
+  require "a second run needs no options, gets the certificates, and names what to do next" names_what_to_do_next
   check "its status is healthy" eventually is_healthy
+  check "and says that its Kubernetes is unsupported" eventually says_that_kubernetes_is_unsupported
+  check "updates of libraries do not restart it" is_exempt_from_needrestart
 }
 
 serves() {
-  require "a tenant pushes an agent over HTTPS" push_agent
+  require "a tenant creates a project over HTTPS" create_project
+  check "which awaits its first deposit" awaits_its_deposit
+  require "the provider's credit starts it" deposit
+  require "the tenant pushes an agent" push_agent
   require "the agent has a certificate, and sees the visitor's address" eventually answers
   check "HTTP is redirected" redirects
   check "a custom domain gets a certificate" add_custom_domain

@@ -98,10 +98,11 @@ record RegistryBackup(KubernetesClient client, String namespace, String host) {
     }
   }
 
-  private static void push(ImageLayout layout, ImagePush push, List<Reference> images)
-      throws IOException {
+  /** Under this registry's host, which need not be the backup's. */
+  private void push(ImageLayout layout, ImagePush push, List<Reference> images) throws IOException {
     for (var image : images) {
-      push.push(layout.images().get(image), image);
+      push.push(
+          layout.images().get(image), new Reference(host, image.repository(), image.selector()));
     }
   }
 

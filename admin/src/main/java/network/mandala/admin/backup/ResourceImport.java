@@ -34,12 +34,14 @@ final class ResourceImport {
 
   private final KubernetesClient client;
   private final Duration backupAge;
+  private final RegistryMove move;
   private final Set<String> storageClasses;
   private final Map<String, String> newUids = new HashMap<>();
   private final Set<String> namespaces = new HashSet<>();
   private final Set<String> sporeNames = new HashSet<>();
 
-  ResourceImport(KubernetesClient client, Duration backupAge) {
+  ResourceImport(KubernetesClient client, Duration backupAge, RegistryMove move) {
+    this.move = move;
     this.backupAge = backupAge;
     this.client = client;
     storageClasses =
@@ -111,7 +113,7 @@ final class ResourceImport {
       // It must stay younger than the Spore that owns the path.
       Thread.sleep(TIMESTAMP_RESOLUTION);
     }
-    var restored = RestoredObject.of(saved, newUids, storageClasses, backupAge);
+    var restored = RestoredObject.of(move.applyTo(saved), newUids, storageClasses, backupAge);
     var collection = kind.path(saved.at("/metadata/namespace").asText());
     var path =
         collection + "/" + URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");

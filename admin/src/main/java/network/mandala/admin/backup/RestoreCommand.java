@@ -55,6 +55,12 @@ final class RestoreCommand implements Runnable {
     var folder = new BackupFolder(path);
     console.progress("verifying the backup");
     var manifest = folder.verify();
+    var move = move(manifest, target);
+    if (move.isNeeded()) {
+      console.progress(
+          "the registry moves from %s to %s: references in manifests and values outside the cluster must follow"
+              .formatted(move.from(), move.to()));
+    }
     var state = new RestoreState(target.client(), target.namespace());
     var phase = state.phaseOf(manifest);
     if (phase == Phase.NOT_STARTED) {
@@ -89,6 +95,10 @@ final class RestoreCommand implements Runnable {
     }
   }
 
+  private static RegistryMove move(BackupManifest backup, Installation target) {
+    return new RegistryMove(backup.registryHost(), target.registryHost());
+  }
+
   private static void requireFit(Installation target, BackupFolder folder, BackupManifest manifest)
       throws IOException {
     var obstacles =
@@ -118,11 +128,12 @@ final class RestoreCommand implements Runnable {
     var age = Duration.between(Instant.parse(manifest.createdAt()), Instant.now());
     List<String> rejected;
     try (var in = folder.readCompressed(BackupFolder.RESOURCES)) {
-      rejected = new ResourceImport(target.client(), age).readFrom(in);
+      rejected = new ResourceImport(target.client(), age, move(manifest, target)).readFrom(in);
     }
     if (!folder.newest().equals(folder)) {
       try (var in = folder.newest().readCompressed(BackupFolder.RESOURCES)) {
-        rejected.addAll(new ResourceImport(target.client(), age).readNewProjectsFrom(in));
+        rejected.addAll(
+            new ResourceImport(target.client(), age, move(newest, target)).readNewProjectsFrom(in));
       }
     }
     var copier = target.volumes(folder);

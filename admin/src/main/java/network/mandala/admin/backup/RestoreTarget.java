@@ -13,8 +13,7 @@ import network.mandala.ledger.backup.JdbiBackup;
  * @param isUsed whether it has a Project, or its ledger ever had one
  * @param webhookBlocks whether the API server rejects new resources while the operator is stopped
  */
-record RestoreTarget(
-    String domain, String registryHost, int ledgerSchema, boolean isUsed, boolean webhookBlocks) {
+record RestoreTarget(String domain, int ledgerSchema, boolean isUsed, boolean webhookBlocks) {
 
   static RestoreTarget observe(Installation installation) {
     var client = installation.client();
@@ -39,7 +38,6 @@ record RestoreTarget(
             .get();
     return new RestoreTarget(
         installation.domain(),
-        installation.registryHost(),
         schema,
         isUsed,
         webhook != null
@@ -54,11 +52,6 @@ record RestoreTarget(
     }
     if (!domain.equals(backup.domain())) {
       obstacles.add("the domain is %s: install with domain=%s".formatted(domain, backup.domain()));
-    }
-    if (!registryHost.equals(backup.registryHost())) {
-      obstacles.add(
-          "releases name their images in %s, not %s: install with registry.host=%1$s"
-              .formatted(backup.registryHost(), registryHost));
     }
     if (ledgerSchema == 0 && backup.ledgerSchema() > 0) {
       obstacles.add("the backup has a ledger: install with ledger.enabled=true");

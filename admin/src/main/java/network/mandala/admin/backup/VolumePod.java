@@ -33,6 +33,8 @@ final class VolumePod {
         .endMetadata()
         .withNewSpec()
         .withNodeName(node)
+        // For a node that lacks the image, if that is in the installation's registry.
+        .addNewImagePullSecret("mandala-registry-pull")
         .withRestartPolicy("Never")
         .withAutomountServiceAccountToken(false)
         .withEnableServiceLinks(false)

@@ -12,7 +12,7 @@ import network.mandala.admin.install.StatusLine;
 import network.mandala.cli.console.Failure;
 
 /** The certificates of the installation's own hosts, which Traefik orders and renews. */
-record Certificates(KubernetesClient client, InstantSource clock) {
+record Certificates(KubernetesClient client, Distribution distribution, InstantSource clock) {
   private static final String RESOLVER = "traefik.ingress.kubernetes.io/router.tls.certresolver";
   private static final Pattern ERROR = Pattern.compile(" error=\"((?:[^\"\\\\]++|\\\\.)*+)\"");
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -84,7 +84,7 @@ record Certificates(KubernetesClient client, InstantSource clock) {
       return client
           .pods()
           .inNamespace("kube-system")
-          .withLabel("app", "traefik")
+          .withLabel(distribution.traefikLabel, "traefik")
           .list()
           .getItems()
           .stream()
@@ -108,7 +108,7 @@ record Certificates(KubernetesClient client, InstantSource clock) {
     client
         .pods()
         .inNamespace("kube-system")
-        .withLabel("app", "traefik")
+        .withLabel(distribution.traefikLabel, "traefik")
         .withTimeoutInMillis(TIMEOUT.toMillis())
         .delete();
   }

@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "down",
     description =
-        "Deletes the server with all agents, balances and keys. Without a terminal it needs --yes.",
+        "Deletes the server with all agents, balances and keys. K3s stays. Without a terminal it needs --yes.",
     mixinStandardHelpOptions = true)
 final class DownCommand implements Runnable {
   @Mixin private OutputOption output;
@@ -27,9 +27,10 @@ final class DownCommand implements Runnable {
     }
     confirm.requireExplicit(
         settings.get().domain() + " with all agents, balances and the key that holds your money");
+    var rest = server.distribution() == Distribution.K3S ? " K3s is still installed." : "";
     server.remove();
     console.answer(
-        () -> "The server is removed. Your values stay in " + Server.VALUES + ".",
+        () -> "The server is removed. Your values stay in " + Server.VALUES + "." + rest,
         Map.of("removed", true));
   }
 }

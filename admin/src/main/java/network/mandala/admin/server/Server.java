@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,11 +22,15 @@ import network.mandala.cluster.Cluster;
 import network.mandala.cluster.ClusterChoice;
 import network.mandala.cluster.ClusterSelection;
 
-/** The server's files on this machine, and the script {@code server.sh} that runs its cluster. */
+/** The server's files on this machine, and the script that changes the machine. */
 final class Server {
   /** The provider's own chart values. */
   static final Path VALUES = Path.of("/etc/mandala/values.yaml");
 
+  /** The chart value that names the AppArmor profile of builds. */
+  static final String BUILD_PROFILE = "build.dockerfile.appArmorProfile";
+
+  private static final Path ROOT = Path.of("/");
   private static final Path STATE = Path.of("/var/lib/mandala-cluster");
   static final Path CERTIFICATES = STATE.resolve("acme/acme.json");
   private static final Path SETTINGS = STATE.resolve("server.properties");
@@ -69,22 +74,54 @@ final class Server {
     }
   }
 
-  ChartValues values(ServerSettings settings) {
-    var defaults = home.root().resolve("cluster/server-values.yaml");
-    return ChartValues.load(Stream.of(defaults, VALUES).filter(Files::exists).toList())
+  /** That of the server, or the one that a new server would get. */
+  Distribution distribution() {
+    try {
+      return Files.exists(SETTINGS)
+          ? Distribution.ofSettings(Files.readString(SETTINGS))
+          : Distribution.ofMachine(ROOT);
+    } catch (IOException e) {
+      throw new Failure("cannot read the server's settings: " + Failure.words(e), e);
+    }
+  }
+
+  /**
+   * @param found what follows from the cluster, by dotted path
+   */
+  ChartValues values(ServerSettings settings, Map<String, Object> found) {
+    var ofMachine = new HashMap<>(found);
+    script("looking for AppArmor", "profile").forEach(name -> ofMachine.put(BUILD_PROFILE, name));
+    return defaults(home.root(), distribution())
+        .with(ofMachine)
+        .with(ChartValues.load(Stream.of(VALUES).filter(Files::exists).toList()).asMap())
         .with(settings.chartValues());
+  }
+
+  static ChartValues defaults(Path home, Distribution distribution) {
+    var folder = home.resolve("cluster");
+    return ChartValues.load(
+        List.of(folder.resolve("server-values.yaml"), folder.resolve(distribution.values)));
+  }
+
+  Checkout home() {
+    return home;
   }
 
   Installation installation() {
     return new Installation(home, console);
   }
 
-  /** Makes this machine a server, or brings it up to this package. */
-  Cluster start(ServerSettings settings) {
+  /**
+   * Makes this machine a server, or brings it up to this package.
+   *
+   * @param arguments of the script's verb {@code install}
+   */
+  Cluster start(ServerSettings settings, String... arguments) {
+    var properties = settings.properties() + distribution().property();
     try {
       Files.createDirectories(STATE);
       Files.writeString(ACME_CA, settings.acmeCa());
-      var draft = Files.writeString(STATE.resolve("server.properties.new"), settings.properties());
+      var draft = Files.writeString(STATE.resolve("server.properties.new"), properties);
       Files.move(draft, SETTINGS, StandardCopyOption.ATOMIC_MOVE);
       if (!Files.exists(VALUES)) {
         Files.createDirectories(VALUES.getParent());
@@ -97,26 +134,41 @@ final class Server {
     } catch (IOException e) {
       throw new Failure("cannot write the server's settings: " + Failure.words(e), e);
     }
-    script("setting up the service", "install");
+    script("setting up this machine", "install", arguments);
     return findCluster().orElseThrow();
   }
 
   /** Empty before its first start. */
   Optional<Cluster> findCluster() {
+    if (distribution() == Distribution.K3S) {
+      var kubeconfig = ROOT.resolve(Distribution.K3S_KUBECONFIG);
+      return Optional.of(kubeconfig)
+          .filter(Files::exists)
+          .map(file -> Map.of("KUBECONFIG", file.toString()))
+          .flatMap(
+              named ->
+                  ClusterSelection.of(home.root(), named, new ClusterChoice.Unspecified())
+                      .running());
+    }
     return ClusterSelection.of(
             home.root(), Map.of("MANDALA_STATE", STATE.toString()), new ClusterChoice.Local())
         .running();
+  }
+
+  void pinImages(List<String> references) {
+    script("pinning the images", "pin", references.toArray(String[]::new));
   }
 
   void remove() {
     script("removing the server", "remove");
   }
 
-  private List<String> script(String title, String verb) {
-    var file = home.root().resolve("cluster/server.sh").toString();
+  private List<String> script(String title, String verb, String... arguments) {
+    var file = home.root().resolve("cluster").resolve(distribution().script).toString();
     return new ProgramRunner(console, home.logs())
         .lines(
-            Program.of(title, Path.of("/"), TIMEOUT, "bash", file, verb)
+            Program.of(title, ROOT, TIMEOUT, "bash", file, verb)
+                .withArguments(arguments)
                 .with("MANDALA_STATE", STATE.toString()));
   }
 }

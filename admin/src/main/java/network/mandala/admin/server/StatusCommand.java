@@ -3,9 +3,12 @@ package network.mandala.admin.server;
 import static network.mandala.admin.install.StatusCommand.table;
 
 import java.time.InstantSource;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import network.mandala.admin.install.Installation;
 import network.mandala.admin.install.StatusLine;
 import network.mandala.cli.console.Failure;
@@ -18,7 +21,8 @@ import picocli.CommandLine.Mixin;
 /** Shows whether the server runs, and what to do where it does not. */
 @Command(
     name = "status",
-    description = "Shows whether the server runs and has its certificates. Exit code 1 if not.",
+    description =
+        "Shows whether the server runs and has its certificates, with exit code 1 if not, and whether its Kubernetes is still supported.",
     mixinStandardHelpOptions = true)
 final class StatusCommand implements Callable<Integer> {
   @Mixin private OutputOption output;
@@ -30,22 +34,37 @@ final class StatusCommand implements Callable<Integer> {
     if (server.findSettings().isEmpty()) {
       throw new Failure("this machine is no server: mandala server up makes it one");
     }
-    var parts =
+    var distribution = server.distribution();
+    var report =
         server
             .findCluster()
             .filter(cluster -> cluster.status().running())
-            .map(StatusCommand::look)
-            .orElse(
-                List.of(
-                    StatusLine.unhealthy(
-                        "cluster",
-                        "does not run",
-                        "journalctl --unit mandala; mandala server up")));
-    console.answer(() -> table(parts), parts);
-    return parts.stream().allMatch(StatusLine::healthy) ? ExitCode.OK : ExitCode.SOFTWARE;
+            .map(cluster -> look(cluster, distribution, InstantSource.system()))
+            .orElseGet(() -> stopped(distribution));
+    console.answer(report::text, report.json());
+    return report.parts().stream().allMatch(StatusLine::healthy) ? ExitCode.OK : ExitCode.SOFTWARE;
   }
 
-  private static List<StatusLine> look(Cluster cluster) {
+  /**
+   * @param support none if the version is unknown
+   */
+  record Report(List<StatusLine> parts, List<KubernetesSupport> support) {
+    String text() {
+      return table(
+          Stream.concat(parts.stream(), support.stream().map(KubernetesSupport::line)).toList());
+    }
+
+    List<Object> json() {
+      return Stream.<Object>concat(parts.stream(), support.stream()).toList();
+    }
+  }
+
+  private static Report stopped(Distribution distribution) {
+    var advice = "journalctl --unit %s; mandala server up".formatted(distribution.systemdUnit);
+    return new Report(List.of(StatusLine.unhealthy("cluster", "does not run", advice)), List.of());
+  }
+
+  static Report look(Cluster cluster, Distribution distribution, InstantSource clock) {
     var parts = new ArrayList<>(Installation.status(cluster));
     parts.replaceAll(
         part ->
@@ -54,10 +73,14 @@ final class StatusCommand implements Callable<Integer> {
                 : StatusLine.unhealthy(
                     part.name(),
                     part.state(),
-                    part.advice().replace("mandala up", "mandala server up")));
+                    part.advice()
+                        .replaceAll("mandala up|docs/providers/install.md", "mandala server up")));
     try (var client = Installation.client(cluster)) {
-      parts.add(new Certificates(client, InstantSource.system()).status());
+      parts.add(new Certificates(client, distribution, clock).status());
+      var version = client.getKubernetesVersion().getGitVersion();
+      var today = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
+      return new Report(
+          parts, KubernetesSupport.of(distribution, version, today).stream().toList());
     }
-    return parts;
   }
 }

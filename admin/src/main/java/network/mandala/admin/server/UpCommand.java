@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,12 +21,13 @@ import picocli.CommandLine.Option;
 @Command(
     name = "up",
     description =
-        "Installs or upgrades Kubernetes and Mandala on this machine. It serves ports 80 and 443,"
-            + " starts at boot, and accepts the certificate authority's terms for you. Later runs"
-            + " remember the options.",
+        "Installs or upgrades Mandala on this machine: on its K3s, which is recommended, or else on"
+            + " a built-in Kubernetes. It serves ports 80 and 443, starts at boot, and accepts the"
+            + " certificate authority's terms for you. Later runs remember the options.",
     mixinStandardHelpOptions = true)
 final class UpCommand implements Runnable {
   private static final int MAX_CA_BYTES = 512 * 1024;
+  private static final String DOCTOR = "\nNext, try everything once: sudo mandala doctor";
 
   @Mixin private OutputOption output;
 
@@ -67,19 +67,20 @@ final class UpCommand implements Runnable {
   public void run() {
     var console = output.console();
     var server = new Server(console);
+    var distribution = server.distribution();
+    var kept = server.findSettings().orElse(ServerSettings.NONE);
+    if (distribution == Distribution.BUILT_IN && kept.equals(ServerSettings.NONE)) {
+      console.progress(
+          "This machine has no K3s, which is recommended: the built-in Kubernetes gets no security fixes, and no second machine can join it. To use K3s, stop now and see docs/providers/server.md");
+    }
     server.requireSuitable();
-    var settings = settings(server.findSettings().orElse(ServerSettings.NONE));
-    var values = server.values(settings);
-    var installation = server.installation();
-    requireAccepted(installation, values);
+    var settings = settings(kept);
+    var values = new ServerInstall(server, console).run(settings, kept);
 
-    var cluster = server.start(settings);
-    installation.installOnServer(cluster, values);
-    console.progress("waiting for certificates");
+    var cluster = server.findCluster().orElseThrow();
     var web = ConsoleValues.url(values, "https", settings.domain(), 0);
     String consoleLine;
     try (var client = Installation.client(cluster)) {
-      new Certificates(client, InstantSource.system()).await();
       consoleLine =
           web.map(
                   url ->
@@ -89,7 +90,7 @@ final class UpCommand implements Runnable {
     }
     var bridge = "https://bridge." + settings.domain();
     console.answer(
-        () -> summary(bridge, values) + consoleLine,
+        () -> summary(bridge, values, distribution) + consoleLine + DOCTOR,
         Map.of(
             "console",
             web.orElse(""),
@@ -97,6 +98,8 @@ final class UpCommand implements Runnable {
             bridge,
             "values",
             Server.VALUES.toString(),
+            "kubernetes",
+            distribution.word,
             "kubeconfig",
             cluster.kubeconfig().toString()));
   }
@@ -106,15 +109,6 @@ final class UpCommand implements Runnable {
     var settings =
         kept.updatedWith(new ServerSettings(name, email, acmeDirectory, readCa(), publicAddress));
     return settings.at(DomainCheck.ofThisMachine().requireAddress(name, settings.address()));
-  }
-
-  private static void requireAccepted(Installation installation, ChartValues values) {
-    try {
-      installation.checkOnServer(values);
-    } catch (Failure e) {
-      throw new Failure(
-          "the chart rejects the values, for the reason above: correct " + Server.VALUES, e);
-    }
   }
 
   private String readCa() {
@@ -132,7 +126,7 @@ final class UpCommand implements Runnable {
     }
   }
 
-  private static String summary(String bridge, ChartValues values) {
+  private static String summary(String bridge, ChartValues values, Distribution distribution) {
     var lines =
         new ArrayList<>(
             List.of(
@@ -144,6 +138,10 @@ final class UpCommand implements Runnable {
         && values.text("bridge.payments.preset").isEmpty()) {
       lines.add(
           "Payments are off until you set bridge.payments.preset to public. Until then: mandala ledger credit PROJECT SATOSHIS --reason TEXT");
+    }
+    if (distribution == Distribution.BUILT_IN) {
+      lines.add(
+          "The built-in Kubernetes gets no security fixes. K3s is recommended: docs/providers/server.md#move-to-k3s");
     }
     return String.join("\n", lines);
   }

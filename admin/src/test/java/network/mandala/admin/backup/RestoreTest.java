@@ -33,16 +33,15 @@ class RestoreTest {
 
   @ParameterizedTest
   @CsvSource({
-    "a.example, r.example, 22, true, false, has or had projects",
-    "b.example, r.example, 22, false, false, domain=a.example",
-    "a.example, s.example, 22, false, false, registry.host=r.example",
-    "a.example, r.example, 0, false, false, ledger.enabled=true",
-    "a.example, r.example, 21, false, false, newer release",
-    "a.example, r.example, 23, false, true, webhook.failurePolicy=Ignore"
+    "a.example, 22, true, false, has or had projects",
+    "b.example, 22, false, false, domain=a.example",
+    "a.example, 0, false, false, ledger.enabled=true",
+    "a.example, 21, false, false, newer release",
+    "a.example, 23, false, true, webhook.failurePolicy=Ignore"
   })
   void anUnfitInstallationIsToldWhatToChange(
-      String domain, String registry, int schema, boolean used, boolean blocks, String remedy) {
-    assertThat(new RestoreTarget(domain, registry, schema, used, blocks).obstacles(BACKUP))
+      String domain, int schema, boolean used, boolean blocks, String remedy) {
+    assertThat(new RestoreTarget(domain, schema, used, blocks).obstacles(BACKUP))
         .singleElement()
         .asString()
         .contains(remedy);

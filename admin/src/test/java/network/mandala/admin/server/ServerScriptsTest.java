@@ -49,12 +49,38 @@ class ServerScriptsTest {
         .doesNotContain("ingressEndpoint.ip=127.0.0.1", "test:53", "#server");
   }
 
+  @Test
+  void traefikOnK3sHasEveryFlagThatOnlyServersHave() throws IOException {
+    var flags =
+        Files.readAllLines(Path.of("../cluster/addons/traefik.yaml")).stream()
+            .filter(line -> line.contains("#server - --") && !line.contains("ingressEndpoint"))
+            .map(line -> line.strip().split(" ", -1)[2])
+            .toList();
+
+    assertThat(Files.readString(Path.of("../cluster/k3s/traefik.yaml"))).contains(flags);
+  }
+
+  /** needrestart evaluates such files as Perl, after its defaults, and 0 means "do not restart". */
+  @Test
+  void needrestartSparesTheServiceAndKeepsItsOtherExceptions() throws IOException {
+    var commands =
+        """
+        . ./server-host.sh; exempt_from_needrestart
+        perl -e '$nrconf{override_rc} = {qr(^dbus) => 0}; do shift or $@ and die;
+          for $unit (@ARGV) { print "$unit\\n" if grep { $unit =~ $_ && !$nrconf{override_rc}{$_} } keys %{$nrconf{override_rc}} }' \\
+          "$ROOT/etc/needrestart/conf.d/mandala.conf" dbus.service mandala.service ssh.service
+        """;
+
+    assertThat(as("any", commands)).isEqualTo("dbus.service\nmandala.service\n");
+  }
+
   private String as(String script, String commands) throws IOException {
     var builder =
         new ProcessBuilder("bash", "-c", "HERE=.; . ./lib.sh; . ./settings.sh; " + commands, script)
             .directory(Path.of("../cluster").toFile())
             .redirectErrorStream(true);
     builder.environment().put("MANDALA_STATE", state.toString());
+    builder.environment().put("MANDALA_TEST_ROOT", state.toString());
     try (var output = builder.start().getInputStream()) {
       return new String(output.readAllBytes(), StandardCharsets.UTF_8);
     }

@@ -71,10 +71,8 @@ public sealed interface DesiredRelease {
    */
   static Target target(
       Observed observed, String image, String site, String source, String buildKey) {
-    return Target.of(
-        ReleaseContent.of(observed, image, FrontendImage.of(observed, image, site)),
-        source,
-        buildKey);
+    var content = ReleaseContent.of(observed, image, FrontendImage.of(observed, image, site));
+    return new Target(ReleaseIds.of(observed, content), content, source, buildKey);
   }
 
   private static DesiredRelease ofImage(Observed observed, String image) {

@@ -82,7 +82,11 @@ public final class FrontendImage {
                 Stream.of(release.frontendImage(), given)
                     .filter(
                         known ->
-                            release.id().equals(ReleaseContent.of(observed, image, known).id())))
+                            release
+                                .id()
+                                .equals(
+                                    ReleaseIds.of(
+                                        observed, ReleaseContent.of(observed, image, known)))))
         .findFirst();
   }
 
@@ -96,7 +100,7 @@ public final class FrontendImage {
             && LiveDeployment.orZero(deployment.getSpec().getReplicas()) > 0;
     return given.contains("@") || runs
         ? given
-        : Releases.find(observed.status().releases(), content.id())
+        : Releases.find(observed.status().releases(), ReleaseIds.of(observed, content))
             .map(Release::frontendImage)
             .filter(known -> ImageName.resolvesTo(given, known))
             .orElse(given);

@@ -12,8 +12,4 @@ public record Target(String id, ReleaseContent content, String source, String bu
   public String podsId() {
     return content.hasFrontend() ? content.withoutFrontend().id() : id;
   }
-
-  static Target of(ReleaseContent content, String source, String buildKey) {
-    return new Target(content.id(), content, source, buildKey);
-  }
 }
