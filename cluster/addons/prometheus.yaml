@@ -33,12 +33,17 @@ data:
       authorization: {credentials_file: /var/run/secrets/kubernetes.io/serviceaccount/token}
       tls_config: {ca_file: /var/run/secrets/kubernetes.io/serviceaccount/ca.crt}
       kubernetes_sd_configs: [{role: node}]
+      # Only what Mandala reads, here and of cAdvisor: Prometheus' memory follows the number of series.
+      metric_relabel_configs:
+      - {source_labels: [__name__], action: keep, regex: "kubelet_volume_stats_.+"}
     - job_name: cadvisor
       scheme: https
       metrics_path: /metrics/cadvisor
       authorization: {credentials_file: /var/run/secrets/kubernetes.io/serviceaccount/token}
       tls_config: {ca_file: /var/run/secrets/kubernetes.io/serviceaccount/ca.crt}
       kubernetes_sd_configs: [{role: node}]
+      metric_relabel_configs:
+      - {source_labels: [__name__], action: keep, regex: "machine_.+|container_(cpu_usage_seconds_total|memory_working_set_bytes|network_(receive|transmit)_bytes_total|fs_(usage|limit)_bytes)"}
     - job_name: pods
       kubernetes_sd_configs: [{role: pod}]
       relabel_configs:
@@ -70,6 +75,7 @@ spec:
         image: mandala.local/prometheus:1
         imagePullPolicy: Never
         resources: {requests: {cpu: 25m}} # without a share of its own it starves beside busy pods
+        env: [{name: GOGC, value: "50"}]
         args:
         - --config.file=/etc/prometheus/prometheus.yml
         - --storage.tsdb.path=/data

@@ -67,8 +67,10 @@ keep() { # module, folder
 
 # A run that is allowed to fail: it only shows the JVM which classes a command needs, so that later starts find them prepared.
 prepare_cli() { # folder
-  "$JDK/bin/java" "${JAVA_FLAGS[@]}" -XX:AOTCacheOutput="$1/prepared.aot" -cp "$(cat "$1/cli.classpath")" "$MAIN" \
-    agent push "$REPOSITORY/examples/hello-node" --project nobody --kubeconfig "$REPOSITORY/cli/src/main/resources/network/mandala/cli/nowhere.kubeconfig" || true
+  local work; work=$(mktemp -d "$1/training-XXXXXX")
+  env -i PATH="$PATH" LC_ALL=C.UTF-8 HOME="$work" XDG_CONFIG_HOME="$work" "$JDK/bin/java" "${JAVA_FLAGS[@]}" -XX:AOTCacheOutput="$1/prepared.aot" \
+    -cp "$(cat "$1/cli.classpath")" network.mandala.cli.training.Training "$work" || true
+  rm -rf "$work"
 }
 
 compile() { # modules

@@ -11,7 +11,7 @@ PROCESS_MODULES=("${PROCESSES[@]/#images/dev/images}" webhook "${LIBRARIES[@]}")
 MAIN=network.mandala.suite.CheckoutMain
 JAVA_FLAGS=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dmandala.home="$REPOSITORY" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
 JAVA_FLAGS+=(-Dmandala.imageBuilder="$REPOSITORY/dev/images/build.sh")
-JAVA_FLAGS+=(-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching) # the cache may move to another processor: see JvmFlags
+JAVA_FLAGS+=(-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:ArchiveRelocationMode=0) # for the class cache: see JvmFlags
 
 # The cache's own path counts too: class paths name it, so a cache that was moved compiles again.
 sources_hash() { # modules

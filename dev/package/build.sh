@@ -49,6 +49,7 @@ add_command_line() {
   tr ':' '\n' <"$(cli_folder)/cli.classpath" | grep -v '/mandala-suite-' | xargs -d '\n' cp -t "$stage/lib"
   for jar in "$stage"/lib/mandala-*.jar; do repack_jar "$jar"; done
   install -m 755 "$HERE/launcher.sh" "$stage/mandala"
+  cp "$HERE/java.sh" "$stage/share"
   cp --no-dereference "$REPOSITORY"/{mesh,mvp-node,RAIS,fedai,fed-ai} "$stage"
   cp "$REPOSITORY/LICENSE" "$stage"
   cp "$man_page" "$stage/share/mandala.1"
@@ -73,6 +74,8 @@ add_runtime() {
   "$JDK/bin/jlink" --add-modules $MODULES --strip-java-debug-attributes --no-header-files --no-man-pages --compress zip-0 --generate-cds-archive \
     --output "$stage/runtime"
   rm -f "$stage"/runtime/lib/server/*_{nocoops,coh}.jsa # for JVM options that the launcher does not use
+  # Looking for a provider that the runtime lacks loads all of BouncyCastle's, which takes 0.3 s. The list may have repeats, but no gaps.
+  sed -Ei 's/^(security\.provider\.[0-9]+=)(XMLDSig|SunPCSC|JdkSASL|SunPKCS11)$/\1SUN/' "$stage/runtime/conf/security/java.security"
 }
 
 # One OCI layout, so that shared layers are stored once.

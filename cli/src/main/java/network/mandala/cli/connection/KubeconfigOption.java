@@ -68,6 +68,8 @@ public final class KubeconfigOption {
     config.setRequestTimeout(REQUEST_TIMEOUT_MILLIS);
     config.setConnectionTimeout(CONNECTION_TIMEOUT_MILLIS);
     config.setRequestRetryBackoffLimit(2);
+    // A command's few requests gain nothing from HTTP/2, whose classes the class cache lacks.
+    config.setHttp2Disable(true);
     var warnings = new WarningHeaders(onWarning);
     return new KubernetesClientBuilder()
         .withConfig(config)

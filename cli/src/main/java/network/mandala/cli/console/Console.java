@@ -18,7 +18,10 @@ import network.mandala.p2p.PlainText;
  * stream: so an answer can be piped. Safe for use by several threads: a line is written at once.
  */
 public final class Console {
-  private static final ObjectMapper JSON = new ObjectMapper().findAndRegisterModules();
+  /** Made at first use: text needs none, and finding the modules reads every jar. */
+  private static final class Mapper {
+    static final ObjectMapper JSON = new ObjectMapper().findAndRegisterModules();
+  }
 
   private static final Pattern SCRIPT_TIME = Pattern.compile("^\\[\\d\\d:\\d\\d:\\d\\d] ");
 
@@ -73,7 +76,7 @@ public final class Console {
     out.println(
         switch (format) {
           case TEXT -> text.get();
-          case JSON -> toJson(JSON.writerWithDefaultPrettyPrinter(), json);
+          case JSON -> toJson(Mapper.JSON.writerWithDefaultPrettyPrinter(), json);
           case YAML -> toYaml(json);
         });
     out.flush();
@@ -84,7 +87,7 @@ public final class Console {
     out.println(
         switch (format) {
           case TEXT -> text.get();
-          case JSON -> toJson(JSON.writer(), json);
+          case JSON -> toJson(Mapper.JSON.writer(), json);
           case YAML -> toYaml(json);
         });
     out.flush();
@@ -115,7 +118,8 @@ public final class Console {
   }
 
   private static String toYaml(Object value) {
-    return Serialization.asYaml(JSON.convertValue(value, Object.class)).replaceFirst("\n\\z", "");
+    return Serialization.asYaml(Mapper.JSON.convertValue(value, Object.class))
+        .replaceFirst("\n\\z", "");
   }
 
   private static String seconds(Duration elapsed) {

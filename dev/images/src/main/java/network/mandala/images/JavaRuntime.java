@@ -30,12 +30,16 @@ final class JavaRuntime {
           "jdk.management",
           "jdk.unsupported");
 
+  /** Security providers of other modules than those. */
+  private static final String MISSING_PROVIDERS = "XMLDSig|SunPCSC|JdkSASL|SunPKCS11";
+
   private JavaRuntime() {}
 
   /** The runtime of this JDK, made when the folder has none yet; it takes some seconds. */
   static Path linked(Path folder) throws IOException {
     var release = Files.readString(Path.of(System.getProperty("java.home"), "release"));
-    var madeOf = (release + MODULES + Layer.FILE_TIME).getBytes(StandardCharsets.UTF_8);
+    var madeOf =
+        (release + MODULES + MISSING_PROVIDERS + Layer.FILE_TIME).getBytes(StandardCharsets.UTF_8);
     var runtime =
         folder.resolve(".runtime-" + Layer.digest(madeOf).substring("sha256:".length(), 19));
     if (!Files.exists(runtime)) {
@@ -73,8 +77,20 @@ final class JavaRuntime {
     if (code != 0) {
       throw new IOException("jlink failed: " + out);
     }
+    var security = target.resolve("conf/security/java.security");
+    Files.writeString(security, withoutMissingProviders(Files.readString(security)));
     copyLinkedLicences(target);
     Stage.setTimes(target);
+  }
+
+  /**
+   * TLS looks for each listed provider. The search for a missing one goes on in the class path,
+   * where it verifies BouncyCastle's jar and loads 600 of its classes. The list may have repeats,
+   * but no gaps.
+   */
+  static String withoutMissingProviders(String security) {
+    return security.replaceAll(
+        "(?m)^(security\\.provider\\.\\d+=)(" + MISSING_PROVIDERS + ")$", "$1SUN");
   }
 
   /** They are symbolic links to each other, and a layer of ours holds files only. */

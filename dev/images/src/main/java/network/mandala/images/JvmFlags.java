@@ -16,6 +16,8 @@ public final class JvmFlags {
           "-XX:MaxRAMPercentage=60",
           "-XX:MinHeapFreeRatio=20",
           "-XX:MaxHeapFreeRatio=40",
+          // One full collection gives back all that is free beyond that.
+          "-XX:-ShrinkHeapInSteps",
           // Gives back what the start needed outside the heap.
           "-XX:TrimNativeHeapInterval=60000",
           // The class cache where it expects to be: its pages then stay clean, and replicas on one
@@ -54,11 +56,12 @@ public final class JvmFlags {
   public static final List<String> WAITING = with(OPTIMIZING_LATE, "-XX:MaxNewSize=8m");
 
   /**
-   * For processes that answer thousands of requests in a second. Young objects have room for some
-   * thousand requests, so that hardly any outlives a collection.
+   * For processes that answer thousands of requests in a second. Young objects get half as much
+   * room as old ones: that of some hundred requests on one server, and more in a large
+   * installation.
    */
   public static final List<String> SERVING =
-      with(EVERY, "-XX:NewSize=48m", "-XX:MaxNewSize=48m", "-XX:ReservedCodeCacheSize=64m");
+      with(EVERY, "-XX:NewSize=16m", "-XX:MaxNewSize=48m", "-XX:ReservedCodeCacheSize=64m");
 
   /** For a process that shares its container with a model, whose memory it must not take. */
   public static final List<String> BESIDE_A_MODEL =

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import network.mandala.runtime.config.ConfigProblems;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,7 +51,10 @@ public final class Program {
                         stopped.countDown();
                       }));
       process.start();
-      stopped.await();
+      var heap = HeapShrinker.ofThisProcess();
+      while (!stopped.await(HeapShrinker.INTERVAL.toSeconds(), TimeUnit.SECONDS)) {
+        heap.run();
+      }
     } catch (ConfigProblems e) {
       e.getMessage().lines().forEach(problem -> log.error("Configuration: {}", problem));
       System.exit(BAD_CONFIGURATION);

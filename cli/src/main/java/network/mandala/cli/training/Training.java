@@ -1,0 +1,58 @@
+package network.mandala.cli.training;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import network.mandala.cli.Main;
+import network.mandala.cli.file.FileModes;
+
+/**
+ * Runs common commands against stand-ins on loopback, so that the JVM sees the classes they need.
+ * The launchers start it with {@code -XX:AOTCacheOutput} and a folder for its files.
+ */
+public final class Training {
+  private Training() {}
+
+  public static void main(String[] arguments)
+      throws IOException, GeneralSecurityException, InterruptedException {
+    run(Path.of(arguments[0]), new PrintWriter(Writer.nullWriter()));
+    Main.exit(0);
+  }
+
+  /** Returns the exit codes of the commands. */
+  static List<Integer> run(Path folder, PrintWriter out)
+      throws IOException, GeneralSecurityException, InterruptedException {
+    var program = Files.createDirectories(folder.resolve("shop"));
+    Files.writeString(program.resolve("package.json"), "{\"scripts\": {\"start\": \"node a.js\"}}");
+    Files.writeString(program.resolve("a.js"), "require('node:http').createServer().listen(8080)");
+    var key = folder.resolve("key");
+    FileModes.createPrivate(key, "01".repeat(32).getBytes(StandardCharsets.US_ASCII));
+    var codes = new ArrayList<Integer>();
+    try (var cluster = new StandInCluster(folder);
+        var bridge = new StandInBridge()) {
+      var kubeconfig = List.of("--kubeconfig", cluster.kubeconfig().toString());
+      for (var target :
+          List.of(kubeconfig, List.of("--remote", bridge.url(), "--key-file", key.toString()))) {
+        codes.add(execute(out, target, "agent", "list"));
+        codes.add(execute(out, target, "agent", "list", "--project", "demo", "-o", "json"));
+        codes.add(execute(out, target, "project", "list"));
+      }
+      codes.add(execute(out, List.of(), "agent", "plan", program.toString()));
+      // It ends at the project, which is not there.
+      codes.add(execute(out, kubeconfig, "agent", "push", program.toString(), "-p", "nobody"));
+    }
+    return codes;
+  }
+
+  private static int execute(PrintWriter out, List<String> target, String... words) {
+    var arguments = Stream.concat(Stream.of(words), target.stream()).toArray(String[]::new);
+    return Main.commandLine(arguments).setOut(out).setErr(out).execute(arguments);
+  }
+}

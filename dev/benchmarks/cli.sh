@@ -1,0 +1,58 @@
+#!/usr/bin/env bash
+# Measures mandala agent list from a package, with a kubeconfig and with a key, beside a checkout and kubectl get agents.
+# Usage: dev/benchmarks/cli.sh [ARCHIVE]      default: the one for Linux of ./mandala package --cli-only
+# Needs the cluster of ./mandala up, and python3. Makes a project of its own with ten suspended agents, and deletes it. Asserts nothing.
+set -euo pipefail
+ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+REMOTE=--remote=http://localhost:7777
+RUNS=${RUNS:-11}
+[ "$#" -gt 0 ] || set -- "$ROOT"/target/dist/mandala-cli-*-linux-x64.tar.gz
+[ -f "$1" ] || { echo "there is no archive $1: make one with ./mandala package --cli-only" >&2; exit 1; }
+variables=$("$ROOT/mandala" env); eval "$variables"
+work=$(mktemp -d)
+export XDG_CONFIG_HOME=$work
+trap '"$ROOT/mandala" project delete lists $REMOTE --yes >/dev/null 2>&1 || true; rm -rf "$work"' EXIT
+mkdir "$work/package"
+tar --extract --file "$1" --directory "$work/package" --strip-components 1
+
+package() { CI='' MANDALA_CACHE=$work/cache "$work/package/mandala" "$@"; }
+
+measure() { # what, command...
+  local started=${EPOCHREALTIME/[.,]/}
+  "${@:2}" >"$work/output"
+  echo $(((${EPOCHREALTIME/[.,]/} - started) / 1000)) >>"$work/$1.ms"
+  grep -q agent-10 "$work/output" || { echo "$1: the list lacks agent-10" >&2; exit 1; }
+}
+
+summary() { # what
+  sort -n "$work/$1.ms" | awk -v what="$1" '{ v[NR] = $1 } END { printf "%-22s %6d %6d %6d\n", what, v[1], v[int((NR + 1) / 2)], v[NR] }'
+}
+
+"$ROOT/mandala" login $REMOTE >/dev/null 2>&1
+id=$("$ROOT/mandala" project create lists $REMOTE -o json | python3 -c 'import json, sys; print(json.load(sys.stdin)["metadata"]["name"])')
+for number in $(seq 10); do
+  cat <<YAML
+---
+apiVersion: mandala.network/v1alpha1
+kind: Agent
+metadata: {name: agent-$number, namespace: mandala-project-$id}
+spec: {source: {image: "10.43.0.20:5000/mandala/node:22"}, runAsUser: 1000, command: [node], ports: [8080], suspend: true}
+YAML
+done | kubectl apply -f - >/dev/null
+
+measure "package, first use" package agent list
+for _ in $(seq 300); do
+  ! compgen -G "$work/cache/classes/*.aot" >/dev/null || break
+  sleep 1
+done
+[ -n "$(find "$work/cache/classes" -maxdepth 1 -name '*.aot' -size +0)" ] || echo "the package made no class cache" >&2
+
+echo "load of the machine before: $(cut -d' ' -f1-3 /proc/loadavg), $(nproc) cores"
+for _ in $(seq "$RUNS"); do
+  measure "package, kubeconfig" package agent list
+  measure "package, key" package agent list $REMOTE
+  measure "checkout, kubeconfig" "$ROOT/mandala" agent list
+  measure "kubectl" kubectl get agents --all-namespaces
+done
+printf '%-22s %6s %6s %6s\n' "ms" min median max
+for what in "package, first use" "package, kubeconfig" "package, key" "checkout, kubeconfig" kubectl; do summary "$what"; done
