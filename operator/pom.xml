@@ -136,6 +136,16 @@
         </dependency>
         <dependency>
           <groupId>network.mandala</groupId>
+          <artifactId>mandala-bucket</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>network.mandala</groupId>
+          <artifactId>mandala-bucket</artifactId>
+          <type>test-jar</type>
+        </dependency>
+        <dependency>
+          <groupId>network.mandala</groupId>
           <artifactId>mandala-crds</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>

@@ -278,6 +278,8 @@ tls:
 registry:
   # Set false to use your own.
   enabled: true
+  # More than one needs storage.driver.
+  replicas: 1
   # Host in image references. Empty: `registry.<domain>`.
   host: ""
   # Uses plain HTTP.

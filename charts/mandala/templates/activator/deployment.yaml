@@ -91,6 +91,7 @@ metadata:
   labels: {{- include "mandala.labels" . | nindent 4 }}
 spec:
   maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels: {{- include "mandala.selector" (list . "activator") | nindent 6 }}
 {{- end }}

@@ -97,6 +97,7 @@ metadata:
   labels: {{- include "mandala.labels" . | nindent 4 }}
 spec:
   maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels: {{- include "mandala.selector" (list . "billing") | nindent 6 }}
 {{- end }}

@@ -72,6 +72,10 @@ rules:
     resources: [httproutes]
     verbs: [list, delete]
   {{- end }}
+  # Their public addresses are denied to tenants.
+  - apiGroups: [""]
+    resources: [nodes]
+    verbs: [list, watch]
   # Whether the RuntimeClass that a Project names exists.
   - apiGroups: [node.k8s.io]
     resources: [runtimeclasses]

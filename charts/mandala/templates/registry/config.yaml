@@ -27,6 +27,10 @@ storage:
   delete: {enabled: true}
 http:
   addr: :5000
+  {{- if .Values.registry.storage.driver }}
+  # Without it, SIGTERM cuts the transfers in progress.
+  draintimeout: 60s
+  {{- end }}
   headers:
     X-Content-Type-Options: [nosniff]
   debug:

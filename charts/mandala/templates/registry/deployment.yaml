@@ -1,5 +1,10 @@
 {{- if .Values.registry.enabled }}
 {{- $bucket := .Values.registry.storage.driver }}
+{{- $replicas := int (.Values.registry.replicas | default 1) }}
+{{- if and (gt $replicas 1) (not $bucket) }}
+{{- fail "registry.replicas: several replicas need object storage; set registry.storage.driver, or keep one" }}
+{{- end }}
+{{- $trust := and $bucket (include "mandala.trust.configMap" .) }}
 {{- if $bucket }}
 apiVersion: v1
 kind: ServiceAccount
@@ -20,10 +25,16 @@ metadata:
     {{- include "mandala.labels" . | nindent 4 }}
     app.kubernetes.io/component: registry
 spec:
-  # One writer per volume, and most volumes can be mounted by one pod only.
-  replicas: 1
+  replicas: {{ $replicas }}
   revisionHistoryLimit: 3
+  {{- if $bucket }}
+  strategy:
+    type: RollingUpdate
+    rollingUpdate: {maxSurge: 1, maxUnavailable: 0}
+  {{- else }}
+  # One writer per volume, and most volumes can be mounted by one pod only.
   strategy: {type: Recreate}
+  {{- end }}
   selector:
     matchLabels: {{- include "mandala.selector" (list . "registry") | nindent 6 }}
   template:
@@ -39,6 +50,15 @@ spec:
     spec:
       {{- if $bucket }}
       serviceAccountName: mandala-registry
+      # The pause before it stops, and http.draintimeout.
+      terminationGracePeriodSeconds: 70
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels: {{- include "mandala.selector" (list . "registry") | nindent 14 }}
+          matchLabelKeys: [pod-template-hash]
       {{- end }}
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -68,6 +88,14 @@ spec:
               valueFrom: {secretKeyRef: {name: {{ (.Values.registry.uploadKey).existingSecret | default "mandala-registry" }}, key: http-secret}}
             # Without it the registry looks for a collector on localhost and logs that there is none.
             - {name: OTEL_TRACES_EXPORTER, value: none}
+            {{- if $trust }}
+            # For the bucket's certificate, beside the image's own roots.
+            - {name: SSL_CERT_DIR, value: /etc/mandala-trust}
+            {{- end }}
+          {{- if $bucket }}
+          lifecycle:
+            preStop: {sleep: {seconds: 5}}
+          {{- end }}
           ports:
             - {name: registry, containerPort: 5000}
             - {name: debug, containerPort: 5001}
@@ -93,6 +121,9 @@ spec:
             {{- if not $bucket }}
             - {name: data, mountPath: /var/lib/registry}
             {{- end }}
+            {{- if $trust }}
+            - {name: trust, mountPath: /etc/mandala-trust, readOnly: true}
+            {{- end }}
             - {name: tmp, mountPath: /tmp}
       volumes:
         - name: config
@@ -106,8 +137,25 @@ spec:
         - name: data
           persistentVolumeClaim: {claimName: {{ .Values.registry.storage.existingClaim | default "mandala-registry" }}}
         {{- end }}
+        {{- with $trust }}
+        - name: trust
+          configMap: {name: {{ . }}}
+        {{- end }}
         - name: tmp
           emptyDir: {sizeLimit: 64Mi}
+{{- if gt $replicas 1 }}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: mandala-registry
+  labels: {{- include "mandala.labels" . | nindent 4 }}
+spec:
+  maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels: {{- include "mandala.selector" (list . "registry") | nindent 6 }}
+{{- end }}
 ---
 apiVersion: v1
 kind: Service

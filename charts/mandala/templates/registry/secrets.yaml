@@ -25,7 +25,7 @@ data:
 {{- end }}
 {{- if and .Values.registry.enabled (not (.Values.registry.uploadKey).existingSecret) }}
 {{- $kept := lookup "v1" "Secret" .Release.Namespace "mandala-registry" }}
-# With it the registry signs the state of an upload, so that the upload goes on after a restart.
+# With it the registry signs the state of an upload, so that the upload goes on after a restart or at another replica.
 apiVersion: v1
 kind: Secret
 metadata:

@@ -53,6 +53,18 @@ spec:
         mandala.network/project: "demo"
         mandala.network/release: "r169e2966"
     spec:
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  mandala.network/agent: "hello"
+                  mandala.network/component: "agent"
+              matchLabelKeys:
+              - "pod-template-hash"
+              topologyKey: "topology.kubernetes.io/zone"
+            weight: 100
       automountServiceAccountToken: false
       containers:
       - env:
@@ -119,15 +131,6 @@ spec:
       serviceAccountName: "agent"
       terminationGracePeriodSeconds: 35
       topologySpreadConstraints:
-      - labelSelector:
-          matchLabels:
-            mandala.network/agent: "hello"
-            mandala.network/component: "agent"
-        matchLabelKeys:
-        - "pod-template-hash"
-        maxSkew: 1
-        topologyKey: "topology.kubernetes.io/zone"
-        whenUnsatisfiable: "ScheduleAnyway"
       - labelSelector:
           matchLabels:
             mandala.network/agent: "hello"
@@ -302,6 +305,23 @@ spec:
               fieldPath: "metadata.annotations['mandala.network/site']"
             path: "mandala.json"
         name: "site"
+---
+apiVersion: "policy/v1"
+kind: "PodDisruptionBudget"
+metadata:
+  labels:
+    app.kubernetes.io/managed-by: "mandala"
+    mandala.network/agent: "hello"
+    mandala.network/project: "demo"
+  name: "hello-frontend"
+  namespace: "mandala-project-demo"
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      mandala.network/agent: "hello"
+      mandala.network/component: "frontend"
+  unhealthyPodEvictionPolicy: "AlwaysAllow"
 ---
 apiVersion: "v1"
 kind: "Service"

@@ -50,6 +50,18 @@ spec:
         mandala.network/project: "demo"
         mandala.network/release: "r68eee01f"
     spec:
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  mandala.network/agent: "hello"
+                  mandala.network/component: "agent"
+              matchLabelKeys:
+              - "pod-template-hash"
+              topologyKey: "topology.kubernetes.io/zone"
+            weight: 100
       automountServiceAccountToken: false
       containers:
       - env:
@@ -121,15 +133,6 @@ spec:
         key: "nvidia.com/gpu"
         operator: "Exists"
       topologySpreadConstraints:
-      - labelSelector:
-          matchLabels:
-            mandala.network/agent: "hello"
-            mandala.network/component: "agent"
-        matchLabelKeys:
-        - "pod-template-hash"
-        maxSkew: 1
-        topologyKey: "topology.kubernetes.io/zone"
-        whenUnsatisfiable: "ScheduleAnyway"
       - labelSelector:
           matchLabels:
             mandala.network/agent: "hello"

@@ -50,6 +50,18 @@ spec:
         mandala.network/project: "demo"
         mandala.network/release: "rfa35bfd0"
     spec:
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  mandala.network/agent: "hello"
+                  mandala.network/component: "agent"
+              matchLabelKeys:
+              - "pod-template-hash"
+              topologyKey: "topology.kubernetes.io/zone"
+            weight: 100
       automountServiceAccountToken: false
       containers:
       - env:
@@ -112,15 +124,6 @@ spec:
       serviceAccountName: "agent"
       terminationGracePeriodSeconds: 35
       topologySpreadConstraints:
-      - labelSelector:
-          matchLabels:
-            mandala.network/agent: "hello"
-            mandala.network/component: "agent"
-        matchLabelKeys:
-        - "pod-template-hash"
-        maxSkew: 1
-        topologyKey: "topology.kubernetes.io/zone"
-        whenUnsatisfiable: "ScheduleAnyway"
       - labelSelector:
           matchLabels:
             mandala.network/agent: "hello"

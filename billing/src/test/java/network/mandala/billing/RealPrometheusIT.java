@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class RealPrometheusIT {
 
-  @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
+  @RegisterExtension static final MySqlServer mysql = MySqlServer.alone();
 
   private static final String NAMESPACE = "mandala-project-shop";
   private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -115,7 +115,7 @@ class RealPrometheusIT {
   }
 
   @Test
-  void chargesWhatWasExported() throws IOException {
+  void chargesWhatWasExportedOnceAlthoughTheLedgerIsAwayMeanwhile() throws IOException {
     var ledger = mysql.ledger();
     ledger
         .projects()
@@ -151,7 +151,16 @@ class RealPrometheusIT {
       for (int i = 1; i <= 40; i++) {
         counted = new double[] {i * 0.125, i * 1000, i * 200};
         passes(Duration.ofMillis(250));
+        if (i == 20) {
+          mysql.kill();
+        }
       }
+      await("a run has missed the ledger")
+          .atMost(PATIENCE)
+          .until(() -> get(process.healthPort(), "/metrics").contains("result=\"ledger\""));
+      assertThat(get(process.healthPort(), "/healthz")).isEqualTo("ok\n");
+      mysql.start();
+      await().atMost(PATIENCE).until(ledger.database()::isReachable);
       passes(Duration.ofSeconds(1));
       var stood = Instant.now();
       await("the windows until then are charged")
@@ -165,6 +174,7 @@ class RealPrometheusIT {
 
       assertThat(ReceiptChain.verify(ledger.receipts().of("shop-1", 1, 1000), key.publicKey()).ok())
           .isTrue();
+      assertThat(ledger.audit(List.of(key.publicKey())).run().findings()).isEmpty();
       var metrics = get(process.healthPort(), "/metrics");
       assertThat(metrics)
           .contains("mandala_billing_lag_seconds{meter=\"cpu\"}")

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import network.mandala.cli.console.Failure;
+import network.mandala.kubernetes.LostNodes;
 import network.mandala.tenant.api.exec.ExecEvent;
 import network.mandala.tenant.api.exec.ExecSession;
 import network.mandala.tenant.service.exec.PodCommand;
@@ -47,7 +48,7 @@ record HelperPod(KubernetesClient client, Pod pod) implements AutoCloseable {
                   START_MINUTES,
                   TimeUnit.MINUTES);
       if (isStranded(seen)) {
-        throw new Failure("the node with its volume is unreachable");
+        throw new Failure("the node with its volume is unreachable, drained or tainted");
       }
     } catch (KubernetesClientTimeoutException e) {
       throw new Failure(
@@ -61,8 +62,9 @@ record HelperPod(KubernetesClient client, Pod pod) implements AutoCloseable {
     return pod.getStatus().getConditions().stream()
         .filter(condition -> "Unschedulable".equals(condition.getReason()))
         .map(condition -> String.valueOf(condition.getMessage()))
-        .anyMatch(
-            why -> why.contains("node.kubernetes.io/unreachable") && why.contains("node affinity"));
+        .filter(LostNodes::strandsVolume)
+        // Without such a node, an autoscaler may be about to add one in the volume's zone.
+        .anyMatch(why -> why.contains("untolerated taint") || why.contains("were unschedulable"));
   }
 
   /**

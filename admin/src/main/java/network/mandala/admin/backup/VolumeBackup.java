@@ -19,6 +19,8 @@ import java.util.function.LongFunction;
 import network.mandala.admin.backup.BackupManifest.Volume;
 import network.mandala.cli.console.Failure;
 import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.project.Namespaces;
+import network.mandala.crds.project.Project;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.kubernetes.agent.AgentClaim;
 
@@ -193,10 +195,22 @@ record VolumeBackup(KubernetesClient client, String image, BackupFolder folder) 
       FieldManager.CLI.merge(
           claim, Map.of("metadata", Map.of("annotations", Map.of(AgentClaim.IMPORT, "true"))));
     }
-    try (var pod = start(withRelatedClaims(desired, claim.require()));
+    try (var pod =
+            start(
+                withRelatedClaims(
+                    VolumePod.preferring(desired, nodeSelector(volume.namespace())),
+                    claim.require()));
         var in = Files.newInputStream(folder.file(volume.path()))) {
       pod.run(volume.dump() ? DatabaseDump.PLACE : UNPACK, in);
     }
+  }
+
+  private Map<String, String> nodeSelector(String namespace) {
+    return Namespaces.projectOf(namespace)
+        .map(project -> client.resources(Project.class).withName(project).get())
+        .map(Project::getSpec)
+        .map(spec -> spec.isolation().nodeSelector())
+        .orElse(Map.of());
   }
 
   /** First deletes the pods of killed backups, which would keep a claim from being deleted. */

@@ -1,8 +1,12 @@
 package network.mandala.admin.backup;
 
+import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
+import io.fabric8.kubernetes.api.model.NodeSelectorTermBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PreferredSchedulingTerm;
 import io.fabric8.kubernetes.api.model.Quantity;
+import java.util.List;
 import java.util.Map;
 
 /** The pod that mounts a tenant's volume while it is copied. Pure. */
@@ -72,6 +76,30 @@ final class VolumePod {
         .withName("volume")
         .withNewPersistentVolumeClaim(claim, null)
         .endVolume()
+        .endSpec()
+        .build();
+  }
+
+  /**
+   * A local volume is made on the node of its first pod. Only a preference, so that a restore
+   * succeeds in a cluster whose nodes lack the labels.
+   */
+  static Pod preferring(Pod pod, Map<String, String> nodeLabels) {
+    if (nodeLabels.isEmpty()) {
+      return pod;
+    }
+    var term = new NodeSelectorTermBuilder();
+    nodeLabels.forEach(
+        (key, value) ->
+            term.addToMatchExpressions(new NodeSelectorRequirement(key, "In", List.of(value))));
+    return pod.edit()
+        .editSpec()
+        .withNewAffinity()
+        .withNewNodeAffinity()
+        .addToPreferredDuringSchedulingIgnoredDuringExecution(
+            new PreferredSchedulingTerm(term.build(), 100))
+        .endNodeAffinity()
+        .endAffinity()
         .endSpec()
         .build();
   }

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReviewBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressClass;
+import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -31,6 +32,7 @@ public record ClusterObserver(KubernetesClient client) {
             .toList();
     return new ClusterSurvey(
         client.getKubernetesVersion().getGitVersion(),
+        nodes.size(),
         nodes.stream()
             .map(node -> node.getStatus().getNodeInfo().getArchitecture())
             .collect(Collectors.toCollection(TreeSet::new)),
@@ -40,10 +42,13 @@ public record ClusterObserver(KubernetesClient client) {
             .toList(),
         new GatewayObserver(client).observe(workloads),
         client.storage().v1().storageClasses().list().getItems().stream()
-            .anyMatch(
+            .filter(
                 found ->
-                    annotation(found, "storageclass.kubernetes.io/is-default-class")
-                        .equals("true")),
+                    annotation(found, "storageclass.kubernetes.io/is-default-class").equals("true"))
+            // Of several defaults, Kubernetes uses the newest.
+            .max(Comparator.comparing(found -> found.getMetadata().getCreationTimestamp()))
+            .map(StorageClass::getProvisioner)
+            .orElse(""),
         client.getApiGroup("metrics.k8s.io") != null,
         workloads.stream()
             .anyMatch(found -> found.getMetadata().getName().equals("node-local-dns")),

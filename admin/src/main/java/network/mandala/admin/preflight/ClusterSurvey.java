@@ -8,19 +8,25 @@ import java.util.Set;
  *
  * @param version of Kubernetes, such as {@code v1.34.1+k3s1}
  * @param publicAddresses of the nodes, as ranges of one address
+ * @param defaultProvisioner of the default StorageClass; empty if there is none
  * @param release Mandala's Helm release; null if there is none
  */
 public record ClusterSurvey(
     String version,
+    int nodes,
     Set<String> architectures,
     List<String> publicAddresses,
     List<IngressController> ingressControllers,
     List<Gateway> gateways,
-    boolean hasDefaultStorageClass,
+    String defaultProvisioner,
     boolean hasMetricsApi,
     boolean hasNodeLocalDns,
     List<String> clusterIssuers,
     Release release) {
+
+  public boolean hasDefaultStorageClass() {
+    return !defaultProvisioner.isEmpty();
+  }
 
   /**
    * An IngressClass.

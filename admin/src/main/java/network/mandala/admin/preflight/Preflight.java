@@ -131,19 +131,16 @@ public record Preflight(ClusterSurvey cluster, ChartValues given) {
   }
 
   private CheckResult storage() {
+    var missing = usersOfTheDefaultClass();
+    if (cluster.nodes() > 1 && LocalStorage.isMadeBy(cluster.defaultProvisioner())) {
+      missing.addFirst("tenants' volumes and databases");
+      return warning(
+          "storage",
+          "the default StorageClass keeps a volume on one of the %d nodes, so these stop while it is drained or down: %s. Make network storage the default, or see docs/providers/nodes.md"
+              .formatted(cluster.nodes(), String.join(", ", missing)));
+    }
     if (cluster.hasDefaultStorageClass()) {
       return ok("storage", "there is a default StorageClass");
-    }
-    var missing = new ArrayList<String>();
-    if (given.isEnabled("registry")
-        && given.at("registry.storage.driver").isEmpty()
-        && !hasVolume("registry.storage")) {
-      missing.add("the registry");
-    }
-    if (given.isEnabled("ledger")
-        && given.text("ledger.database.url").isEmpty()
-        && !hasVolume("ledger.database.storage")) {
-      missing.add("the ledger");
     }
     return missing.isEmpty()
         ? warning(
@@ -153,6 +150,21 @@ public record Preflight(ClusterSurvey cluster, ChartValues given) {
             "storage",
             "there is no default StorageClass for %s: create one"
                 .formatted(String.join(" and ", missing)));
+  }
+
+  private List<String> usersOfTheDefaultClass() {
+    var users = new ArrayList<String>();
+    if (given.isEnabled("registry")
+        && given.at("registry.storage.driver").isEmpty()
+        && !hasVolume("registry.storage")) {
+      users.add("the registry");
+    }
+    if (given.isEnabled("ledger")
+        && given.text("ledger.database.url").isEmpty()
+        && !hasVolume("ledger.database.storage")) {
+      users.add("the ledger");
+    }
+    return users;
   }
 
   private boolean hasVolume(String storage) {

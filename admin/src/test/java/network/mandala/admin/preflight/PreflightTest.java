@@ -34,7 +34,8 @@ class PreflightTest {
     Set<String> architectures = Set.of("amd64");
     List<IngressController> controllers = List.of(TRAEFIK);
     List<Gateway> gateways = List.of();
-    boolean storage = true;
+    int nodes = 1;
+    String provisioner = "rancher.io/local-path";
     boolean metrics = true;
     boolean localDns;
     List<String> issuers = List.of("letsencrypt");
@@ -54,11 +55,12 @@ class PreflightTest {
       var cluster =
           new ClusterSurvey(
               version,
+              nodes,
               architectures,
               List.of("203.0.113.7/32"),
               controllers,
               gateways,
-              storage,
+              provisioner,
               metrics,
               localDns,
               issuers,
@@ -107,12 +109,25 @@ class PreflightTest {
                 c.withGateway("HTTPS", "All", "a")
                     .values
                     .put("ingress.gateway.listeners", List.of("web", "tls"))),
-        problem(Level.FAILED, "for the registry and the ledger", c -> c.storage = false),
+        problem(Level.FAILED, "for the registry and the ledger", c -> c.provisioner = ""),
+        problem(Level.WARNING, "volumes and databases, the registry, the ledger", c -> c.nodes = 3),
+        problem(
+            Level.WARNING,
+            "while it is drained or down: tenants' volumes and databases. ",
+            c -> {
+              c.nodes = 2;
+              c.values.putAll(
+                  Map.of(
+                      "registry.storage.driver.s3.bucket",
+                      "b",
+                      "ledger.database.url",
+                      "jdbc:mysql://db/ledger"));
+            }),
         problem(
             Level.WARNING,
             "tenants' volumes",
             c -> {
-              c.storage = false;
+              c.provisioner = "";
               c.values.putAll(
                   Map.of("registry.storage.className", "fast", "ledger.enabled", false));
             }),
@@ -191,6 +206,15 @@ class PreflightTest {
         .containsEntry("ingress.gateway.namespace", "edge")
         .containsEntry("ingress.namespace", "proxies")
         .doesNotContainKeys("ingress.className", "ingress.annotations");
+  }
+
+  @Test
+  void storageThatFollowsItsPodSuitsSeveralNodes() {
+    var given = new Case();
+    given.nodes = 3;
+    given.provisioner = "driver.longhorn.io";
+
+    assertThat(given.results()).allMatch(result -> result.level() == Level.OK);
   }
 
   @Test

@@ -119,6 +119,12 @@ public final class PlayGateway implements AutoCloseable {
     return send(HttpRequest.newBuilder(ready)).statusCode() == 200;
   }
 
+  /** Whether its liveness probe passes. */
+  public boolean isAlive() {
+    var alive = URI.create("http://127.0.0.1:" + process.healthPort() + "/healthz");
+    return send(HttpRequest.newBuilder(alive)).statusCode() == 200;
+  }
+
   private URI uri(String path) {
     return URI.create(url() + path);
   }

@@ -55,6 +55,7 @@ import network.mandala.operator.agent.workload.ReleaseJob;
 import network.mandala.operator.build.BuildGrantSecret;
 import network.mandala.operator.build.BuildInput;
 import network.mandala.operator.build.BuildJob;
+import network.mandala.operator.build.BuildSandbox;
 import network.mandala.operator.database.DatabaseBackups;
 import network.mandala.operator.database.DatabaseTools;
 import network.mandala.operator.funding.ProjectFunds;
@@ -178,6 +179,9 @@ public final class AgentChildren {
       var spec = observed.spec().frontend();
       desired.add(
           frontend(observed, run.project(), content).desired(spec == null ? 1 : spec.replicas()));
+      if (spec != null && spec.replicas() > 1) {
+        desired.add(AgentDisruptionBudget.ofFrontend(observed.names()));
+      }
       desired.add(AgentService.ofFrontend(observed.names()));
       desired.addAll(AgentRoutes.frontendRoutes(observed));
     }
@@ -339,11 +343,13 @@ public final class AgentChildren {
         var objects = new ArrayList<HasMetadata>();
         grant(underway.input()).ifPresent(objects::add);
         objects.add(
-            BuildJob.desired(
-                underway.input(),
-                observed.isFork()
-                    ? observed.settings().build().withoutCache()
-                    : observed.settings().build()));
+            BuildSandbox.apply(
+                BuildJob.desired(
+                    underway.input(),
+                    observed.isFork()
+                        ? observed.settings().build().withoutCache()
+                        : observed.settings().build()),
+                observed.project()));
         yield objects;
       }
     };

@@ -11,11 +11,10 @@ import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.math.BigDecimal;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import network.mandala.kubernetes.LostNodes;
 import network.mandala.kubernetes.agent.AgentClaim;
 
 /**
@@ -72,7 +71,7 @@ final class AllocationMetrics implements MultiCollector {
     for (var pod : pods.get().toList()) {
       if (pod.getStatus() == null
           || !RUNNING.equals(pod.getStatus().getPhase())
-          || hasLostItsNode(pod)) {
+          || LostNodes.holds(pod)) {
         continue;
       }
       var namespace = pod.getMetadata().getNamespace();
@@ -90,21 +89,6 @@ final class AllocationMetrics implements MultiCollector {
       }
     }
     return MetricSnapshots.of(volumes.build(), devices.build(), confidential.build());
-  }
-
-  /**
-   * The phase stays Running. Kubernetes turns Ready off, which only a kubelet would do for
-   * ContainersReady too, and later evicts the pod.
-   */
-  private static boolean hasLostItsNode(Pod pod) {
-    var conditions = pod.getStatus().getConditions();
-    var states =
-        conditions.stream()
-            .map(condition -> condition.getType() + "=" + condition.getStatus())
-            .collect(Collectors.toSet());
-    return states.containsAll(Set.of("Ready=False", "ContainersReady=True"))
-        || conditions.stream()
-            .anyMatch(condition -> "DeletionByTaintManager".equals(condition.getReason()));
   }
 
   /** Null until the claim is bound, and while it awaits deletion. Growth counts once it is done. */

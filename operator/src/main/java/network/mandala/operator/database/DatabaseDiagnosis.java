@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.DatabaseState;
 import network.mandala.operator.reconcile.LastLines;
+import network.mandala.operator.reconcile.LostPod;
 import network.mandala.operator.reconcile.PodProblem;
 
 /** The health of a database: a pure function of its StatefulSet and pod. */
@@ -43,6 +44,13 @@ public final class DatabaseDiagnosis {
           DatabaseState.READY,
           AgentReason.DATABASES_ANSWER,
           "%s is ready.".formatted(input.engine().title()));
+    }
+    var lost = LostPod.among(pods.stream());
+    if (lost.isPresent()) {
+      return diagnosis.problem(
+          DatabaseState.PREPARING,
+          AgentReason.NODE_ERROR,
+          lost.get().describeBlocking(input.engine().title()));
     }
     return pods.stream()
         .flatMap(

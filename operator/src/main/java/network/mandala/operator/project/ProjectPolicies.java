@@ -52,7 +52,9 @@ final class ProjectPolicies {
           "240.0.0.0/4");
 
   /** Global unicast; link-local, unique-local, multicast and mapped IPv4 lie outside of it. */
-  private static final String GLOBAL_IPV6 = "2000::/3";
+  static final String GLOBAL_IPV6 = "2000::/3";
+
+  static final String ALL_IPV4 = "0.0.0.0/0";
 
   /** Inside of it, but not public: Teredo and 6to4 (they carry IPv4 addresses), documentation. */
   static final List<String> SPECIAL_IPV6 = List.of("2001::/32", "2001:db8::/32", "2002::/16");
@@ -68,6 +70,7 @@ final class ProjectPolicies {
   private final OperatorConfig config;
   private final int tokenPort;
   private final Mail mail;
+  private final List<String> nodeAddresses;
 
   private ProjectPolicies(String project, String namespace, ProjectSettings settings) {
     this.project = project;
@@ -75,6 +78,7 @@ final class ProjectPolicies {
     this.config = settings.config();
     this.tokenPort = settings.tokenPort();
     this.mail = settings.mail();
+    this.nodeAddresses = settings.nodeAddresses();
   }
 
   static List<NetworkPolicy> desired(String project, Egress egress, ProjectSettings settings) {
@@ -114,7 +118,7 @@ final class ProjectPolicies {
     out.add(dns());
     out.add(to(List.of(), sameNamespace()));
     if (egress == Egress.INTERNET) {
-      out.add(internet());
+      out.addAll(internet());
       out.addAll(publicAddresses());
     }
     return named("agents")
@@ -167,7 +171,7 @@ final class ProjectPolicies {
                 out.add(
                     to(List.of(), new NetworkPolicyPeerBuilder().withPodSelector(pods).build())));
     if (egress == Egress.INTERNET) {
-      out.add(internet());
+      out.addAll(internet());
     }
     return named("forks")
         .editSpec()
@@ -205,7 +209,7 @@ final class ProjectPolicies {
     out.addAll(publicAddresses());
     config.build().allowedCidrs().forEach(cidr -> out.add(to(List.of(), block(cidr, List.of()))));
     if (egress == Egress.INTERNET) {
-      out.add(internet());
+      out.addAll(internet());
     }
     return named("builds")
         .editSpec()
@@ -319,12 +323,28 @@ final class ProjectPolicies {
     return ports.isEmpty() ? List.of() : List.of(to(ports, controller));
   }
 
-  private NetworkPolicyEgressRule internet() {
-    var denied4 = config.network().deniedCidrs().stream().filter(cidr -> !cidr.contains(":"));
-    var denied6 = config.network().deniedCidrs().stream().filter(ProjectPolicies::isGlobalIpv6);
+  private List<NetworkPolicyEgressRule> internet() {
+    return nodeAddresses.isEmpty()
+        ? List.of(beyondTheCluster())
+        : List.of(beyondTheCluster(), webPortsOfNodes());
+  }
+
+  /** An ingress controller on the host network serves agents and the registry there. */
+  private NetworkPolicyEgressRule webPortsOfNodes() {
+    return new NetworkPolicyEgressRuleBuilder()
+        .withTo(nodeAddresses.stream().map(cidr -> block(cidr, List.of())).toList())
+        .withPorts(port("TCP", 80), port("TCP", 443))
+        .build();
+  }
+
+  private NetworkPolicyEgressRule beyondTheCluster() {
+    var denied =
+        Stream.concat(config.network().deniedCidrs().stream(), nodeAddresses.stream()).toList();
+    var denied4 = denied.stream().filter(cidr -> !cidr.contains(":"));
+    var denied6 = denied.stream().filter(ProjectPolicies::isGlobalIpv6);
     return new NetworkPolicyEgressRuleBuilder()
         .withTo(
-            block("0.0.0.0/0", Stream.concat(SPECIAL_IPV4.stream(), denied4).distinct().toList()),
+            block(ALL_IPV4, Stream.concat(SPECIAL_IPV4.stream(), denied4).distinct().toList()),
             block(GLOBAL_IPV6, Stream.concat(SPECIAL_IPV6.stream(), denied6).distinct().toList()))
         .withPorts(MailPorts.allowed(mail))
         .build();

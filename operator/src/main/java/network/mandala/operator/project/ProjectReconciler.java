@@ -20,6 +20,7 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -71,6 +72,7 @@ final class ProjectReconciler implements Reconciler<Project>, Cleaner<Project> {
   private final Canary canary;
   private final LedgerClient ledgerClient;
   private final VolumeReclaim reclaim;
+  private final NodeWatch nodes;
   private final StatusWriter<ProjectStatus, Project> statusWriter =
       new StatusWriter<>(Project::new, ProjectStatuses::ours);
 
@@ -91,11 +93,14 @@ final class ProjectReconciler implements Reconciler<Project>, Cleaner<Project> {
     this.canary = canary;
     this.ledgerClient = ledgerClient;
     this.reclaim = new VolumeReclaim(platform, ledgerClient);
+    this.nodes = new NodeWatch(settings.config().network().deniedCidrs());
   }
 
   @Override
   public List<EventSource<?, Project>> prepareEventSources(EventSourceContext<Project> context) {
-    return eventSources.of(context);
+    var sources = new ArrayList<>(eventSources.of(context));
+    sources.add(nodes.eventSource(context));
+    return sources;
   }
 
   @Override
@@ -117,7 +122,8 @@ final class ProjectReconciler implements Reconciler<Project>, Cleaner<Project> {
     }
     var credentials =
         issuer.keepOrMint(observed.name(), observed.uid(), secrets(observed.name(), context));
-    var plan = ProjectPlan.decide(observed, credentials, settings);
+    var plan =
+        ProjectPlan.decide(observed, credentials, settings.withNodeAddresses(nodes.exposed()));
     return switch (plan) {
       case ProjectPlan.Run run -> {
         var configMaps =

@@ -19,7 +19,8 @@ public sealed interface PodProblem {
   /** The scheduler finds no node. */
   record Unschedulable(String message) implements PodProblem {
     public boolean isAboutVolume() {
-      return message.toLowerCase(Locale.ROOT).contains("persistentvolumeclaim");
+      return message.equals(SchedulerMessage.STRANDED_VOLUME)
+          || message.toLowerCase(Locale.ROOT).contains("persistentvolumeclaim");
     }
   }
 

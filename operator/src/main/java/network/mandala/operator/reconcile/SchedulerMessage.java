@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import network.mandala.kubernetes.LostNodes;
 
 /** Simplifies the scheduler's message about an unschedulable pod. */
 public final class SchedulerMessage {
@@ -14,6 +15,9 @@ public final class SchedulerMessage {
 
   private static final Pattern PREFIX = Pattern.compile("0/[0-9]+ nodes are available: ");
   private static final Pattern SHORT = Pattern.compile("[0-9]+ Insufficient (cpu|memory)");
+
+  static final String STRANDED_VOLUME =
+      "The volume is on a node that is down, drained or removed. The pod starts when that node is back. If this lasts, tell the provider.";
 
   private SchedulerMessage() {}
 
@@ -32,6 +36,9 @@ public final class SchedulerMessage {
 
   /** Shortens a plain lack of CPU or memory, and keeps any other message. */
   static String explain(String message) {
+    if (LostNodes.strandsVolume(message)) {
+      return STRANDED_VOLUME;
+    }
     var why = PREEMPTION.matcher(Conditions.sentence(message)).replaceFirst("");
     var prefix = PREFIX.matcher(why);
     if (!prefix.lookingAt()) {

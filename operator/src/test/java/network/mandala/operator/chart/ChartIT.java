@@ -267,7 +267,11 @@ class ChartIT {
             .isNotEmpty()
             .noneMatch(resource -> resource.contains("*"))
             .doesNotContain("clusterroles", "clusterrolebindings", "roles")
-            .doesNotContain("pods/attach", "serviceaccounts/token", "nodes");
+            .doesNotContain("pods/attach", "serviceaccounts/token");
+        if (words(rule, "resources").contains("nodes")) {
+          assertThat(role.at("/metadata/name").asText()).isEqualTo("mandala-operator");
+          assertThat(words(rule, "verbs")).containsExactly("list", "watch");
+        }
         if (words(rule, "resources").contains("pods/exec")) {
           assertThat(role.at("/metadata/name").asText())
               .isIn("mandala-tenant-edit", "mandala-bridge-tenant");

@@ -26,6 +26,7 @@ public final class AgentDiagnosis {
             .toList();
     return PodDiagnosis.of(pods, target.content(), observed.settings().rolloutTimeout(), now)
         .map(problem -> withSymptoms(problem, observed, target, now))
+        .or(() -> LostNodeDiagnosis.ofRelease(observed, target))
         .or(() -> QuotaDiagnosis.ofDeployment(observed, observed.deployment()))
         .or(() -> FrontendDiagnosis.of(observed, target.content(), now))
         .or(() -> EvictionDiagnosis.of(pods, now))

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import network.mandala.crds.agent.AgentCondition;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.condition.Actor;
+import network.mandala.operator.agent.diagnosis.LostNodeDiagnosis;
 import network.mandala.operator.agent.domain.FrontendHosts;
 import network.mandala.operator.agent.git.GitFetch;
 import network.mandala.operator.agent.observed.LiveDeployment;
@@ -287,7 +288,10 @@ final class AgentConditions {
               AgentReason.BUILT,
               "Built from %s.".formatted(done.target().source()));
       case BuildStep.Unprepared unprepared -> unmet(AgentCondition.BUILT, unprepared.why());
-      case BuildStep.Underway underway -> unmet(AgentCondition.BUILT, underway.progress());
+      case BuildStep.Underway underway ->
+          unmet(
+              AgentCondition.BUILT,
+              LostNodeDiagnosis.ofBuild(observed, underway.input()).orElse(underway.progress()));
       case BuildStep.Again again ->
           unmet(
               AgentCondition.BUILT,

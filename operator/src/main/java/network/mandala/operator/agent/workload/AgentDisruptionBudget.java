@@ -12,13 +12,21 @@ public final class AgentDisruptionBudget {
   private AgentDisruptionBudget() {}
 
   public static PodDisruptionBudget desired(AgentNames agent) {
+    return of(agent, agent.name(), Labels.COMPONENT_AGENT);
+  }
+
+  public static PodDisruptionBudget ofFrontend(AgentNames agent) {
+    return of(agent, agent.frontend(), Labels.COMPONENT_FRONTEND);
+  }
+
+  private static PodDisruptionBudget of(AgentNames agent, String name, String component) {
     return new PodDisruptionBudgetBuilder()
-        .withMetadata(agent.metadata(agent.name()))
+        .withMetadata(agent.metadata(name))
         .withNewSpec()
         .withMaxUnavailable(new IntOrString(1))
         .withUnhealthyPodEvictionPolicy("AlwaysAllow")
         .withNewSelector()
-        .withMatchLabels(agent.selector(Labels.COMPONENT_AGENT))
+        .withMatchLabels(agent.selector(component))
         .endSelector()
         .endSpec()
         .build();

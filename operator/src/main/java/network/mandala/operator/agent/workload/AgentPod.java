@@ -8,8 +8,6 @@ import io.fabric8.kubernetes.api.model.HostAlias;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
-import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
-import io.fabric8.kubernetes.api.model.TopologySpreadConstraintBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
@@ -56,10 +54,6 @@ public record AgentPod(
   /** The group of the images that we build; it owns the volume. */
   private static final long GROUP = 65532;
 
-  /** Topology keys to spread pods over, the most important last. */
-  private static final List<String> TOPOLOGY_KEYS =
-      List.of("topology.kubernetes.io/zone", "kubernetes.io/hostname");
-
   private static final Quantity TEMPORARY_FILES = Quantity.parse("1Gi");
 
   Map<String, String> labels() {
@@ -92,7 +86,6 @@ public record AgentPod(
             .withEnableServiceLinks(false)
             .withShareProcessNamespace(sharesProcesses ? true : null)
             .withTerminationGracePeriodSeconds(graceSeconds(content))
-            .withTopologySpreadConstraints(spread(content))
             .withSecurityContext(
                 RestrictedSecurityContext.pod().withRunAsUser(content.runAsUser()).build())
             .withHostAliases(hostAliases())
@@ -101,6 +94,12 @@ public record AgentPod(
             .withVolumes(volumes(content));
     if (project.podSecurity() == PodSecurity.RESTRICTED) {
       pod.editSecurityContext().withRunAsNonRoot(true).endSecurityContext();
+    }
+    // Independent of the replica count, so that scaling does not replace pods.
+    if (!content.hasVolume() && !content.isScheduled()) {
+      var own = agent.selector(Labels.COMPONENT_AGENT);
+      pod.withTopologySpreadConstraints(PodSpread.overNodes(own))
+          .withAffinity(PodSpread.overZones(own));
     }
     if (content.hasVolume()) {
       pod.editSecurityContext()
@@ -202,25 +201,6 @@ public record AgentPod(
     }
     mounts.addAll(KeptFolders.mounts(content));
     return mounts;
-  }
-
-  /** Independent of the replica count, so that scaling does not replace pods. */
-  private List<TopologySpreadConstraint> spread(ReleaseContent content) {
-    return content.hasVolume() || content.isScheduled()
-        ? List.of()
-        : TOPOLOGY_KEYS.stream()
-            .map(
-                place ->
-                    new TopologySpreadConstraintBuilder()
-                        .withMaxSkew(1)
-                        .withTopologyKey(place)
-                        .withWhenUnsatisfiable("ScheduleAnyway")
-                        .withNewLabelSelector()
-                        .withMatchLabels(agent.selector(Labels.COMPONENT_AGENT))
-                        .endLabelSelector()
-                        .withMatchLabelKeys("pod-template-hash")
-                        .build())
-            .toList();
   }
 
   private List<Volume> volumes(ReleaseContent content) {

@@ -9,7 +9,6 @@ import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
-import io.fabric8.kubernetes.api.model.TopologySpreadConstraintBuilder;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -93,15 +92,7 @@ public record FrontendDeployment(
             .withTerminationGracePeriodSeconds(GRACE_SECONDS)
             .withSecurityContext(RestrictedSecurityContext.pod().build())
             .withTopologySpreadConstraints(
-                new TopologySpreadConstraintBuilder()
-                    .withMaxSkew(1)
-                    .withTopologyKey("kubernetes.io/hostname")
-                    .withWhenUnsatisfiable("ScheduleAnyway")
-                    .withNewLabelSelector()
-                    .withMatchLabels(agent.selector(Labels.COMPONENT_FRONTEND))
-                    .endLabelSelector()
-                    .withMatchLabelKeys("pod-template-hash")
-                    .build())
+                PodSpread.overNodes(agent.selector(Labels.COMPONENT_FRONTEND)))
             .withContainers(container())
             .withVolumes(
                 new VolumeBuilder()

@@ -27,7 +27,10 @@ public final class OneOffJob {
 
   /** The pod of a release, placed where it can mount the volume. */
   static PodSpec beside(AgentPod release) {
-    var pod = new PodSpecBuilder(release.spec()).withTopologySpreadConstraints(List.of());
+    var pod =
+        new PodSpecBuilder(release.spec())
+            .withTopologySpreadConstraints(List.of())
+            .withAffinity(null);
     if (release.target().content().hasVolume()) {
       // The volume may be attached to the node of the agent's pod.
       pod.withNewAffinity()
