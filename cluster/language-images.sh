@@ -67,12 +67,24 @@ fill_build_tool() ( # upper folder
   link_programs "$1"
 )
 
-add_image() { # layout, tag, layer lines
-  local config labels variable
-  config=$(common_config "$USER_ID:$USER_ID")
-  for variable in "${ENVIRONMENT[@]}"; do config=${config/\"LANG=/\"$variable\",\"LANG=}; done
+add_image() { # layout, tag, layer lines, further variables...: like the public images, it names no user, home or folder
+  local config labels
+  config=$(printf '"%s",' PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin "${ENVIRONMENT[@]}" "${@:4}")
+  config="\"Env\":[${config%,}],\"Cmd\":[\"$COMMAND\"]"
+  [ -z "$HAS_ENTRYPOINT" ] || config+=',"Entrypoint":["/usr/bin/env"]'
   labels=$(lock_lines "$NAME" | awk '$5 == "asked" {print "network.mandala." $1 "=" $2}')$'\n'network.mandala.debian=$(debian_version)
   layout_image "$1" "$REGISTRY/mandala/$LANGUAGE:$2" "$config" "$labels" "$3"
+}
+
+# A layer that takes from Debian's what the public image does not have: our user, and what the recipe names.
+fill_removals() { # upper folder, file of Debian's layer
+  local file
+  install -d -m 755 "$1" "$1/etc"
+  tar --extract --file "$2" --directory "$1" --numeric-owner ./etc/passwd ./etc/group
+  sed -i '/^nonroot:/d' "$1/etc/passwd" "$1/etc/group"
+  for file in home/nonroot "${LACKS[@]}"; do
+    (umask 022; mkdir -p "$1/${file%/*}"; touch "$1/${file%/*}/.wh.${file##*/}")
+  done
 }
 
 debian_version() { grep -rhoIP '"network.mandala.debian":"\K[^"]+' "$IMAGES/$(debian_image)/blobs"; }
@@ -85,6 +97,8 @@ make_run_image() { # target folder; the recipe's variables are set
   fill_language "$work/upper" "$work/runtime"
   "$HERE/base-images.sh" debian
   layers=$(layout_on "$layout" "$IMAGES/$(debian_image)")
+  fill_removals "$work/removals" "$layout/blobs/sha256/$(cut -d' ' -f2 <<<"$layers")"
+  layers+=$'\n'$(layout_layer "$layout" "$work/removals")
   layout_layer "$layout" "$work/upper" >"$layout/language"
   if [ -d "$work/runtime" ]; then layers+=$'\n'$(layout_layer "$layout" "$work/runtime")
   elif [ -z "$RUNS_ALONE" ]; then layers+=$'\n'$(cat "$layout/language"); fi
@@ -99,7 +113,7 @@ make_build_image() { # target folder
   ln "$shared"/blobs/sha256/* "$run/blobs/sha256/$(cut -d' ' -f2 "$run/language")" "$layout/blobs/sha256/"
   layers=$(cat "$shared"/{debian,compilers} "$run/language")
   if [ -n "$BUILD_TOOL" ]; then fill_build_tool "$work/tool"; layers+=$'\n'$(layout_layer "$layout" "$work/tool"); fi
-  add_image "$layout" "$VERSION-build" "$layers"
+  add_image "$layout" "$VERSION-build" "$layers" "${BUILD_ENVIRONMENT[@]}"
   layout_end "$layout" "$1"
 }
 

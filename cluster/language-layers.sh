@@ -8,20 +8,13 @@ COMPILERS=(gcc g++ make cmake pkg-config patch git curl unzip xz-utils python3 p
   libpng-dev libcairo2-dev zlib1g-dev libssl-dev libxml2-dev libxslt1-dev libffi-dev libyaml-dev)
 
 # A name that changes with what the layers depend on.
-shared_layers() { echo "language-layers-$({ cat "$HERE"/{language-layers,debian,images}.sh "$HERE/collect-libraries"; debian_image; } | sha256sum | cut -c1-12)"; }
+shared_layers() { echo "language-layers-$({ cat "$HERE"/{language-layers,debian,images}.sh; debian_image; } | sha256sum | cut -c1-12)"; }
 
 # What no package needs to be compiled: a third of the layer.
 trim_compilers() { # upper folder
   rm -f "$1"/usr/bin/{*lto-dump*,ctest,cpack} "$1"/usr/lib/gcc/*/*/lib{a,t,l,hwa,ub}san*
   (cd "$1" && find usr/lib/*-linux-gnu -maxdepth 1 -name '*.a' | grep -vxFf <(sed 's#^/##' var/lib/dpkg/info/libc6-dev:*.list) | xargs rm -f)
   find "$1"/usr/lib/*-linux-gnu -maxdepth 1 -name 'lib*san.so.*' -delete
-}
-
-# The libraries that the image which runs programs lacks: collect-libraries takes them along.
-list_libraries() { # Debian's folder, upper folder
-  local library
-  (cd "$2" && find usr/lib -name '*.so.*' -type f ! -name 'libstdc++.*' ! -name 'libgcc_s.*' | sort) |
-    while read -r library; do [ -e "$1/$library" ] || echo "/$library"; done
 }
 
 # Beside each blob is the line that describes it to layout_image.
@@ -32,9 +25,6 @@ make_shared_layers() { # target folder
   layout_on "$layout" "$IMAGES/$(debian_image)" >"$work/debian.layer"
   unpack_layer "$layout" "$(cat "$work/debian.layer")" "$lower"
   install_over "$lower" "$upper" "" "${COMPILERS[@]}"; finish_upper "$upper"; trim_compilers "$upper"
-  install -D -m 755 "$HERE/collect-libraries" "$upper/usr/local/bin/collect-libraries"
-  mkdir -p "$upper/usr/local/share"
-  list_libraries "$lower" "$upper" >"$upper/usr/local/share/build-libraries"
   layout_layer "$layout" "$upper" >"$layout/compilers"
   mv "$work/debian.layer" "$layout/debian"
   mv "$layout" "$1"

@@ -1,16 +1,23 @@
 # What is known of the images of programming languages: one recipe in languages/ for each language. Sourced after language-layers.sh and conda.sh, not run.
 # shellcheck shell=bash
 
-CERTIFICATES=/etc/ssl/certs/ca-certificates.crt # Debian's, in each image
+CERTIFICATES=/etc/ssl/certs/ca-certificates.crt # Debian's, in each image for builds
+# What debian:trixie-slim lacks, and Debian's layer here has.
+TRUST_FILES=(etc/ssl etc/ca-certificates.conf usr/lib/ssl usr/share/ca-certificates usr/bin/openssl)
 
-# What a recipe may set.
+# What a recipe may set. Variables, entry point and what is lacking follow the public images that the chart names, so that a build which
+# works here works at a provider.
 language_defaults() {
   TITLE="" VERSIONS=()
   SPECS=()       # packages of conda-forge: the language, in the version of the image, and others
   OMIT=()        # packages that these ask for and the images do without
   PROGRAMS=()    # those on the path
   BUILD_TOOL=""  # a program that only the image for builds has; packages/NAME.lock pins it
-  ENVIRONMENT=() # variables of the images, as NAME=VALUE
+  ENVIRONMENT=() # variables of both images, as NAME=VALUE
+  BUILD_ENVIRONMENT=() # further ones of the image for builds
+  COMMAND=bash   # what the images start
+  HAS_ENTRYPOINT="" # set when the public image starts its command through a script
+  LACKS=()       # files of Debian's layer that the image which runs programs does without
   KEEP=""        # a pattern of libraries that stay although no program of the image needs them
   RUNS_ALONE=""  # set when compiled programs need nothing of the language: plain Debian runs them
   IS_STRIPPED="" # set when its programs hold no symbols that could be removed

@@ -34,7 +34,7 @@ groups:
     about: Source, Dockerfiles, buildpacks and frontends on the cluster
     minutes: 10
     sources: [builder, lib/source, lib/registry, operator/src/main/java/network/mandala/operator/build]
-    classes: ["tests.e2e.{Builds,Dockerfile,FirstPush,Frontend,BadInput,Images}IT"]
+    classes: ["tests.e2e.{Builds,ChangedLine,Dockerfile,FirstPush,Frontend,BadInput,Images}IT"]
     cluster: installed
     images: ["node:22-build", "python:3.12-build", "nginx:1", "buildah:1", "buildpacks:1"]
 
@@ -255,7 +255,7 @@ groups:
   - name: languages
     about: The local cluster's images of each language
     minutes: 8
-    sources: [cluster/languages, cluster/packages, cluster/language-images.sh, cluster/language-layers.sh]
+    sources: [cluster/languages, cluster/packages, cluster/language-images.sh, cluster/language-layers.sh, operator/src/main/resources/network/mandala/operator/build]
     script: tests/cluster/test-language-images.sh node-22 python-3.12 go-1.26 rust-1.94 ruby-3.4 java-21
 
   # Its minutes include the first run, in which that commit compiles Kubernetes.

@@ -360,6 +360,8 @@ build:
     diskBytes: 10737418240
     # Processes and threads per build.
     processes: 2048
+    # A profile that allows mounts and is loaded on every node, such as cluster/apparmor/mandala-build. Empty: the runtime's.
+    appArmorProfile: ""
   # Private mirrors and proxies that builds may reach.
   allowedCidrs: []
 

@@ -4,7 +4,9 @@ TITLE=Java
 VERSIONS=(17 21 25)
 SPECS=(openjdk maven)
 PROGRAMS=(java javac jar keytool mvn)
-ENVIRONMENT=("JAVA_HOME=$HOME_INSIDE/lib/jvm")
+ENVIRONMENT=("JAVA_HOME=$HOME_INSIDE/lib/jvm" "LANG=C.UTF-8")
+BUILD_ENVIRONMENT=("MAVEN_CONFIG=/root/.m2")
+HAS_ENTRYPOINT=yes
 
 # What draws on a screen, and with it the libraries of X11.
 remove_desktop() { rm -f "$1"/lib/{libawt_xawt,libjawt,libsplashscreen,libjsound}.so; }

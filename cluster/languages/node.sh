@@ -4,13 +4,10 @@ TITLE=Node.js
 VERSIONS=(18 20 22 24 25 26)
 SPECS=(nodejs)
 PROGRAMS=(node npm npx)
-ENVIRONMENT=("NODE_EXTRA_CA_CERTS=$CERTIFICATES") # without it, Node.js trusts its own list
-# Where node-gyp finds headers, which it would download otherwise. Its older versions do not know the newer name, and a newer npm warns of
-# the older one.
-case $VERSION in
-  18 | 20) ENVIRONMENT+=("npm_config_nodedir=$HOME_INSIDE") ;;
-  *) ENVIRONMENT+=("npm_package_config_node_gyp_nodedir=$HOME_INSIDE") ;;
-esac
+COMMAND=node HAS_ENTRYPOINT=yes
+LACKS=("${TRUST_FILES[@]}")
+# Up to this version the public image stands on Debian 12, whose base has no OpenSSL. Debian 13's own programs need libcrypto.
+[ "$VERSION" -gt 25 ] 2>/dev/null || LACKS+=("usr/lib/$(uname -m)-linux-gnu/libssl.so.3")
 
 trim() {
   find bin -mindepth 1 ! -name node ! -name 'np?' -delete

@@ -6,7 +6,8 @@ SPECS=(python pip)
 PROGRAMS=(python python3 pip pip3)
 BUILD_TOOL=uv # else each new project downloads it
 KEEP="libpython*" # for programs that have Python in them, such as uWSGI
-ENVIRONMENT=("PIP_CERT=$CERTIFICATES" "REQUESTS_CA_BUNDLE=$CERTIFICATES")
+COMMAND=python3
+case $VERSION in 3.9 | 3.1[012]) ENVIRONMENT=("LANG=C.UTF-8") ;; esac
 
 trim() { # version
   local library=lib/python$1

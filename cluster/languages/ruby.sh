@@ -4,6 +4,8 @@ TITLE=Ruby
 VERSIONS=(3.2 3.3 3.4)
 SPECS=(ruby)
 PROGRAMS=(ruby gem bundle bundler rake irb)
+COMMAND=irb
+ENVIRONMENT=("LANG=C.UTF-8" "GEM_HOME=/usr/local/bundle" "BUNDLE_APP_CONFIG=/usr/local/bundle" "BUNDLE_SILENCE_ROOT_WARNING=1")
 KEEP="libruby*" # extensions are linked to it
 
 trim() {

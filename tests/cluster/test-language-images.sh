@@ -27,9 +27,12 @@ environment_of() { # layout, name: what programs of the image start with, one NA
 }
 
 unpack_image() { # layout, name, folder: as a container would have it
-  local layer lower=""
+  local layer file lower=""
   for layer in $(layers_of "$1" "$2"); do
-    if [ ! -d "$work/$layer" ]; then mkdir "$work/$layer"; tar -xzf "$1/blobs/sha256/$layer" -C "$work/$layer" --numeric-owner; fi
+    if [ ! -d "$work/$layer" ]; then
+      mkdir "$work/$layer"; tar -xzf "$1/blobs/sha256/$layer" -C "$work/$layer" --numeric-owner
+      find "$work/$layer" -name '.wh.*' | while read -r file; do rm "$file"; mknod "${file/\/.wh./\/}" c 0 0; done
+    fi
     lower=$work/$layer${lower:+:$lower}
   done
   mkdir -p "$3" "$3.upper" "$3.work"
@@ -37,7 +40,7 @@ unpack_image() { # layout, name, folder: as a container would have it
   mkdir -p "$3/deps" "$3/proc" "$3/dev"
   mount --bind "$work/deps" "$3/deps"; mount -t proc proc "$3/proc"; mount --rbind /dev "$3/dev"
   cp -L /etc/resolv.conf "$3/etc/resolv.conf"
-  [ ! -f "${SSL_CERT_FILE:=/etc/ssl/certs/ca-certificates.crt}" ] || cp "$SSL_CERT_FILE" "$3/etc/ssl/certs/ca-certificates.crt"
+  if [ -f "${SSL_CERT_FILE:=$CERTIFICATES}" ] && [ -f "$3$CERTIFICATES" ]; then cp "$SSL_CERT_FILE" "$3$CERTIFICATES"; fi
   environment_of "$1" "$2" >"$3.environment"
 }
 
@@ -45,8 +48,15 @@ run_in() { # build or run, shell code: as the user of the image
   local variables; mapfile -t variables <"$work/$1.environment"
   chroot --userspec="$USER_ID:$USER_ID" "$work/$1" env -i "${variables[@]}" HOME=/tmp sh -euc "cd /tmp; $2"
 }
-builds() { check "$1" run_in build "$2"; }
-runs() { check "$1" run_in run "export LD_LIBRARY_PATH=/deps/lib; $2"; }
+# With what a build gets from the provider's trust bundle and from its script.
+builds() { check "$1" run_in build "export NODE_EXTRA_CA_CERTS=$CERTIFICATES PIP_CERT=$CERTIFICATES GOPATH=/tmp/go npm_config_nodedir=$HOME_INSIDE; $2"; }
+runs() { check "$1" run_in run "$2"; }
+
+collects() { # a file that must be among them: adds what a build would to the image that runs programs
+  builds "collects system files" "$(cat "$HERE/../operator/src/main/resources/network/mandala/operator/build/system-files.sh")
+    collect_system_files $LANGUAGE /deps/system /deps; test -e /deps/system$1"
+  cp -R "$work/deps/system/." "$work/run/"
+}
 
 test_python() {
   runs "has its modules" "python -c 'import ssl, sqlite3, ctypes, lzma, bz2, readline, curses, uuid, decimal, zoneinfo; zoneinfo.ZoneInfo(\"Europe/Rome\")'"
@@ -55,7 +65,7 @@ test_python() {
   builds "installs packages" "python3 -m venv /deps/venv; /deps/venv/bin/pip install -q flask"
   builds "has uv" "uv --version"
   builds "compiles packages" "/deps/venv/bin/pip install -q --no-binary :all: markupsafe psycopg2==2.9.10"
-  builds "collects libraries" "collect-libraries /deps/venv /deps/lib; ls -la /deps/lib; test -e /deps/lib/libpq.so.5"
+  collects /usr/lib/libpq.so.5
   runs "runs what was compiled" "/deps/venv/bin/python -c 'import psycopg2, markupsafe._speedups, flask, ssl, sqlite3, lzma; print(ssl.OPENSSL_VERSION)'"
 }
 
@@ -63,7 +73,10 @@ test_node() {
   runs "runs" "node -e 'require(\"node:crypto\").createHash(\"sha256\"); new Intl.DateTimeFormat(\"it\").format()'; npm --version; npx --version"
   builds "installs packages" "cd /deps; echo '{}' >package.json; npm install express"
   builds "compiles packages" "cd /deps; npm install --build-from-source --foreground-scripts better-sqlite3@12 bcrypt"
-  builds "collects libraries" "collect-libraries /deps /deps/lib"
+  builds "links a program to OpenSSL, as Prisma's engines are" "echo 'void *TLS_method(void); int main(void) { return !TLS_method(); }' | gcc -x c - -o /deps/engine -lssl"
+  [ "$VERSION" -gt 25 ] || runs "lacks OpenSSL, as the public image does" "! /deps/engine"
+  collects /usr/lib/libssl.so.3
+  runs "runs that program" /deps/engine
   runs "runs what was compiled" "cd /deps; node -e 'new (require(\"better-sqlite3\"))(\":memory:\"); console.log(require(\"bcrypt\").hashSync(\"a\", 4)); require(\"express\")()'"
 }
 
@@ -75,15 +88,18 @@ test_ruby() {
     printf 'require \"mkmf\"; have_library(\"pq\") && have_header(\"postgresql/libpq-fe.h\") or abort; create_makefile(\"example\")' >extconf.rb
     printf '#include <ruby.h>\n#include <postgresql/libpq-fe.h>\nvoid Init_example(void) { rb_define_global_const(\"VERSION_OF_LIBPQ\", INT2NUM(PQlibVersion())); }' >example.c
     gem build example.gemspec; gem install --local --install-dir /deps/gems example-1.gem"
-  builds "collects libraries" "collect-libraries /deps /deps/lib; test -e /deps/lib/libpq.so.5"
+  collects /usr/lib/libpq.so.5
   runs "runs what was compiled" "GEM_PATH=/deps/gems ruby -e 'require \"example\"; require \"openssl\"; puts VERSION_OF_LIBPQ'"
 }
 
 test_go() {
   builds "compiles programs, with C in them too" "cd /deps; go mod init example; go get github.com/google/uuid
-    printf 'package main\n\n// int two(void) { return 2; }\nimport \"C\"\nimport \"github.com/google/uuid\"\n\nfunc main() { println(C.two(), uuid.NewString()) }\n' >main.go
+    printf 'package main\n\n// int two(void) { return 2; }\nimport \"C\"\nimport \"github.com/google/uuid\"\nimport \"crypto/x509\"\n
+      func main() { roots, _ := x509.SystemCertPool(); println(C.two(), uuid.NewString(), \"trusts\", len(roots.Subjects())) }\n' >main.go
     go build -o program ."
-  runs "runs what was compiled" "/deps/program"
+  runs "trusts nobody, as the public image does" "/deps/program 2>&1 | grep 'trusts 0'"
+  collects "$CERTIFICATES"
+  runs "runs what was compiled, with the roots of its build" "/deps/program 2>&1 | grep -E 'trusts [0-9]{2}'"
 }
 
 test_rust() {
@@ -103,6 +119,7 @@ test_image() { # LANGUAGE-VERSION
   rm -rf "$work"/{deps,build.*,run.*}; mkdir -p "$work/deps"; chown "$USER_ID:$USER_ID" "$work/deps"
   unpack_image "$IMAGES/$(build_image)" "$REGISTRY/mandala/$LANGUAGE:$VERSION-build" "$work/build"
   unpack_image "$IMAGES/$(run_image)" "$REGISTRY/mandala/$LANGUAGE:$VERSION" "$work/run"
+  runs "knows no user of ours, as the public image does" "! grep nonroot /etc/passwd && ! test -e /home/nonroot"
   "test_$LANGUAGE"
   umount -l "$work"/{build,run}/{deps,proc,dev} "$work"/{build,run}
 }

@@ -74,6 +74,9 @@ registry:
 images:
   builder: {{ include "mandala.image" (list . "builder") | quote }}
   runner: {{ include "mandala.image" (list . "runner") | quote }}
+  {{- with .Values.images.mirror }}
+  mirror: {{ quote . }}
+  {{- end }}
   runnerGpu: {{ .Values.images.runnerGpu | quote }}
   runnerCuda: {{ .Values.images.runnerCuda | default "" | quote }}
   vllm: {{ include "mandala.mirrored" (list . (.Values.images.vllm | default "")) | quote }}
@@ -111,6 +114,9 @@ build:
     atOncePerProject: {{ int .atOncePerProject }}
     diskBytes: {{ int64 .diskBytes }}
     processes: {{ int .processes }}
+    {{- with .appArmorProfile }}
+    appArmorProfile: {{ quote . }}
+    {{- end }}
   {{- end }}
   {{- with .Values.build.allowedCidrs }}
   allowedCidrs: {{- toYaml . | nindent 4 }}

@@ -9,7 +9,7 @@ metadata:
     mandala.network/agent: "hello"
     mandala.network/project: "demo"
     mandala.network/component: "build"
-  name: "hello-build-28dd55b20e49"
+  name: "hello-build-28dd55b2e63a"
   namespace: "mandala-project-demo"
 data:
   host: "cmVnaXN0cnkuZXhhbXBsZS5vcmc="
@@ -25,7 +25,7 @@ metadata:
     mandala.network/agent: "hello"
     mandala.network/project: "demo"
     mandala.network/component: "build"
-  name: "hello-build-28dd55b20e49"
+  name: "hello-build-28dd55b2e63a"
   namespace: "mandala-project-demo"
 spec:
   backoffLimit: 4
@@ -77,7 +77,7 @@ spec:
         - name: "MANDALA_SOURCE"
           value: "registry.example.org/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
         - name: "MANDALA_TARGET_IMAGE"
-          value: "registry.example.org/demo/hello:mandala-build-28dd55b29927e4870e496119b67a478d"
+          value: "registry.example.org/demo/hello:mandala-build-28dd55b29927e487e63a1457b45985ee"
         - name: "MANDALA_WEB_SERVER_IMAGE"
           value: "registry/nginx:1"
         - name: "SSL_CERT_FILE"
@@ -131,7 +131,7 @@ spec:
         - name: "MANDALA_ENTRY"
           value: "src/main.js"
         - name: "MANDALA_INSTALLER"
-          value: "ba2cefef14a166c3"
+          value: "d458b7c81f5651b4"
         - name: "MANDALA_MAX_SOURCE_BYTES"
           value: "268435456"
         - name: "MANDALA_MAX_SOURCE_FILES"
@@ -145,7 +145,7 @@ spec:
         - name: "MANDALA_SOURCE"
           value: "registry.example.org/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
         - name: "MANDALA_TARGET_IMAGE"
-          value: "registry.example.org/demo/hello:mandala-build-28dd55b29927e4870e496119b67a478d"
+          value: "registry.example.org/demo/hello:mandala-build-28dd55b29927e487e63a1457b45985ee"
         - name: "MANDALA_WEB_SERVER_IMAGE"
           value: "registry/nginx:1"
         - name: "SSL_CERT_FILE"
@@ -210,8 +210,46 @@ spec:
               printf '%s\n' "$line"
             done
           )
+          # What a program needs of the image that builds it, and the slim image that runs it may lack.
+
+          # needed_libraries FOLDER...: the distribution's shared libraries that the compiled files there load, but for those that every image has.
+          needed_libraries() {
+            {
+              find "$@" -type f \( -name '*.so' -o -name '*.so.*' -o -name '*.node' \) -print0 || true
+              find "$@" -type f -perm -100 ! -name '*.so' ! -name '*.so.*' ! -name '*.node' -exec grep -LIZ . {} + || true # programs that are no scripts
+            } 2>/dev/null | xargs -0 -r ldd 2>/dev/null |
+              awk '$2 == "=>" && $3 ~ /^(\/usr)?\/lib/ && $3 !~ /\/(ld-.*|lib(c|m|mvec|dl|rt|anl|util|resolv|pthread|gcc_s|stdc[+][+])[.]so[.][0-9]+)$/ {print $3}' | sort -u
+          }
+
+          # collect_system_files RUNTIME TARGET FOLDER...: TARGET becomes the root of what is added to the image.
+          collect_system_files() (
+            runtime=$1 target=$2 roots=/etc/ssl/certs/ca-certificates.crt
+            shift 2
+            # The loader looks into /usr/lib last, so the image's own libraries win. Prisma looks there too, to choose its engine.
+            for library in $(needed_libraries "$@"); do
+              mkdir -p "$target/usr/lib"
+              cp -L "$library" "$target/usr/lib/"
+            done
+            # This client loads its ways to sign in by their paths, among them the one that MySQL asks for.
+            for plugins in /usr/lib/*/libmariadb3; do
+              if [ -e "$target/usr/lib/libmariadb.so.3" ] && [ -d "$plugins" ]; then cp -RL --parents "$plugins" "$target"; fi
+            done
+            # Plain Debian and the slim Node.js trust no certificate. Node.js has a list of its own, which OpenSSL does not see.
+            case $runtime in
+              go | rust) ;;
+              node) [ -e "$target/usr/lib/libssl.so.3" ] || exit 0 ;;
+              *) exit 0 ;;
+            esac
+            if [ -f "$roots" ]; then
+              mkdir -p "$target${roots%/*}" "$target/usr/lib/ssl"
+              cp -L "$roots" "$target$roots"
+              ln -sfn "$roots" "$target/usr/lib/ssl/cert.pem"
+            fi
+          )
+
           # Runs the steps of a program's own build, as the first container has planned them. It runs as an ordinary user in an image with the language
-          # and compilers, without any credential of the node. What it leaves in /app and /deps goes into the image at the same paths.
+          # and compilers, without any credential of the node. What it leaves in /app and /deps goes into the image at the same paths,
+          # and so does what it leaves below /work/system.
           # Exit 0: done; 2: the tenant must change the source; 75: a passing fault, to be tried again.
           set -eu
           result=${MANDALA_RESULT:-/result} work=${MANDALA_WORK:-/work} app=${MANDALA_APP:-/app} deps=${MANDALA_DEPS:-/deps} tools=${MANDALA_TOOLS:-/tools}
@@ -261,8 +299,9 @@ spec:
             YARN_ENABLE_TELEMETRY=0 BUN_INSTALL_CACHE_DIR="$work/cache/bun" COREPACK_ENABLE_DOWNLOAD_PROMPT=0 \
             PIP_CACHE_DIR="$work/cache/pip" PIP_NO_INPUT=1 PIP_DISABLE_PIP_VERSION_CHECK=1 PIP_NO_COMPILE=1 UV_CACHE_DIR="$work/cache/uv" UV_LINK_MODE=copy \
             POETRY_CACHE_DIR="$work/cache/poetry" POETRY_NO_INTERACTION=1 PIPENV_CACHE_DIR="$work/cache/pipenv" PDM_CHECK_UPDATE=false PDM_CACHE_DIR="$work/cache/pdm" \
-            GOMODCACHE="$work/cache/go" GOCACHE="$work/cache/go-build" GOTOOLCHAIN=auto GOFLAGS="-modcacherw ${GOFLAGS:-}" CARGO_HOME="$work/cache/cargo" \
-            CARGO_TARGET_DIR="$work/tmp/target" BUNDLE_PATH="$deps" BUNDLE_USER_CACHE="$work/cache/bundle" MAVEN_OPTS="-Dmaven.repo.local=$work/cache/maven ${MAVEN_OPTS:-}" \
+            GOPATH="$work/tmp/go" GOMODCACHE="$work/cache/go" GOCACHE="$work/cache/go-build" GOTOOLCHAIN=auto GOFLAGS="-modcacherw ${GOFLAGS:-}" \
+            CARGO_HOME="$work/cache/cargo" CARGO_TARGET_DIR="$work/tmp/target" BUNDLE_PATH="$deps" BUNDLE_USER_CACHE="$work/cache/bundle" \
+            MAVEN_OPTS="-Duser.home=$work/tmp -Dmaven.repo.local=$work/cache/maven ${MAVEN_OPTS:-}" \
             GRADLE_USER_HOME="$work/cache/gradle" NUGET_PACKAGES="$work/cache/nuget" DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 \
             NEXT_TELEMETRY_DISABLED=1 ASTRO_TELEMETRY_DISABLED=1 NUXT_TELEMETRY_DISABLED=1 GCP_BUILDPACKS=1
           # What a lock file names by its checksum needs no question to the registry when it is in the cache.
@@ -270,6 +309,16 @@ spec:
           # node-gyp downloads the headers of Node.js unless it is told of the image's. Packages such as sqlite3 bring an old one, which knows only this name.
           if node=$(command -v node) && prefix=$(readlink -f "$node") && [ -f "${prefix%/bin/*}/include/node/node.h" ]; then
             export npm_config_nodedir="${npm_config_nodedir:-${prefix%/bin/*}}"
+          fi
+          # Maven's image names a folder in it, and unsets it in its entry point, which does not run here. To mvnw it is an argument.
+          case ${MAVEN_CONFIG:-} in /*) unset MAVEN_CONFIG ;; esac
+          # Ruby's image names a read-only folder for the options that Bundler remembers.
+          [ -z "${BUNDLE_APP_CONFIG:-}" ] || export BUNDLE_APP_CONFIG="$work/tmp/bundle"
+          # rustup installs what a source asks for into its home, which is read-only in the image. The copy takes seconds, so only such a source gets it.
+          if [ -d "${RUSTUP_HOME:-}" ] && { grep -q rustup "$result/steps" || [ -n "$(find . -maxdepth 4 -name 'rust-toolchain*')" ]; }; then
+            cp -R "$RUSTUP_HOME" "$work/tmp/rustup"
+            export RUSTUP_HOME="$work/tmp/rustup"
+            rustup set auto-self-update disable >/dev/null 2>&1 || true
           fi
           # Programs with a setting of their own for the certificates that they trust.
           if [ -n "${SSL_CERT_FILE:-}" ]; then export CARGO_HTTP_CAINFO="$SSL_CERT_FILE" GIT_SSL_CAINFO="$SSL_CERT_FILE"; fi
@@ -366,7 +415,11 @@ spec:
             esac
           }
           if [ -f "$result/dependencies" ]; then
-            if install_without_scripts; then exit 0; fi
+            if install_without_scripts; then
+              # Not of the source: other builds get the result.
+              collect_system_files "$MANDALA_RUNTIME" "$work/system" "$deps" "$app/node_modules"
+              exit 0
+            fi
             if grep -Eq "$passing" "$work/tmp/install.log"; then exit 75; fi
             echo "Not all of that is ready-made: it is installed in each build."
             # The key of the result counts no longer: packages run code from here on.
@@ -377,12 +430,7 @@ spec:
           # shellcheck source=/dev/null
           . "$result/steps"
           rm -rf node_modules/.cache .next/cache
-
-          # What was compiled here may need libraries that the image of the program does not have.
-          if command -v collect-libraries >/dev/null; then
-            collect-libraries "$deps" "$deps/libraries"
-            [ ! -d node_modules ] || collect-libraries node_modules "$deps/libraries"
-          fi
+          collect_system_files "$MANDALA_RUNTIME" "$work/system" "$deps" "$app"
         env:
         - name: "HOME"
           value: "/work/tmp"
@@ -458,7 +506,7 @@ spec:
         - name: "MANDALA_ENTRY"
           value: "src/main.js"
         - name: "MANDALA_INSTALLER"
-          value: "ba2cefef14a166c3"
+          value: "d458b7c81f5651b4"
         - name: "MANDALA_MAX_SOURCE_BYTES"
           value: "268435456"
         - name: "MANDALA_MAX_SOURCE_FILES"
@@ -470,7 +518,7 @@ spec:
         - name: "MANDALA_SOURCE"
           value: "registry.example.org/demo/hello/source@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
         - name: "MANDALA_TARGET_IMAGE"
-          value: "registry.example.org/demo/hello:mandala-build-28dd55b29927e4870e496119b67a478d"
+          value: "registry.example.org/demo/hello:mandala-build-28dd55b29927e487e63a1457b45985ee"
         - name: "MANDALA_WEB_SERVER_IMAGE"
           value: "registry/nginx:1"
         - name: "SSL_CERT_FILE"
@@ -525,7 +573,7 @@ spec:
       - name: "grant"
         secret:
           defaultMode: 288
-          secretName: "hello-build-28dd55b20e49"
+          secretName: "hello-build-28dd55b2e63a"
       - configMap:
           name: "mandala-trust"
           optional: true

@@ -18,8 +18,10 @@ import java.util.stream.Stream;
 import network.mandala.registry.RegistryClient;
 import network.mandala.registry.RegistryFault;
 import network.mandala.registry.artifact.Folders;
+import network.mandala.registry.artifact.LayerWriter;
 import network.mandala.registry.sbom.Packages;
 import network.mandala.registry.sbom.Sbom;
+import network.mandala.registry.template.TopLayerBuild;
 import network.mandala.source.BuildPlan;
 import network.mandala.source.Step;
 
@@ -28,16 +30,15 @@ import network.mandala.source.Step;
  * first step takes it over where nothing is to be installed.
  */
 final class Assemble {
-  /** Where the source lies in the image, as it did while it was built. */
-  private static final String APPLICATION = "/app";
+  private static final String APPLICATION = TopLayerBuild.APPLICATION;
 
-  /** What was installed beside it. */
+  /** What was installed beside the source. */
   private static final String DEPENDENCIES = "/deps";
 
   private static final String NODE_MODULES = "node_modules";
 
-  /** Shared libraries that compiled packages need and the base does not have. */
-  private static final String LIBRARIES = "libraries";
+  /** Where the step in between leaves libraries and certificates, by their paths in the image. */
+  private static final List<String> SYSTEM_FOLDERS = List.of("etc", "usr");
 
   /** Commands of packages, as they were found while the source was built. */
   private static final List<String> PROGRAMS =
@@ -88,7 +89,8 @@ final class Assemble {
         out.println("There is nothing to install");
         String site = site();
         alone(program);
-        return Optional.of(made(registry).withSite(site));
+        return Optional.of(
+            (isOnlySource() ? onKept(registry, bare(registry)) : made(registry)).withSite(site));
       }
       return onlyInstalls(plan)
               && DependencyInstall.of(settings.language(), program)
@@ -96,6 +98,15 @@ final class Assemble {
           ? early(registry, program, locked)
           : Optional.empty();
     }
+  }
+
+  private boolean isOnlySource() throws IOException {
+    return first.plan().site() == null && !anyInstalled();
+  }
+
+  private DependencyLayers.Kept bare(RegistryClient registry)
+      throws IOException, InterruptedException {
+    return new DependencyLayers.Kept(push.nearestBase(registry), Packages.NONE);
   }
 
   private boolean onlyInstalls(BuildPlan plan) throws IOException {
@@ -107,7 +118,7 @@ final class Assemble {
   private Optional<Outcome.Assembled> early(
       RegistryClient registry, Path program, DependencyInstall.Locked locked)
       throws IOException, InterruptedException {
-    var base = new BaseDigest(settings, registry).find();
+    var base = new BaseDigest(settings, registry, started).find();
     if (base.isEmpty()) {
       return Optional.empty();
     }
@@ -204,19 +215,22 @@ final class Assemble {
     layers.add(application());
     return push.push(
         registry,
-        settings.base(),
+        push.nearestBase(registry),
         content(layers),
         (client, image, base) -> push.attach(client, image, base, packages()));
   }
 
   private Outcome.Assembled onKept(RegistryClient registry, DependencyLayers.Kept kept)
       throws IOException, InterruptedException {
-    var base = new BaseDigest(settings, registry).inOwnRegistry();
+    var base = new BaseDigest(settings, registry, started).inOwnRegistry();
     return push.push(
         registry,
         kept.image(),
         content(List.of(application())),
-        (client, image, on) -> push.attach(client, image, base, kept.packages()));
+        (client, image, on) -> {
+          push.attach(client, image, base, kept.packages());
+          new TemplateRecord(settings, started).store(client, image, base, kept.packages());
+        });
   }
 
   private ImageContent content(List<TarLayer> layers) throws IOException {
@@ -235,6 +249,12 @@ final class Assemble {
       if (isFilled(source.resolve(path))) {
         parts.add(
             new TarLayer.Part(source.resolve(path), APPLICATION + "/" + path, Set.of(".cache")));
+      }
+    }
+    for (String name : SYSTEM_FOLDERS) {
+      Path folder = own(settings.work().resolve("system")).resolve(name);
+      if (isFilled(folder)) {
+        parts.add(new TarLayer.Part(folder, "/" + name, Set.of(), LayerWriter.ROOT));
       }
     }
     return parts;
@@ -269,7 +289,7 @@ final class Assemble {
 
   private Set<String> withoutInstalled() throws IOException {
     var without = new TreeSet<>(nodeModules());
-    without.addAll(List.of(".git", ".next/cache"));
+    without.addAll(TopLayerBuild.LEFT_OUT);
     return without;
   }
 
@@ -336,9 +356,6 @@ final class Assemble {
         all.put("VIRTUAL_ENV", DEPENDENCIES);
       }
       case GO, RUST, RUBY, JAVA, PHP, DOTNET, STATIC, DOCKER, BUILDPACKS -> {}
-    }
-    if (isFilled(own(settings.dependenciesFolder()).resolve(LIBRARIES))) {
-      all.put("LD_LIBRARY_PATH", DEPENDENCIES + "/" + LIBRARIES);
     }
     all.putAll(first.plan().environment());
     all.putAll(settings.convention().environment());

@@ -16,15 +16,19 @@ import network.mandala.registry.artifact.Folders;
  * @param work MANDALA_WORK, default /work: the folder that the steps share
  * @param grant MANDALA_GRANT, default /grant: files host, username and password; absent: anonymous
  * @param trustBundle SSL_CERT_FILE: certificates in PEM that are trusted besides those of the JVM
+ * @param imageMirror MANDALA_IMAGE_MIRROR: a prefix for images of Docker Hub and quay.io; may be
+ *     empty
  */
-record BuildContext(Transport transport, Path work, Path grant, Optional<Path> trustBundle) {
+record BuildContext(
+    Transport transport, Path work, Path grant, Optional<Path> trustBundle, String imageMirror) {
 
   static BuildContext of(Variables in) {
     return new BuildContext(
         in.read("MANDALA_REGISTRY_INSECURE", "false", BuildContext::transport, Transport.TLS),
         Path.of(in.text("MANDALA_WORK", "/work")),
         Path.of(in.text("MANDALA_GRANT", "/grant")),
-        Optional.ofNullable(in.text("SSL_CERT_FILE", null)).map(Path::of).filter(Files::exists));
+        Optional.ofNullable(in.text("SSL_CERT_FILE", null)).map(Path::of).filter(Files::exists),
+        in.text("MANDALA_IMAGE_MIRROR", ""));
   }
 
   private static Transport transport(String insecure) {

@@ -2,15 +2,14 @@ package network.mandala.builder;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import network.mandala.http.Json;
 import network.mandala.registry.Digest;
-import network.mandala.registry.Manifest;
 import network.mandala.registry.Reference;
 import network.mandala.registry.RegistryClient;
 import network.mandala.registry.RegistryFault;
 import network.mandala.registry.sbom.Packages;
+import network.mandala.registry.template.CacheRecords;
 
 /**
  * Dependencies that were installed before, as images of the base and one layer in the project's
@@ -21,8 +20,6 @@ final class DependencyLayers {
   private static final String TYPE = "application/vnd.mandala.dependencies.v1";
   private static final String IMAGE = "network.mandala.image";
   private static final String PACKAGES = "network.mandala.packages";
-  private static final String EMPTY_TYPE = "application/vnd.oci.empty.v1+json";
-  private static final byte[] EMPTY = "{}".getBytes(StandardCharsets.UTF_8);
 
   /** Registries take manifests of up to four megabytes. */
   private static final int MOST_PACKAGES_BYTES = 3_000_000;
@@ -70,7 +67,7 @@ final class DependencyLayers {
       return hash(hex + " image");
     }
 
-    private static Key hash(String text) {
+    static Key hash(String text) {
       var digest = Digest.of(text.getBytes(StandardCharsets.UTF_8)).value();
       return new Key(digest.substring("sha256:".length(), "sha256:".length() + DIGITS));
     }
@@ -106,24 +103,9 @@ final class DependencyLayers {
     var kept = new Kept(repository.with(digest), packages);
     var text = packages.json();
     if (text.length() <= MOST_PACKAGES_BYTES) {
-      var config = registry.pushBlob(repository.repository(), EMPTY);
-      registry.pushManifest(
-          repository.with(key.hex()), Manifest.IMAGE, manifest(config, digest, text));
+      new CacheRecords(registry)
+          .store(repository.with(key.hex()), TYPE, Map.of(IMAGE, digest.value(), PACKAGES, text));
     }
     return kept;
-  }
-
-  private static byte[] manifest(Digest config, Digest image, String packages) {
-    var manifest = Json.object();
-    manifest.put("schemaVersion", 2).put("mediaType", Manifest.IMAGE).put("artifactType", TYPE);
-    for (var descriptor :
-        List.of(manifest.putObject("config"), manifest.putArray("layers").addObject())) {
-      descriptor
-          .put("mediaType", EMPTY_TYPE)
-          .put("digest", config.value())
-          .put("size", EMPTY.length);
-    }
-    manifest.putObject("annotations").put(IMAGE, image.value()).put(PACKAGES, packages);
-    return Json.bytes(manifest);
   }
 }

@@ -32,13 +32,12 @@ final class ImageLayers {
    * @param base by digest; the target's repository has its layers
    * @param target by tag
    */
-  Digest add(Reference base, ImageContent content, Reference target) throws IOException {
+  Digest add(Reference base, ImageContent own, Reference target) throws IOException {
     var ofBase = registry.manifest(base).json();
     var manifest = Json.object().put("schemaVersion", 2).put("mediaType", Manifest.IMAGE);
-    var config =
-        Json.bytes(
-            ImageConfig.of(
-                config(base, new Digest(ofBase.path("config").path("digest").asText())), content));
+    var baseConfig = config(base, new Digest(ofBase.path("config").path("digest").asText()));
+    var content = UserLayer.addTo(own, baseConfig, temporaryFolder);
+    var config = Json.bytes(ImageConfig.of(baseConfig, content));
     describe(
         manifest.putObject("config"),
         CONFIG,

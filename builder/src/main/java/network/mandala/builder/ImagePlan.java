@@ -17,9 +17,14 @@ import network.mandala.source.host.CommandLine;
  * @param environment of the program
  * @param site the folder that is served in place of a program, relative to what goes into the
  *     image; null: there is a program
+ * @param digest of the whole plan
  */
 record ImagePlan(
-    boolean whole, List<String> command, Map<String, String> environment, String site) {
+    boolean whole,
+    List<String> command,
+    Map<String, String> environment,
+    String site,
+    String digest) {
   /** Words that a shell would give to the program as they are. */
   private static final Pattern PLAIN = Pattern.compile("[\\w./:@%+,=-]+( [\\w./:@%+,=-]+)*");
 
@@ -41,7 +46,8 @@ record ImagePlan(
                             : CommandLine.before(beforeStart, process.command())))
             .orElse(List.of()),
         plan.environment(),
-        plan.site().map(Site::directory).orElse(null));
+        plan.site().map(Site::directory).orElse(null),
+        plan.digest());
   }
 
   /** The program takes the place of the shell, so that signals reach it. */

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.function.UnaryOperator;
 import network.mandala.registry.Digest;
 import network.mandala.registry.Reference;
 import network.mandala.registry.Referrers;
@@ -24,10 +25,11 @@ import network.mandala.registry.RegistryClient;
 import network.mandala.registry.Transport;
 import network.mandala.registry.sbom.Packages;
 import network.mandala.registry.sbom.Sbom;
+import network.mandala.registry.template.CacheRecords;
 
 /**
  * Pushes the image of a step to the registry. A base in the same registry is mounted; Jib copies
- * any other. The same base and layers give the same digest.
+ * any other, into the project's cache if it has one. The same base and layers give the same digest.
  */
 final class ImagePush {
   private final Settings settings;
@@ -50,15 +52,41 @@ final class ImagePush {
   }
 
   /**
-   * @param container on the base, with its layers and its command; what all images have in common
-   *     is added
+   * @param container adds layers and a command to the base; what all images have in common is added
    */
-  Outcome.Assembled push(JibContainerBuilder container, Afterwards afterwards)
+  Outcome.Assembled push(UnaryOperator<JibContainerBuilder> container, Afterwards afterwards)
       throws IOException, InterruptedException {
     try (var registry = registry()) {
-      var base = mount(registry, settings.base(), settings.target());
-      return finish(registry, containerize(container, settings.target()), base, afterwards);
+      var on = nearestBase(registry);
+      var base = mount(registry, on, settings.target());
+      var digest = containerize(container.apply(Jib.from(named(on))), settings.target());
+      return finish(registry, digest, base, afterwards);
     }
+  }
+
+  /** The base, or its copy in the project's cache, which the first build on it makes. */
+  Reference nearestBase(RegistryClient registry) throws IOException, InterruptedException {
+    var base = settings.base();
+    if (isInOwnRegistry(base) || settings.cache().isEmpty()) {
+      return base;
+    }
+    var digest = new BaseDigest(settings, registry, started).find();
+    if (digest.isEmpty()) {
+      return base;
+    }
+    var key =
+        DependencyLayers.Key.hash("copy " + digest.get() + " " + Architecture.ofThisMachine());
+    var copy = settings.cache().get().with(key.hex());
+    var there = new CacheRecords(registry).findManifest(copy, Integer.MAX_VALUE);
+    if (there.isPresent()) {
+      return copy.with(there.get().digest());
+    }
+    out.println("Copying the base " + base + " into the project's cache");
+    return copy.with(containerize(Jib.from(named(base.with(digest.get()))), copy));
+  }
+
+  private boolean isInOwnRegistry(Reference image) {
+    return image.host().equals(settings.target().host());
   }
 
   /**
@@ -75,8 +103,8 @@ final class ImagePush {
   /** Pushes an image that only later builds use: the base with one more layer. */
   Digest pushLayer(RegistryClient registry, TarLayer layer, Reference target)
       throws IOException, InterruptedException {
-    var base = mount(registry, settings.base(), target);
-    return extend(registry, settings.base(), base, ImageContent.of(layer), target);
+    var on = nearestBase(registry);
+    return extend(registry, on, mount(registry, on, target), ImageContent.of(layer), target);
   }
 
   private Digest extend(
@@ -100,7 +128,9 @@ final class ImagePush {
       Afterwards afterwards)
       throws IOException {
     var image = settings.target().with(digest);
-    afterwards.run(registry, image, base.map(BaseImage.Mounted::digest));
+    // A copy has another digest than its original.
+    var original = base.filter(_ -> isInOwnRegistry(settings.base()));
+    afterwards.run(registry, image, original.map(BaseImage.Mounted::digest));
     long size = sizeOf(registry, image);
     long millis = Duration.between(started, Instant.now()).toMillis();
     out.printf(
@@ -186,7 +216,7 @@ final class ImagePush {
   }
 
   /** An image of the registry, as Jib knows it. */
-  RegistryImage named(Reference reference) throws IOException {
+  private RegistryImage named(Reference reference) throws IOException {
     try {
       var image = RegistryImage.named(reference.toString());
       var credentials = settings.place().credentialsFor(reference.host());

@@ -5,6 +5,7 @@ import java.util.Optional;
 import network.mandala.http.Json;
 import network.mandala.registry.Digest;
 import network.mandala.registry.Reference;
+import network.mandala.registry.template.TopLayerBuild;
 import network.mandala.source.Language;
 
 /**
@@ -13,7 +14,7 @@ import network.mandala.source.Language;
  * that the same build has the same one.
  */
 final class Provenance {
-  static final String MEDIA_TYPE = "application/vnd.in-toto+json";
+  static final String MEDIA_TYPE = TopLayerBuild.PROVENANCE_TYPE;
 
   private static final String BUILD_TYPE = "https://mandala.network/build/source/v1";
   private static final String BUILD_TYPE_OF_DOCKERFILES =

@@ -91,7 +91,24 @@ final class RunImage {
     return reference.selector().isEmpty() ? reference.with("latest") : reference;
   }
 
-  private JsonNode config(Reference image) throws IOException {
+  /** The image at the provider's mirror, if that has it. */
+  private Reference mirrored(Reference image) throws IOException {
+    var mirror = settings.place().imageMirror();
+    if (mirror.isEmpty() || !image.host().matches("(docker|quay)[.]io")) {
+      return image;
+    }
+    var copy = Reference.parse(mirror + "/" + image);
+    try (var registry = registry(copy)) {
+      registry.manifest(copy);
+      return copy;
+    } catch (RegistryFault fault) {
+      out.println("The mirror does not give " + image + ": " + fault.getMessage());
+      return image;
+    }
+  }
+
+  private JsonNode config(Reference named) throws IOException {
+    var image = mirrored(named);
     try (var registry = registry(image)) {
       var manifest = new BaseImage(registry, image, Architecture.ofThisMachine()).manifest();
       var file = settings.temporaryFolder().resolve("config.json");
@@ -99,11 +116,12 @@ final class RunImage {
       registry.pullBlob(image.repository(), digest, file, MOST_BYTES, Progress.SILENT);
       return Json.PLAIN.readTree(file.toFile());
     } catch (BuildFailed | RegistryFault fault) {
-      throw unavailable(image, fault);
+      throw unavailable(named, fault);
     }
   }
 
-  private void download(Reference image, Path folder) throws IOException {
+  private void download(Reference named, Path folder) throws IOException {
+    var image = mirrored(named);
     var blobs = Files.createDirectories(folder.resolve("blobs/sha256"));
     try (var registry = registry(image)) {
       var manifest =
@@ -117,7 +135,7 @@ final class RunImage {
       }
       writeIndex(folder, OciManifest.of(manifest));
     } catch (BuildFailed | RegistryFault fault) {
-      throw unavailable(image, fault);
+      throw unavailable(named, fault);
     }
   }
 

@@ -38,6 +38,7 @@ import network.mandala.source.Language;
  * @param cacheBytes MANDALA_CACHE_BYTES: the most that is kept there
  * @param sharedCache MANDALA_SHARED_CACHE: where the provider keeps installed dependencies for all
  *     projects; absent: nowhere
+ * @param template MANDALA_TEMPLATE: the tag of the record for builds without a pod; absent: none
  * @param installer MANDALA_INSTALLER: stands for how dependencies are installed; absent: they are
  *     installed in each build
  * @param result MANDALA_RESULT, default /result: what the first step has found out, where those
@@ -67,6 +68,7 @@ record Settings(
     Optional<Reference> cache,
     long cacheBytes,
     Optional<Reference> sharedCache,
+    Optional<Reference> template,
     Optional<String> installer,
     Path result,
     Limits limits,
@@ -106,6 +108,7 @@ record Settings(
             reader.optional("MANDALA_CACHE", Reference::parse, nowhere),
             reader.read("MANDALA_CACHE_BYTES", "0", Long::parseLong, 0L),
             reader.optional("MANDALA_SHARED_CACHE", Reference::parse, nowhere),
+            reader.optional("MANDALA_TEMPLATE", Reference::parse, nowhere),
             Optional.ofNullable(environment.get("MANDALA_INSTALLER")),
             Path.of(environment.getOrDefault("MANDALA_RESULT", "/result")),
             limits,
@@ -144,6 +147,7 @@ record Settings(
         cache,
         cacheBytes,
         sharedCache,
+        template,
         installer,
         result,
         limits,

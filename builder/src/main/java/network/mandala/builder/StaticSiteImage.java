@@ -1,6 +1,5 @@
 package network.mandala.builder;
 
-import com.google.cloud.tools.jib.api.Jib;
 import com.google.cloud.tools.jib.api.buildplan.AbsoluteUnixPath;
 import com.google.cloud.tools.jib.api.buildplan.FileEntriesLayer;
 import com.google.cloud.tools.jib.api.buildplan.FileEntry;
@@ -103,12 +102,14 @@ final class StaticSiteImage {
         hasErrorPage
             ? "Missing pages show " + ERROR_PAGE
             : "Missing pages show index.html: there is no " + ERROR_PAGE);
+    var layers = List.of(server(hasErrorPage), dated(tree.build()));
     return push.push(
-        Jib.from(push.named(settings.base()))
-            .setFileEntriesLayers(List.of(server(hasErrorPage), dated(tree.build())))
-            .setWorkingDirectory(AbsoluteUnixPath.get(FILES))
-            // -e: where errors go before the configuration is read.
-            .setEntrypoint("/usr/sbin/nginx", "-c", CONFIGURATION + "/nginx.conf", "-e", "stderr"),
+        base ->
+            base.setFileEntriesLayers(layers)
+                .setWorkingDirectory(AbsoluteUnixPath.get(FILES))
+                // -e: where errors go before the configuration is read.
+                .setEntrypoint(
+                    "/usr/sbin/nginx", "-c", CONFIGURATION + "/nginx.conf", "-e", "stderr"),
         (registry, image, base) -> push.attach(registry, image, base, Packages.NONE));
   }
 

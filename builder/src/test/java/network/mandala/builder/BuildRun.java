@@ -15,12 +15,14 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import network.mandala.registry.LocalRegistry;
 import network.mandala.registry.Progress;
@@ -31,10 +33,13 @@ import network.mandala.source.FolderFiles;
 
 /** The build of one agent as its Job runs it, but in this process and with folders of its own. */
 final class BuildRun {
+  static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
+
   final Path work;
   final Map<String, String> environment = new HashMap<>();
   private final Path terminationLog;
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+  private Supplier<Instant> started = Instant::now;
 
   BuildRun(LocalRegistry registry, Path folder, String runtime, String target) throws IOException {
     work = Files.createDirectories(folder.resolve("work"));
@@ -73,6 +78,7 @@ final class BuildRun {
         Jib.fromScratch()
             .addLayer(List.of(file), AbsoluteUnixPath.get("/etc"))
             .addEnvironmentVariable("FROM_BASE", "yes")
+            .addEnvironmentVariable("HOME", "/home/nonroot")
             .setCreationTime(Instant.EPOCH)
             .setPlatforms(platforms);
     push(base, registry.reference(name), folder);
@@ -117,10 +123,16 @@ final class BuildRun {
     return this;
   }
 
+  /** Lets its steps begin that long after a fixed noon, so that no test depends on midnight. */
+  BuildRun after(Duration time) {
+    started = () -> NOON.plus(time);
+    return this;
+  }
+
   int run(String step) throws IOException {
     output.reset();
     Files.deleteIfExists(terminationLog);
-    return new Main(environment, new PrintStream(output, true, UTF_8), Instant.now()).run(step);
+    return new Main(environment, new PrintStream(output, true, UTF_8), started.get()).run(step);
   }
 
   record Finished(int exitCode, String output) {}

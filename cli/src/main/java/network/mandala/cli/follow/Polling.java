@@ -16,6 +16,11 @@ import network.mandala.tenant.api.error.TenantError;
 public final class Polling {
   private static final Duration PAUSE = Duration.ofMillis(400);
 
+  /** At first, since most changes take a few seconds. */
+  private static final Duration SHORT_PAUSE = Duration.ofMillis(150);
+
+  private static final int SHORT_PAUSES = 40;
+
   private final Console console;
 
   public Polling(Console console) {
@@ -26,7 +31,7 @@ public final class Polling {
   public <T> T follow(Supplier<T> look, Function<T, Progress> judge, Duration timeout) {
     var end = Instant.now().plus(timeout);
     Progress before = null;
-    while (true) {
+    for (int looks = 0; ; looks++) {
       T seen = null;
       Progress now;
       try {
@@ -55,7 +60,7 @@ public final class Polling {
         }
       }
       before = now;
-      pause();
+      pause(looks < SHORT_PAUSES ? SHORT_PAUSE : PAUSE);
     }
   }
 
@@ -69,8 +74,12 @@ public final class Polling {
   }
 
   public static void pause() {
+    pause(PAUSE);
+  }
+
+  private static void pause(Duration time) {
     try {
-      Thread.sleep(PAUSE);
+      Thread.sleep(time);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new Failure("interrupted while waiting", e);

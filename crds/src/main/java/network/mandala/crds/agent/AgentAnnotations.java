@@ -33,6 +33,12 @@ public final class AgentAnnotations {
    */
   public static final String WITHOUT_COMPILERS = "mandala.network/without-compilers";
 
+  /**
+   * A {@code spec.source.artifact}, a space, and the digest of its build plan. If an earlier build
+   * had the same plan, the image may be made without a pod. Ignored for any other source.
+   */
+  public static final String PLAN = "mandala.network/plan";
+
   /** Followed by the number of an open pull request. The value is {@code branch|fork REF TIME}. */
   public static final String PULL_REQUEST = "pull-request.mandala.network/";
 

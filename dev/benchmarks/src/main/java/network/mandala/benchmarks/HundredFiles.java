@@ -77,6 +77,9 @@ final class HundredFiles {
             StandardCopyOption.REPLACE_EXISTING);
       }
     }
+    // With a link, the source is built in a pod, which is what is compared.
+    Files.deleteIfExists(folder("node").resolve("first.js"));
+    Files.createSymbolicLink(folder("node").resolve("first.js"), Path.of("parts/part1.js"));
     Files.writeString(folder("docker").resolve("Dockerfile"), DOCKERFILE);
     Files.writeString(folder("bare").resolve("Dockerfile"), BARE_DOCKERFILE);
   }

@@ -1,8 +1,13 @@
 package network.mandala.source;
 
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import network.mandala.http.Json;
 
 /**
  * How a folder of source becomes a program that runs.
@@ -35,6 +40,26 @@ public record BuildPlan(
     processes = List.copyOf(processes);
     environment = Map.copyOf(environment);
     notes = List.copyOf(notes);
+  }
+
+  /**
+   * Stands for all of the plan that goes into an image: with equal digests, the same is run to
+   * build it and to start it. 64 hexadecimal digits.
+   */
+  public String digest() {
+    var decisive =
+        List.of(
+            language.word(),
+            steps.stream().map(step -> step.kind() + " " + step.command()).toList(),
+            processes.stream().limit(1).map(Process::command).toList(),
+            site.map(Site::directory).stream().toList(),
+            new TreeMap<>(environment));
+    try {
+      return HexFormat.of()
+          .formatHex(MessageDigest.getInstance("SHA-256").digest(Json.bytes(decisive)));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java platform has SHA-256", e);
+    }
   }
 
   /** None for a worker; empty if it listens where it is told to. */

@@ -122,7 +122,15 @@ public final class AgentController {
     var usage = new ImagesInUse(eventSources, client, config.inference().sharedProjects());
     var removal = new AgentRemoval(cleaner, eventSources, usage);
     var reconciler =
-        new AgentReconciler(platform, eventSources, observer, actions, removal, certificates, tags);
+        new AgentReconciler(
+            platform,
+            eventSources,
+            observer,
+            actions,
+            removal,
+            certificates,
+            tags,
+            new PodlessBuilds(context.registry(), platform.clock()));
     context
         .operator()
         .register(

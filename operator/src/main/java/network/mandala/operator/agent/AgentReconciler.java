@@ -46,6 +46,7 @@ final class AgentReconciler implements Reconciler<Agent>, Cleaner<Agent> {
   private final AgentActions actions;
   private final DockerfileBuildQueue buildQueue;
   private final AgentRemoval removal;
+  private final PodlessBuilds podlessBuilds;
 
   AgentReconciler(
       Platform platform,
@@ -54,7 +55,9 @@ final class AgentReconciler implements Reconciler<Agent>, Cleaner<Agent> {
       AgentActions actions,
       AgentRemoval removal,
       Certificates certificates,
-      TagDigests tags) {
+      TagDigests tags,
+      PodlessBuilds podlessBuilds) {
+    this.podlessBuilds = podlessBuilds;
     this.platform = platform;
     this.eventSources = eventSources;
     this.observer = observer;
@@ -81,6 +84,9 @@ final class AgentReconciler implements Reconciler<Agent>, Cleaner<Agent> {
     }
     git.syncPreviews(agent, children);
     var plan = AgentPlan.decide(observed, now);
+    if (podlessBuilds.build(plan, observed, context)) {
+      return UpdateControl.<Agent>noUpdate().rescheduleAfter(Duration.ZERO);
+    }
     var fault = actions.apply(plan, observed, context, now);
     buildQueue.admit(plan, observed);
     plan.unresolvedImage(observed)

@@ -65,6 +65,15 @@ final class BuildLogArchiver {
     }
   }
 
+  /** For a build that had no pod. */
+  void archive(Observed observed, String build, String output) {
+    try {
+      write(observed, build, output);
+    } catch (KubernetesClientException e) {
+      log.warn("Cannot archive the log of build {}: status {}", build, e.getCode());
+    }
+  }
+
   /** The Job of a finished build that the status still lists as running. */
   private static Optional<String> ended(BuildStep step, Observed observed) {
 

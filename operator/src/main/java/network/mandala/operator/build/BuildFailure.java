@@ -43,6 +43,10 @@ final class BuildFailure {
     if (eviction.isPresent()) {
       return evicted(pod, eviction.get());
     }
+    var refusal = NodeRefusal.of(pod);
+    if (refusal.isPresent()) {
+      return refusal.get();
+    }
     return Jobs.containers(pod)
         .filter(c -> Jobs.terminated(c).filter(end -> end.getExitCode() != 0).isPresent())
         .findFirst()

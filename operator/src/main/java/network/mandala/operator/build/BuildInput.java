@@ -2,6 +2,7 @@ package network.mandala.operator.build;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import java.util.Optional;
 import java.util.TreeMap;
 import network.mandala.crds.agent.AgentType;
 import network.mandala.crds.agent.Runtime;
@@ -60,9 +61,28 @@ public record BuildInput(
    * and the source's location do not count.
    */
   public String key() {
+    return key(source.substring(source.indexOf('@') + 1));
+  }
+
+  /**
+   * The tag of the record from which the images of later sources can be made without a pod. Empty
+   * unless the whole source is the top layer, and there is a cache to keep the record in.
+   */
+  Optional<String> template(BuildLimits limits) {
+    boolean isTopLayer =
+        !runtime.needsUserNamespace()
+            && type != AgentType.AGIDENTITY
+            && directory.isEmpty()
+            && !hasSite();
+    return isTopLayer && limits.cacheBytes() > 0
+        ? Optional.of(cacheRepository() + ":" + key(repository))
+        : Optional.empty();
+  }
+
+  private String key(String ofSource) {
     // Unset fields are left out, so that adding a field keeps existing keys.
     var request = new TreeMap<String, Object>();
-    request.put("source", source.substring(source.indexOf('@') + 1));
+    request.put("source", ofSource);
     request.put("runtime", runtime.name());
     request.put("entry", entry);
     request.put("directory", directory);

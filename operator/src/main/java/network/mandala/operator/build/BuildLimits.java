@@ -60,7 +60,9 @@ public record BuildLimits(
             build.dockerfile().atOnce(),
             build.dockerfile().atOncePerProject(),
             build.dockerfile().diskBytes(),
-            build.dockerfile().processes()));
+            build.dockerfile().processes(),
+            build.dockerfile().appArmorProfile(),
+            build.dockerfile().imageMirror()));
   }
 
   /** The repository that all builds may read and only the provider's own write, without host. */
@@ -120,7 +122,25 @@ public record BuildLimits(
    * @param atOncePerProject how many run at a time in one project
    * @param diskBytes of everything that one build writes: base images, layers, the image
    * @param processes of one build
+   * @param appArmorProfile that the nodes have loaded for Dockerfiles; empty: the runtime's
+   * @param imageMirror prefix for images of Docker Hub and quay.io, without a slash; may be empty
    */
   public record Dockerfiles(
-      boolean enabled, int atOnce, int atOncePerProject, long diskBytes, int processes) {}
+      boolean enabled,
+      int atOnce,
+      int atOncePerProject,
+      long diskBytes,
+      int processes,
+      String appArmorProfile,
+      String imageMirror) {
+
+    public Dockerfiles {
+      imageMirror = imageMirror.replaceFirst("/$", "");
+    }
+
+    public Dockerfiles(
+        boolean enabled, int atOnce, int atOncePerProject, long diskBytes, int processes) {
+      this(enabled, atOnce, atOncePerProject, diskBytes, processes, "", "");
+    }
+  }
 }

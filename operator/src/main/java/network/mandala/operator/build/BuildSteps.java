@@ -24,7 +24,8 @@ final class BuildSteps {
   /** Exit codes for running out of memory or time; they are not retried. */
   static final List<Integer> KILLED = List.of(137, 143);
 
-  static final String DEPENDENCIES_SCRIPT = load("arguments.sh") + load("steps.sh");
+  static final String DEPENDENCIES_SCRIPT =
+      load("arguments.sh") + load("system-files.sh") + load("steps.sh");
   static final String DOCKERFILE_SCRIPT = load("arguments.sh") + load("dockerfile.sh");
   static final String BUILDPACKS_SCRIPT = load("arguments.sh") + load("buildpacks.sh");
 

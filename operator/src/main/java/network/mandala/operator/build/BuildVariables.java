@@ -60,6 +60,7 @@ public final class BuildVariables {
       installer.put("tools", input.toolsImage());
       variables.put("MANDALA_INSTALLER", Hashes.of(installer));
     }
+    input.template(limits).ifPresent(tag -> variables.put("MANDALA_TEMPLATE", tag));
     return variables;
   }
 
@@ -124,6 +125,9 @@ public final class BuildVariables {
     }
     if (input.nonRoot() && input.runtime().needsUserNamespace()) {
       variables.put("MANDALA_NON_ROOT", "true");
+    }
+    if (input.runtime() == Runtime.BUILDPACKS && !limits.dockerfiles().imageMirror().isEmpty()) {
+      variables.put("MANDALA_IMAGE_MIRROR", limits.dockerfiles().imageMirror());
     }
     variables.put("MANDALA_BASE_IMAGE", input.baseImage());
     variables.put("MANDALA_TARGET_IMAGE", input.targetImage());

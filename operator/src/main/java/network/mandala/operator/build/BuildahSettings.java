@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import network.mandala.operator.registry.PullSecret;
 
 /** The configuration files of buildah. */
@@ -32,7 +33,7 @@ final class BuildahSettings {
       String project, String host, String pullGrant, BuildLimits limits) {
     var files = new TreeMap<String, String>();
     files.put(AUTHENTICATION, PullSecret.dockerConfigJson(host, project, pullGrant));
-    files.put(REGISTRIES, registries(host, limits.insecureRegistry()));
+    files.put(REGISTRIES, registries(host, limits.insecureRegistry()) + mirrors(host, limits));
     files.put(CONTAINERS, containers(limits));
     files.put(VARIABLES, BuildVariables.lines(limits, Map.of()));
     return files;
@@ -49,6 +50,29 @@ final class BuildahSettings {
     insecure = %2$s
     """
         .formatted(quoted(host), insecure);
+  }
+
+  /** Buildah asks the registry itself for what a mirror lacks. */
+  private static String mirrors(String host, BuildLimits limits) {
+    var mirror = limits.dockerfiles().imageMirror();
+    if (mirror.isEmpty()) {
+      return "";
+    }
+    boolean insecure = limits.insecureRegistry() && (mirror + "/").startsWith(host + "/");
+    return Stream.of("docker.io", "quay.io")
+        .map(
+            registry ->
+                """
+
+                [[registry]]
+                location = %s
+
+                [[registry.mirror]]
+                location = %s
+                insecure = %s
+                """
+                    .formatted(quoted(registry), quoted(mirror + "/" + registry), insecure))
+        .collect(Collectors.joining());
   }
 
   private static String containers(BuildLimits limits) {

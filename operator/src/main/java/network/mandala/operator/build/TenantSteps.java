@@ -4,6 +4,7 @@ import static network.mandala.operator.build.BuildVolumes.folder;
 import static network.mandala.operator.build.BuildVolumes.mount;
 import static network.mandala.operator.build.BuildVolumes.readOnly;
 
+import io.fabric8.kubernetes.api.model.AppArmorProfile;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
@@ -36,8 +37,13 @@ final class TenantSteps {
     variables.put("MANDALA_DOCKERFILE", input.dockerfile());
     variables.put(
         "MANDALA_DISK_KILOBYTES", String.valueOf(limits.dockerfiles().diskBytes() / 1024));
+    // The default profile of container runtimes forbids the mounts that buildah makes.
+    var profile = limits.dockerfiles().appArmorProfile();
     return ofTenant(BuildSteps.DOCKERFILE, BuildSteps.DOCKERFILE_SCRIPT, variables, input, limits)
         .withCommand("/bin/bash", "-c", BuildSteps.DOCKERFILE_SCRIPT)
+        .editSecurityContext()
+        .withAppArmorProfile(profile.isEmpty() ? null : new AppArmorProfile(profile, "Localhost"))
+        .endSecurityContext()
         .addToVolumeMounts(
             mount("work", "/work"),
             mount("storage", "/storage"),

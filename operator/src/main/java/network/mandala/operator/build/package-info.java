@@ -4,6 +4,7 @@
  *
  * <p>{@code BuildInput} is everything that an image depends on. Its key names the Job, the tag and
  * the credential, so the same input is never built twice. {@code BuildJob} and {@code
- * BuildGrantSecret} are the desired objects, and {@code BuildState} reads their progress.
+ * BuildGrantSecret} are the desired objects, and {@code BuildState} reads their progress. {@code
+ * PodlessBuild} describes a build that may need no Job.
  */
 package network.mandala.operator.build;

@@ -145,7 +145,13 @@ public record OperatorConfig(
 
   /** Additional limits for Dockerfile builds. */
   public record Dockerfile(
-      boolean enabled, int atOnce, int atOncePerProject, long diskBytes, int processes) {}
+      boolean enabled,
+      int atOnce,
+      int atOncePerProject,
+      long diskBytes,
+      int processes,
+      String appArmorProfile,
+      String imageMirror) {}
 
   /** Network rules for tenants. */
   public record Network(
@@ -316,7 +322,15 @@ public record OperatorConfig(
                     64,
                     1_000_000,
                     2048,
-                    "process and thread limit of a Dockerfile build"))),
+                    "process and thread limit of a Dockerfile build"),
+                in.text(
+                    "build.dockerfile.appArmorProfile",
+                    "",
+                    "AppArmor profile of Dockerfile builds, loaded on the nodes"),
+                in.text(
+                    "images.mirror",
+                    "",
+                    "prefix under which builds look for images of docker.io and quay.io first"))),
         in.pathOrNull(
             "trustBundleFile",
             "PEM certificates that builds and agents trust, copied into every project"),

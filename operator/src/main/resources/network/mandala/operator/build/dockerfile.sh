@@ -84,6 +84,14 @@ if [ "$code" != 0 ]; then
     grep -Eq 'connection refused|connection reset|i/o timeout|TLS handshake timeout|no such host|server misbehaving|network is unreachable|no route to host|unexpected EOF|toomanyrequests|50[0234] ' <<<"$last"; then
     exit 75
   fi
+  # The words are buildah's own, from before a step begins.
+  if grep -Eq '(ApplyLayer|running subprocess|[Mm]ount .*flags: 0x).*permission denied' <<<"$last" && grep -q mount <<<"$last" &&
+    grep -qs '(enforce)' /proc/self/attr/current /proc/self/attr/apparmor/current; then
+    fail "This node runs builds under an AppArmor profile that forbids the mounts of buildah: the provider has to load one that allows them, and name it in build.dockerfile.appArmorProfile."
+  fi
+  if grep -Eq 'unshare\(CLONE_NEWUSER\): (Operation not permitted|Permission denied)' <<<"$last"; then
+    fail "This node forbids builds to create namespaces: the provider has to turn off the kubelet's seccompDefault, or allow them in the AppArmor profile of builds."
+  fi
   # No pipe: grep leaves at its first match, and tail would fail on it.
   if grep -Eq 'Cannot fork|fork: retry|Resource temporarily unavailable|failed to create new OS thread' <<<"$(tail -n 200 /storage/log)"; then
     fail "A step started more processes and threads than a build may have at a time ($MANDALA_PROCESSES): let it start fewer, or ask the provider to raise build.dockerfile.processes."

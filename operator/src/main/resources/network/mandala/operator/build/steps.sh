@@ -1,5 +1,6 @@
 # Runs the steps of a program's own build, as the first container has planned them. It runs as an ordinary user in an image with the language
-# and compilers, without any credential of the node. What it leaves in /app and /deps goes into the image at the same paths.
+# and compilers, without any credential of the node. What it leaves in /app and /deps goes into the image at the same paths,
+# and so does what it leaves below /work/system.
 # Exit 0: done; 2: the tenant must change the source; 75: a passing fault, to be tried again.
 set -eu
 result=${MANDALA_RESULT:-/result} work=${MANDALA_WORK:-/work} app=${MANDALA_APP:-/app} deps=${MANDALA_DEPS:-/deps} tools=${MANDALA_TOOLS:-/tools}
@@ -49,8 +50,9 @@ export npm_config_cache="$work/cache/npm" npm_config_audit=false npm_config_fund
   YARN_ENABLE_TELEMETRY=0 BUN_INSTALL_CACHE_DIR="$work/cache/bun" COREPACK_ENABLE_DOWNLOAD_PROMPT=0 \
   PIP_CACHE_DIR="$work/cache/pip" PIP_NO_INPUT=1 PIP_DISABLE_PIP_VERSION_CHECK=1 PIP_NO_COMPILE=1 UV_CACHE_DIR="$work/cache/uv" UV_LINK_MODE=copy \
   POETRY_CACHE_DIR="$work/cache/poetry" POETRY_NO_INTERACTION=1 PIPENV_CACHE_DIR="$work/cache/pipenv" PDM_CHECK_UPDATE=false PDM_CACHE_DIR="$work/cache/pdm" \
-  GOMODCACHE="$work/cache/go" GOCACHE="$work/cache/go-build" GOTOOLCHAIN=auto GOFLAGS="-modcacherw ${GOFLAGS:-}" CARGO_HOME="$work/cache/cargo" \
-  CARGO_TARGET_DIR="$work/tmp/target" BUNDLE_PATH="$deps" BUNDLE_USER_CACHE="$work/cache/bundle" MAVEN_OPTS="-Dmaven.repo.local=$work/cache/maven ${MAVEN_OPTS:-}" \
+  GOPATH="$work/tmp/go" GOMODCACHE="$work/cache/go" GOCACHE="$work/cache/go-build" GOTOOLCHAIN=auto GOFLAGS="-modcacherw ${GOFLAGS:-}" \
+  CARGO_HOME="$work/cache/cargo" CARGO_TARGET_DIR="$work/tmp/target" BUNDLE_PATH="$deps" BUNDLE_USER_CACHE="$work/cache/bundle" \
+  MAVEN_OPTS="-Duser.home=$work/tmp -Dmaven.repo.local=$work/cache/maven ${MAVEN_OPTS:-}" \
   GRADLE_USER_HOME="$work/cache/gradle" NUGET_PACKAGES="$work/cache/nuget" DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 \
   NEXT_TELEMETRY_DISABLED=1 ASTRO_TELEMETRY_DISABLED=1 NUXT_TELEMETRY_DISABLED=1 GCP_BUILDPACKS=1
 # What a lock file names by its checksum needs no question to the registry when it is in the cache.
@@ -58,6 +60,16 @@ if [ -f package-lock.json ] || [ -f npm-shrinkwrap.json ]; then export npm_confi
 # node-gyp downloads the headers of Node.js unless it is told of the image's. Packages such as sqlite3 bring an old one, which knows only this name.
 if node=$(command -v node) && prefix=$(readlink -f "$node") && [ -f "${prefix%/bin/*}/include/node/node.h" ]; then
   export npm_config_nodedir="${npm_config_nodedir:-${prefix%/bin/*}}"
+fi
+# Maven's image names a folder in it, and unsets it in its entry point, which does not run here. To mvnw it is an argument.
+case ${MAVEN_CONFIG:-} in /*) unset MAVEN_CONFIG ;; esac
+# Ruby's image names a read-only folder for the options that Bundler remembers.
+[ -z "${BUNDLE_APP_CONFIG:-}" ] || export BUNDLE_APP_CONFIG="$work/tmp/bundle"
+# rustup installs what a source asks for into its home, which is read-only in the image. The copy takes seconds, so only such a source gets it.
+if [ -d "${RUSTUP_HOME:-}" ] && { grep -q rustup "$result/steps" || [ -n "$(find . -maxdepth 4 -name 'rust-toolchain*')" ]; }; then
+  cp -R "$RUSTUP_HOME" "$work/tmp/rustup"
+  export RUSTUP_HOME="$work/tmp/rustup"
+  rustup set auto-self-update disable >/dev/null 2>&1 || true
 fi
 # Programs with a setting of their own for the certificates that they trust.
 if [ -n "${SSL_CERT_FILE:-}" ]; then export CARGO_HTTP_CAINFO="$SSL_CERT_FILE" GIT_SSL_CAINFO="$SSL_CERT_FILE"; fi
@@ -154,7 +166,11 @@ install_without_scripts() {
   esac
 }
 if [ -f "$result/dependencies" ]; then
-  if install_without_scripts; then exit 0; fi
+  if install_without_scripts; then
+    # Not of the source: other builds get the result.
+    collect_system_files "$MANDALA_RUNTIME" "$work/system" "$deps" "$app/node_modules"
+    exit 0
+  fi
   if grep -Eq "$passing" "$work/tmp/install.log"; then exit 75; fi
   echo "Not all of that is ready-made: it is installed in each build."
   # The key of the result counts no longer: packages run code from here on.
@@ -165,9 +181,4 @@ fi
 # shellcheck source=/dev/null
 . "$result/steps"
 rm -rf node_modules/.cache .next/cache
-
-# What was compiled here may need libraries that the image of the program does not have.
-if command -v collect-libraries >/dev/null; then
-  collect-libraries "$deps" "$deps/libraries"
-  [ ! -d node_modules ] || collect-libraries node_modules "$deps/libraries"
-fi
+collect_system_files "$MANDALA_RUNTIME" "$work/system" "$deps" "$app"

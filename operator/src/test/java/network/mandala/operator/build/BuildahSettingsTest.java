@@ -56,8 +56,29 @@ class BuildahSettingsTest {
             """);
   }
 
+  @Test
+  void theMirrorIsAskedBeforeDockerHub() {
+    assertThat(files(Map.of(), true, false, "mirror.example/hub/").get("registries.conf"))
+        .contains(
+            """
+            [[registry]]
+            location = "docker.io"
+
+            [[registry.mirror]]
+            location = "mirror.example/hub/docker.io"
+            insecure = false
+            """);
+    assertThat(files(Map.of(), true, false, "10.43.0.20:5000/mandala").get("registries.conf"))
+        .contains("location = \"10.43.0.20:5000/mandala/quay.io\"\ninsecure = true");
+  }
+
   private static Map<String, String> files(
       Map<String, String> environment, boolean insecure, boolean trustBundle) {
+    return files(environment, insecure, trustBundle, "");
+  }
+
+  private static Map<String, String> files(
+      Map<String, String> environment, boolean insecure, boolean trustBundle, String mirror) {
     var limits =
         new BuildLimits(
             Duration.ofMinutes(1),
@@ -71,7 +92,7 @@ class BuildahSettingsTest {
             new TreeMap<>(environment),
             insecure,
             trustBundle,
-            new BuildLimits.Dockerfiles(true, 1, 1, 1, 1));
+            new BuildLimits.Dockerfiles(true, 1, 1, 1, 1, "", mirror));
     return BuildahSettings.files("demo", "10.43.0.20:5000", "pull", limits);
   }
 }

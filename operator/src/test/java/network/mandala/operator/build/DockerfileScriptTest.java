@@ -47,6 +47,28 @@ class DockerfileScriptTest {
     assertThat(script.waitFor()).isEqualTo(2);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          cri-containerd.apparmor.d (enforce) | ApplyLayer stdout:  stderr: remount /, flags: 0x44000: permission denied exit status 1 | true
+          runner (enforce) | error running subprocess: remounting /dev in mount namespace read-only: permission denied | true
+          unconfined | error running subprocess: remounting /dev in mount namespace read-only: permission denied | false
+          runner (enforce) | mount: /mnt: permission denied. | false
+          """)
+  void aRefusalByAppArmorIsNamed(String profile, String log, boolean named) throws Exception {
+    Files.writeString(Files.createDirectories(folder.resolve("attr")).resolve("current"), profile);
+
+    var script = start(log + "\n");
+
+    var output = new String(script.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(output.contains("\nThis node runs builds under an AppArmor profile"))
+        .as(output)
+        .isEqualTo(named);
+    assertThat(script.waitFor()).isEqualTo(2);
+  }
+
   /** The log is a format of printf. */
   private Process start(String log) throws Exception {
     Files.writeString(folder.resolve("uid_map"), "0 100000 65536\n");

@@ -270,6 +270,63 @@ class StepsScriptTest {
         .containsPattern("with -Djavax.net.ssl.trustStore=" + work + "/trust.p12 .* -Xmx1g");
   }
 
+  @ParameterizedTest
+  @CsvSource({"go, true", "rust, true", "ruby, false", "node, false"})
+  void programsOnPlainDebianGetTheRootsOfTheirBuild(String runtime, boolean copied)
+      throws Exception {
+    assertThat(run(runtime, Map.of()).exitCode()).isZero();
+
+    assertThat(Files.exists(work.resolve("system/etc/ssl/certs/ca-certificates.crt")))
+        .isEqualTo(copied);
+  }
+
+  /** Bash stands for a compiled package: it loads libtinfo. */
+  @ParameterizedTest
+  @CsvSource({
+    "source/node_modules/engine.so.node, false",
+    "dependencies/bin/server, false",
+    "source/node_modules/engine.so.node, true"
+  })
+  void theLibrariesOfCompiledFilesAreCollected(String file, boolean locked) throws Exception {
+    Files.createDirectories(work.resolve(file).getParent());
+    Files.copy(Path.of("/bin/bash"), work.resolve(file));
+    if (locked) {
+      Files.writeString(result.resolve("dependencies"), "");
+    }
+
+    var run = run("node", Map.of());
+
+    assertThat(run.exitCode()).as(run.output()).isZero();
+    assertThat(work.resolve("system/usr/lib"))
+        .isDirectoryContaining("glob:**/libtinfo.so.*")
+        .isDirectoryNotContaining("glob:**/libc.so.*");
+  }
+
+  @Test
+  void theFoldersThatPublicImagesNameAreReplacedByWritableOnes() throws Exception {
+    steps("step build x 'echo \"[${MAVEN_CONFIG:-}] $GOPATH $BUNDLE_APP_CONFIG\"'\n");
+    var ofImages =
+        Map.of(
+            "MAVEN_CONFIG", "/root/.m2", "GOPATH", "/go", "BUNDLE_APP_CONFIG", "/usr/local/bundle");
+
+    assertThat(run("java", ofImages).output())
+        .contains("[] %1$s/tmp/go %1$s/tmp/bundle".formatted(work));
+  }
+
+  @Test
+  void rustupGetsAWritableHomeForASourceThatNamesAToolchain() throws Exception {
+    var home = Files.createDirectories(folder.resolve("rustup"));
+    Files.writeString(home.resolve("settings.toml"), "of the image");
+    program("rustup", "true");
+    steps("step build x 'echo \"in $RUSTUP_HOME:\" $(cat $RUSTUP_HOME/settings.toml)'\n");
+    var ofImage = Map.of("RUSTUP_HOME", home.toString());
+    assertThat(run("rust", ofImage).output()).contains("in " + home + ": of the image");
+
+    source("rust-toolchain.toml");
+
+    assertThat(run("rust", ofImage).output()).contains("in " + work + "/tmp/rustup: of the image");
+  }
+
   private void steps(String text) throws IOException {
     Files.writeString(result.resolve("steps"), text);
   }

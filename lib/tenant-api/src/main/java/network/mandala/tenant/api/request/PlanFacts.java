@@ -11,15 +11,29 @@ import network.mandala.tenant.api.error.TenantError;
  *
  * @param ports null if the program listens where it is told to
  * @param keepsSessions whether its packages keep visitors' sessions in memory
+ * @param digest of the whole plan, by which a build can do without a pod; null if unknown
  */
 public record PlanFacts(
     Language language,
     String version,
     String healthCheck,
     List<Integer> ports,
-    boolean keepsSessions) {
+    boolean keepsSessions,
+    String digest) {
   public PlanFacts {
     TenantError.require(language != null, "a plan needs a language");
+    TenantError.require(
+        digest == null || digest.matches("[0-9a-f]{64}"),
+        "the digest of a plan is 64 hexadecimal digits");
+  }
+
+  public PlanFacts(
+      Language language,
+      String version,
+      String healthCheck,
+      List<Integer> ports,
+      boolean keepsSessions) {
+    this(language, version, healthCheck, ports, keepsSessions, null);
   }
 
   public static PlanFacts of(BuildPlan plan, boolean keepsSessions) {
@@ -29,6 +43,7 @@ public record PlanFacts(
         plan.version().map(Found::value).orElse(null),
         plan.healthCheck().map(Found::value).orElse(null),
         plan.ports().orElse(null),
-        keepsSessions);
+        keepsSessions,
+        plan.digest());
   }
 }

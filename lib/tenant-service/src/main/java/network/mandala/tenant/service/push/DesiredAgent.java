@@ -146,6 +146,9 @@ public record DesiredAgent(RequestedAgent requested, Push push, Agent before) {
     if (push.withoutCompilers() && push.artifact() != null) {
       annotations.put(AgentAnnotations.WITHOUT_COMPILERS, push.artifact());
     }
+    if (push.plan() != null && push.plan().digest() != null && push.artifact() != null) {
+      annotations.put(AgentAnnotations.PLAN, push.artifact() + " " + push.plan().digest());
+    }
     // It marks the agents that get the variables of /api/v1.
     Optional.ofNullable(before)
         .map(agent -> agent.getMetadata().getAnnotations().get(AgentAnnotations.DEPLOYMENT))

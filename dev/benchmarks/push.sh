@@ -1,0 +1,111 @@
+#!/usr/bin/env bash
+# Measures a push with one changed line until the URL gives the new answer, beside the rollout of a plain Deployment until its new answer.
+# Both run the same program on the same image, in turn. Needs the cluster of ./mandala up. RUNS=5 by default. Asserts nothing.
+set -euo pipefail
+CHECKOUT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+MANDALA=${MANDALA:-$CHECKOUT/mandala} # or the command of a package
+eval "$("$CHECKOUT/mandala" env)"
+project=benchmark-push-$$ namespace=mandala-project-benchmark-push-$$
+work=$(mktemp -d)
+trap '"$MANDALA" project delete "$project" >/dev/null 2>&1; rm -rf "$work"' EXIT
+
+milliseconds() { date +%s%3N; }
+
+quietly() { "$@" >"$work/log" 2>&1 || { cat "$work/log" >&2; exit 1; }; }
+
+until_answer() { # URL, words, start: prints the milliseconds since then
+  until [ "$(curl -fs --max-time 2 "$1")" = "$2" ]; do
+    [ $(($(milliseconds) - $3)) -lt 300000 ] || { echo "$1 did not answer '$2' within five minutes" >&2; exit 1; }
+    sleep 0.05
+  done
+  echo $(($(milliseconds) - $3))
+}
+
+write_program() { # its answer, unless WORDS is set
+  echo "require('http').createServer((_, response) => response.end(process.env.WORDS ?? '$1')).listen(process.env.PORT);" >"$work/app/index.js"
+}
+
+# So that no run shares the machine with the end of the one before.
+settle() {
+  local attempt
+  for attempt in $(seq 120); do
+    [ "$(kubectl get pods -n "$namespace" --field-selector=status.phase!=Succeeded,status.phase!=Failed -o name | wc -l)" -gt 2 ] || return 0
+    sleep 1
+  done
+  echo "old pods are still there after $attempt s" >&2
+}
+
+push() { # words
+  local started watcher
+  write_program "$1"; settle
+  started=$(milliseconds)
+  until_answer "$url" "$1" "$started" >>"$work/answer" & watcher=$!
+  quietly "$MANDALA" agent push "$work/app" --project "$project"
+  echo $(($(milliseconds) - started)) >>"$work/command"
+  wait "$watcher"
+}
+
+roll_out() { # words
+  local started
+  settle
+  started=$(milliseconds)
+  quietly kubectl patch deployment plain -n "$namespace" --type=json \
+    -p '[{"op": "replace", "path": "/spec/template/spec/containers/0/env/0/value", "value": "'"$1"'"}]'
+  until_answer "$plain_url" "$1" "$started" >>"$work/plain"
+}
+
+median() { sort -n "$work/$1" | awk '{t[NR] = $1} END {print t[int((NR + 1) / 2)]}'; }
+
+row() { # title, file
+  printf '%-44s %6d %6d %6d\n' "$1" "$(sort -n "$work/$2" | sed -n 1p)" "$(median "$2")" "$(sort -n "$work/$2" | tail -n 1)"
+}
+
+echo "load of the machine at the start: $(cut -d' ' -f1-3 /proc/loadavg), $(nproc) cores"
+mkdir "$work/app"; cp "$CHECKOUT/dev/benchmarks/apps/plain-node/package.json" "$work/app/"
+write_program first
+quietly "$MANDALA" project create "$project"
+quietly "$MANDALA" agent push "$work/app" --project "$project"
+url=$(kubectl get agents.mandala.network app -n "$namespace" -o 'jsonpath={.status.url}')
+image=$(kubectl get deployment app -n "$namespace" -o 'jsonpath={.spec.template.spec.containers[0].image}')
+resources=$(kubectl get deployment app -n "$namespace" -o 'jsonpath={.spec.template.spec.containers[0].resources}')
+pull_secrets=$(kubectl get deployment app -n "$namespace" -o 'jsonpath={.spec.template.spec.imagePullSecrets}')
+plain_url=http://plain-$$.localhost:${url##*:}
+
+quietly kubectl apply -n "$namespace" -f - <<END
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: plain}
+spec:
+  selector: {matchLabels: {app: plain}}
+  template:
+    metadata: {labels: {app: plain}}
+    spec:
+      serviceAccountName: agent
+      automountServiceAccountToken: false
+      imagePullSecrets: ${pull_secrets:-[]}
+      terminationGracePeriodSeconds: 1
+      securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+      containers:
+        - name: plain
+          image: "$image"
+          env: [{name: WORDS, value: first}, {name: PORT, value: "8080"}]
+          resources: $resources
+          readinessProbe: {tcpSocket: {port: 8080}, periodSeconds: 1}
+          securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+END
+quietly kubectl expose deployment plain -n "$namespace" --port 80 --target-port 8080
+quietly kubectl create ingress plain -n "$namespace" --class traefik --rule="plain-$$.localhost/*=plain:80"
+until_answer "$plain_url" first "$(milliseconds)" >/dev/null
+
+push warm; roll_out warm
+rm "$work"/{answer,command,plain}
+for run in $(seq "${RUNS:-5}"); do push "run $run"; roll_out "run $run"; done
+
+printf '%-44s %6s %6s %6s\n' "milliseconds" min median max
+row "a changed line: push until the new answer" answer
+row "a changed line: until the command returns" command
+row "a plain Deployment: until the new answer" plain
+awk -v ours="$(median answer)" -v plain="$(median plain)" 'BEGIN {printf "ratio of the medians: %.1f\n", ours / plain}'
+echo "the log of the last build:"
+"$MANDALA" agent build-log app --project "$project"
+echo "load of the machine at the end: $(cut -d' ' -f1-3 /proc/loadavg), $(nproc) cores"

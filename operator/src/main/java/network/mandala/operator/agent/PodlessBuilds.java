@@ -1,0 +1,100 @@
+package network.mandala.operator.agent;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import network.mandala.crds.agent.Agent;
+import network.mandala.crds.agent.AgentAnnotations;
+import network.mandala.crds.agent.AgentCondition;
+import network.mandala.crds.agent.AgentStatus;
+import network.mandala.crds.agent.BuildStatus;
+import network.mandala.http.Json;
+import network.mandala.operator.agent.diagnosis.Redaction;
+import network.mandala.operator.agent.observed.Observed;
+import network.mandala.operator.agent.plan.AgentPlan;
+import network.mandala.operator.agent.plan.BuildStep;
+import network.mandala.operator.agent.plan.Builds;
+import network.mandala.operator.build.BuildInput;
+import network.mandala.operator.build.PodlessBuild;
+import network.mandala.operator.image.InstallationRegistry;
+import network.mandala.operator.image.TopLayerImages;
+import network.mandala.operator.reconcile.Labels;
+import network.mandala.operator.reconcile.StatusWriter;
+
+/**
+ * Makes the image of a source in this process, if only the top layer changes. It has no failures of
+ * its own: whatever is in the way, the Job builds the source or explains why not. Thread-safe.
+ */
+final class PodlessBuilds {
+  private final TopLayerImages images;
+  private final Clock clock;
+  private final StatusWriter<AgentStatus, Agent> statusWriter =
+      new StatusWriter<>(Agent::new, UnaryOperator.identity());
+
+  PodlessBuilds(InstallationRegistry registry, Clock clock) {
+    this.images = new TopLayerImages(registry);
+    this.clock = clock;
+  }
+
+  /** Returns whether it has recorded an image in the status, which makes the plan outdated. */
+  boolean build(AgentPlan plan, Observed observed, Context<Agent> context) {
+    if (!(plan.build() instanceof BuildStep.Underway(var input, _))
+        || !isFirstAttempt(observed, input)) {
+      return false;
+    }
+    var started = clock.instant();
+    var built = run(observed, input, started);
+    if (built.isEmpty()) {
+      return false;
+    }
+    var log = List.of(new BuildLog.Step("top layer", built.get().log()));
+    new BuildLogArchiver(context.getClient())
+        .archive(observed, input.jobName(), BuildLog.of(log, Redaction.of(observed)));
+    var image = built.get().image();
+    var status =
+        new BuildStatus(input.key(), null, time(started), time(clock.instant()), image, null);
+    statusWriter.writeAndRememberIfChanged(
+        context, observed.agent(), with(observed.status(), status));
+    return true;
+  }
+
+  /** A template exists only after an earlier build of the agent. */
+  private static boolean isFirstAttempt(Observed observed, BuildInput input) {
+    return observed.status().build() != null
+        && !observed.isFork()
+        && Builds.recorded(observed, input) == null
+        && Builds.job(observed, input).isEmpty();
+  }
+
+  private Optional<TopLayerImages.Built> run(Observed observed, BuildInput input, Instant now) {
+    var today = LocalDate.ofInstant(now, ZoneOffset.UTC);
+    return PodlessBuild.of(
+            input,
+            observed.settings().build(),
+            Labels.annotation(observed.agent(), AgentAnnotations.PLAN),
+            observed.spec().source().artifact())
+        .flatMap(
+            request -> images.build(observed.projectName(), observed.projectUid(), request, today));
+  }
+
+  /** The condition Built spoke of the earlier build. Its return is an Event, as after a Job. */
+  private static AgentStatus with(AgentStatus status, BuildStatus build) {
+    ObjectNode changed = Json.PLAIN.valueToTree(status);
+    changed.putPOJO("build", build);
+    changed
+        .withArrayProperty("conditions")
+        .removeIf(condition -> condition.path("type").asText().equals(AgentCondition.BUILT.word()));
+    return Json.PLAIN.convertValue(changed, AgentStatus.class);
+  }
+
+  private static String time(Instant instant) {
+    return instant.truncatedTo(ChronoUnit.SECONDS).toString();
+  }
+}
