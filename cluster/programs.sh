@@ -13,7 +13,7 @@
 #   lifecycle       what runs Cloud Native Buildpacks, for tests
 #   seaweedfs       S3-compatible storage, for tests
 #   compose         Docker Compose, which tests compare our reader with
-#   linters         ShellCheck, Ruff and Staticcheck
+#   linters         ShellCheck, Ruff, Staticcheck and actionlint
 # Result: $MANDALA_CACHE/packages/<name>-<hash>, and $MANDALA_CACHE/bin/* as links to the current ones.
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -112,7 +112,7 @@ get() ( # name, folder: nothing half-made is left under the final name
   case $1 in
     kubernetes) need_free_space "$CACHE" 3 "for the programs of the cluster"; get_kubernetes "$work" "$2" ;;
     prometheus) get_static_programs prometheus "$work" "$2" prometheus ;; # Debian's cannot find pods by itself
-    linters) get_static_programs linters "$work" "$2" shellcheck ruff staticcheck ;;
+    linters) get_static_programs linters "$work" "$2" shellcheck ruff staticcheck actionlint ;;
     seaweedfs) get_static_programs seaweedfs "$work" "$2" weed ;;
     compose) get_static_programs compose "$work" "$2" docker-compose ;;
     containerd | registry) get_debian "$1" "$work" ;;

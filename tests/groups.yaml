@@ -162,6 +162,21 @@ groups:
     script: tests/release/test-restore.sh
     cluster: replaced
 
+  - name: helm
+    about: A release from a registry, installed by Helm alone
+    minutes: 10
+    sources: [charts, dev/package, tests/release, operator/src/main/java/network/mandala/operator/image]
+    prepare: [mandala package]
+    script: tests/release/test-helm.sh
+    cluster: replaced
+
+  - name: clone
+    about: The README's first commands in a fresh clone
+    minutes: 3
+    sources: [cluster, dev/images]
+    script: tests/release/test-clone.sh
+    cluster: replaced
+
   - name: upgrade
     about: Upgrade from 4ab611b0, rollback and restore
     minutes: 15

@@ -5,6 +5,9 @@
 # Required. Agents are served at `<agent>.<project>.<domain>`.
 domain: ""
 
+# Fills empty values from the cluster: the ingress controller, the certificate issuer and addresses (docs/providers/install.md).
+discovery: true
+
 # Affects only the URLs that are reported.
 url:
   # http or https.
@@ -36,6 +39,8 @@ images:
   vllm: docker.io/vllm/vllm-openai:v0.36.0
   # The OCI registry.
   registry: docker.io/library/registry:3
+  # For prometheus.enabled.
+  prometheus: quay.io/prometheus/prometheus:v3.5.1
   # For Node.js without a version. Needs sh, node and npm.
   node: docker.io/library/node:22-alpine
   # For Python without a version. Needs sh, python3 and pip.
@@ -225,10 +230,10 @@ webhook:
 ingress:
   className: ""
   annotations: {}
-  # The registry, bridge, gateway and edge also get this class and these annotations. Their own take precedence.
-  inherit: false
-  # Namespace of the controller's pods; agents accept outside traffic only from there.
-  namespace: kube-system
+  # The registry, bridge, gateway and edge also get this class and these annotations. Their own take precedence. auto: with discovery, unless you set annotations.
+  inherit: auto
+  # Namespace of the controller's pods; agents accept outside traffic only from there. Empty: discovered, or kube-system.
+  namespace: ""
   # Controller pod ports open to builds and agents, for reaching the registry and other agents. Ingresses that trust private addresses then
   # trust tenants: add authentication, or set [] and use build.allowedCidrs.
   ports: [80, 443, 8000, 8443]
@@ -545,9 +550,30 @@ ledger:
     # Secret with `key`: the installation's secp256k1 private key, 64 hex digits.
     existingSecret: ""
 
+# A Prometheus for Mandala alone, instead of billing.prometheus.url.
+prometheus:
+  enabled: false
+  # Keep billing.staleness at twice this or more.
+  scrapeInterval: 30s
+  # The console shows a week.
+  retention: 8d
+  # The oldest data goes first. Keep it below 80% of the volume.
+  retentionSize: 6GB
+  # Checks the kubelets' certificates against the cluster's authority. With kubeadm, they are self-signed by default.
+  verifyKubelets: false
+  storage:
+    size: 8Gi
+    className: ""
+    existingClaim: ""
+  resources:
+    requests: {cpu: 25m, memory: 96Mi}
+    limits: {memory: 1Gi}
+  nodeSelector: {}
+  tolerations: []
+
 billing:
   prometheus:
-    # Prometheus, Thanos, Mimir or VictoriaMetrics, with any path prefix. Empty: only tokens are charged.
+    # Prometheus, Thanos, Mimir or VictoriaMetrics, with any path prefix. Empty: the chart's, if it is enabled; otherwise only tokens are charged.
     url: ""
     # Secret with `ca.crt`. Empty: system roots.
     caSecret: ""

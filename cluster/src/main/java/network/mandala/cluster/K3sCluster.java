@@ -9,10 +9,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.testcontainers.DockerClientFactory;
 
-/** The K3s of one container. Its images come through its own containerd. */
+/** The K3s of one container. Mandala's images are imported, and all others are public ones. */
 record K3sCluster(String provider, String container, Path kubeconfig, int ingressPort)
     implements Cluster {
   private static final int IMPORT_MINUTES = 5;
@@ -24,7 +25,21 @@ record K3sCluster(String provider, String container, Path kubeconfig, int ingres
 
   @Override
   public ClusterFacts facts() {
-    return ClusterFacts.local(ingressPort, 0);
+    return new ClusterFacts(
+        "localhost",
+        "http",
+        ingressPort,
+        0,
+        "kube-system",
+        ClusterFacts.LOCAL_REGISTRY,
+        true,
+        true,
+        false);
+  }
+
+  @Override
+  public Map<String, Object> chartValues() {
+    return Map.of("bridge", Map.of("url", "http://bridge.localhost:" + ingressPort));
   }
 
   @Override

@@ -23,6 +23,7 @@ final class K3sInDocker implements ClusterProvider {
   static final DockerImageName IMAGE = DockerImageName.parse("rancher/k3s:v1.36.3-k3s1");
   static final String LABEL = "network.mandala.cluster";
   static final int INGRESS_PORT = 80;
+  private static final String SERVICE_RANGE = "10.43.0.0/16";
 
   private final Path kubeconfig;
 
@@ -98,6 +99,16 @@ final class K3sInDocker implements ClusterProvider {
     } catch (RuntimeException e) {
       throw new ClusterException("K3s did not start in Docker: " + e.getMessage(), e);
     }
+    container
+        .getContainerInfo()
+        .getNetworkSettings()
+        .getNetworks()
+        .values()
+        .forEach(
+            network ->
+                progress.say(
+                    "cluster: pushes need a route to its registry: sudo ip route replace %s via %s"
+                        .formatted(SERVICE_RANGE, network.getIpAddress())));
     return new K3sCluster(
         name(), container.getContainerId(), kubeconfig, container.getMappedPort(INGRESS_PORT));
   }

@@ -50,6 +50,8 @@ final class HelmRelease {
     if (cluster.facts().ownNetwork()) {
       values.add(checkout.root().resolve("charts/mandala/values-local.yaml"));
       values.add("host.yaml", hostSettings());
+    } else if (cluster.facts().importsImages()) {
+      values.add(checkout.root().resolve("cluster/docker-values.yaml"));
     }
     values.add("cluster.yaml", values(cluster.facts(), own, callers));
     values.add("data.yaml", cluster.chartValues());

@@ -17,8 +17,10 @@ import network.mandala.registry.layout.ImageLayout;
  * Brings the images of a package to where a cluster's nodes find them.
  *
  * @param prefix registry and path of their new references, without a slash at the end
+ * @param ownPrefix the same in the installation's registry, where the runners' images go. Models
+ *     are added to them there, and the operator may be unable to read the other registry.
  */
-record ImageDelivery(ImageLayout layout, String prefix, Console console) {
+record ImageDelivery(ImageLayout layout, String prefix, String ownPrefix, Console console) {
 
   /**
    * The chart's values that name the images, by dotted path. The provider's images for GPUs stay.
@@ -40,14 +42,26 @@ record ImageDelivery(ImageLayout layout, String prefix, Console console) {
     return values;
   }
 
-  void push(PushAccess access) {
+  /** Pushes the images that are named after the installation's own registry. */
+  void pushInside(PushAccess access) {
+    push(access, ownPrefix);
+  }
+
+  /** Pushes the others. */
+  void pushOutside(PushAccess access) {
+    push(access, prefix);
+  }
+
+  private void push(PushAccess access, String below) {
     try (var registry =
         new RegistryClient(access.host(), access.credentials(), access.transport())) {
       var push = layout.pushTo(registry, Progress.SILENT);
       for (var image : layout.images().entrySet()) {
-        var target = renamed(image.getKey());
-        console.progress("pushing " + target);
-        push.push(image.getValue(), target);
+        if (prefixOf(image.getKey()).equals(below)) {
+          var target = renamed(image.getKey());
+          console.progress("pushing " + target);
+          push.push(image.getValue(), target);
+        }
       }
     } catch (IOException | RegistryFault e) {
       throw new Failure("the images were not pushed: " + e.getMessage(), e);
@@ -90,14 +104,18 @@ record ImageDelivery(ImageLayout layout, String prefix, Console console) {
     }
   }
 
+  private String prefixOf(Reference image) {
+    return OwnImages.nameOf(image).startsWith("runner") ? ownPrefix : prefix;
+  }
+
   private Reference renamed(Reference image) {
     try {
       return Reference.parse(
-          "%s/%s:%s".formatted(prefix, OwnImages.nameOf(image), image.selector()));
+          "%s/%s:%s".formatted(prefixOf(image), OwnImages.nameOf(image), image.selector()));
     } catch (IllegalArgumentException e) {
       throw new Failure(
           "\"%s\" is not a registry and path, such as registry.example.com/mandala"
-              .formatted(prefix),
+              .formatted(prefixOf(image)),
           e);
     }
   }

@@ -42,15 +42,16 @@ final class ImageOptions {
     private boolean plain;
   }
 
-  boolean importsIntoNodes() {
+  private boolean importsIntoNodes() {
     return registry == null;
   }
 
   /** Imported images are named after the installation's own registry, which gets them later. */
   String prefix(ChartValues values) {
-    if (registry != null) {
-      return registry.prefix.replaceFirst("/+$", "");
-    }
+    return registry == null ? ownPrefix(values) : registry.prefix.replaceFirst("/+$", "");
+  }
+
+  static String ownPrefix(ChartValues values) {
     var host = values.text("registry.host");
     return (host.isEmpty() ? "registry." + values.text("domain") : host) + "/mandala";
   }
@@ -60,7 +61,7 @@ final class ImageOptions {
       importCommands.forEach(images::importWith);
     } else {
       var host = images.prefix().replaceFirst("/.*", "");
-      images.push(
+      images.pushOutside(
           new PushAccess(host, registry.plain ? Transport.PLAIN : Transport.TLS, credentials()));
     }
   }

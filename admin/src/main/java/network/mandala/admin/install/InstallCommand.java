@@ -75,7 +75,12 @@ public final class InstallCommand implements Runnable {
     var home = Checkout.find();
     var context = kubeconfig.requireNamed();
     var given = givenValues();
-    var images = new ImageDelivery(OwnImages.packaged(home), imageOptions.prefix(given), console);
+    var images =
+        new ImageDelivery(
+            OwnImages.packaged(home),
+            imageOptions.prefix(given),
+            ImageOptions.ownPrefix(given),
+            console);
     console.progress("cluster: " + context);
     try (var client = kubeconfig.client();
         var values = new ReleaseValues()) {
@@ -140,10 +145,8 @@ public final class InstallCommand implements Runnable {
         new ArrayList<>(List.of("Mandala is installed. Keep %s for upgrades.".formatted(saved)));
     String url = "";
     try {
-      if (imageOptions.importsIntoNodes()) {
-        // Models are built on the runner's image, and a node may drop an image that is not in use.
-        images.push(InstallationRegistry.access(client, HelmRelease.NAMESPACE, Instant.now()));
-      }
+      // Also those that were imported, since a node may drop an image that is not in use.
+      images.pushInside(InstallationRegistry.access(client, HelmRelease.NAMESPACE, Instant.now()));
       if (!withoutDemo && !Demo.hasTenants(client)) {
         url = new Demo(home, console).runFundedAgent(client);
         lines.add("The sample agent answers at " + url);

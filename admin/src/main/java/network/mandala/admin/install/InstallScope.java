@@ -16,6 +16,7 @@ enum InstallScope {
           "activator", Map.of("enabled", false),
           "edge", Map.of("enabled", false),
           "billing", Map.of("prometheus", Map.of("url", "")),
+          "prometheus", Map.of("enabled", false),
           "backup", Map.of("schedule", ""),
           "bridge", Map.of("enabled", false),
           "gateway", Map.of("enabled", false),

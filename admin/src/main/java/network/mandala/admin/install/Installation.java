@@ -192,8 +192,8 @@ public final class Installation {
   private void fillRegistry(
       Cluster cluster, KubernetesClient client, InstallScope parts, OwnImages own) {
     console.progress("filling the registry");
-    var bases =
-        parts.baseImages().stream().map(name -> cluster.facts().registry() + "/mandala/" + name);
+    var names = cluster.baseImages().isEmpty() ? List.<String>of() : parts.baseImages();
+    var bases = names.stream().map(name -> cluster.facts().registry() + "/mandala/" + name);
     cluster.pushImages(
         Stream.concat(bases, own.references().stream()).toList(),
         RegistryAdministrator.login(client, HelmRelease.NAMESPACE, Instant.now()),

@@ -88,7 +88,7 @@ public final class UpCommand implements Runnable {
       new Demo(checkout, console).serveModel(cluster);
       console.progress(BackgroundInstall.Stage.AUTOSCALING.line());
       installation.finish(cluster);
-    } else if (withoutDemo || !cluster.facts().importsImages()) {
+    } else if (withoutDemo || !cluster.facts().ownNetwork()) {
       installation.install(cluster, values);
       addNodes(console, cluster);
       tellNextStep(console, cluster, consoleUrl(cluster, values));

@@ -211,8 +211,13 @@ public record Preflight(ClusterSurvey cluster, ChartValues given) {
     if (!given.isEnabled("ledger")) {
       return ok("metering", "off, because there is no ledger");
     }
+    if (given.at("prometheus.enabled").asBoolean(false)) {
+      return ok("metering", "from the chart's Prometheus");
+    }
     return given.text("billing.prometheus.url").isEmpty()
-        ? warning("metering", "only tokens are charged until you set billing.prometheus.url")
+        ? warning(
+            "metering",
+            "only tokens are charged until you set billing.prometheus.url or prometheus.enabled")
         : ok("metering", "from your Prometheus");
   }
 }

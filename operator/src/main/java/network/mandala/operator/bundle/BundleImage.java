@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import network.mandala.crds.spore.SporeReason;
 import network.mandala.identity.spore.BundleLimits;
 import network.mandala.identity.spore.BundleReader;
@@ -32,11 +33,16 @@ final class BundleImage {
 
   private static final int MAX_ATTESTATIONS = 5;
 
-  private final String baseImage;
+  private final Supplier<Reference> baseImage;
   private final long maxBytes;
   private final InstallationRegistry installation;
 
-  BundleImage(InstallationRegistry installation, String baseImage, long maxBytes) {
+  /** For reading bundles; it makes no images that need a base. */
+  BundleImage(InstallationRegistry installation, long maxBytes) {
+    this(installation, null, maxBytes);
+  }
+
+  BundleImage(InstallationRegistry installation, Supplier<Reference> baseImage, long maxBytes) {
     this.baseImage = baseImage;
     this.maxBytes = maxBytes;
     this.installation = installation;
@@ -170,7 +176,7 @@ final class BundleImage {
       RegistryClient registry, String architecture, Reference target, Path folder)
       throws IOException {
     try {
-      return BaseImage.mount(registry, Reference.parse(baseImage), architecture, target, folder);
+      return BaseImage.mount(registry, baseImage.get(), architecture, target, folder);
     } catch (BaseImageMissing e) {
       throw new BundleRefused(
           SporeReason.BINARY_UNSUPPORTED,

@@ -20,7 +20,7 @@ public final class BundleInspector {
   private Bundle last;
 
   public BundleInspector(InstallationRegistry registry) {
-    reader = new BundleImage(registry, "", MAX_BYTES);
+    reader = new BundleImage(registry, MAX_BYTES);
   }
 
   /** Empty if the bundle is missing, invalid or too large, or the caller is interrupted. */

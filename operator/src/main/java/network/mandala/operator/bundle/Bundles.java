@@ -7,7 +7,7 @@ import java.time.Clock;
 import java.time.Duration;
 import network.mandala.crds.spore.SporeReason;
 import network.mandala.identity.spore.InvalidSpore;
-import network.mandala.operator.image.InstallationRegistry;
+import network.mandala.operator.image.ProviderImages;
 import network.mandala.operator.reconcile.AsyncLookupCache;
 import network.mandala.registry.RegistryFault;
 import org.slf4j.Logger;
@@ -35,13 +35,10 @@ public final class Bundles extends AsyncLookupCache<BundleKey, BundleAnswer> {
    * @param maxBytes size limit of a bundle, and of the program in it
    */
   public Bundles(
-      InstallationRegistry registry,
-      String baseImage,
-      long maxBytes,
-      MeterRegistry metrics,
-      Clock clock) {
+      ProviderImages bases, String baseImage, long maxBytes, MeterRegistry metrics, Clock clock) {
     super("bundles", CONCURRENCY, CACHE_SIZE);
-    this.assembler = new BundleImage(registry, baseImage, maxBytes);
+    this.assembler =
+        new BundleImage(bases.installation(), () -> bases.provide(baseImage), maxBytes);
     this.metrics = metrics;
     this.clock = clock;
   }

@@ -23,7 +23,7 @@ public final class Sboms extends AsyncLookupCache<BundleKey, SbomAnswer> {
 
   public Sboms(InstallationRegistry registry, Clock clock) {
     super("sboms", CONCURRENCY, CACHE_SIZE);
-    this.reader = new BundleImage(registry, "", SbomAttestation.MAX_BYTES);
+    this.reader = new BundleImage(registry, SbomAttestation.MAX_BYTES);
     this.clock = clock;
   }
 

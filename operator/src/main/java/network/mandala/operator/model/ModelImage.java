@@ -10,6 +10,7 @@ import network.mandala.operator.image.BaseImage;
 import network.mandala.operator.image.BaseImageMissing;
 import network.mandala.operator.image.ImageManifest;
 import network.mandala.operator.image.InstallationRegistry;
+import network.mandala.operator.image.ProviderImages;
 import network.mandala.operator.reconcile.Hashes;
 import network.mandala.operator.registry.Access;
 import network.mandala.registry.Digest;
@@ -24,10 +25,12 @@ final class ModelImage {
   private static final int TAG_DIGITS = 64;
 
   private final InstallationRegistry installation;
+  private final ProviderImages bases;
   private final List<String> sharedProjects;
 
-  ModelImage(InstallationRegistry installation, List<String> sharedProjects) {
-    this.installation = installation;
+  ModelImage(ProviderImages bases, List<String> sharedProjects) {
+    this.installation = bases.installation();
+    this.bases = bases;
     this.sharedProjects = List.copyOf(sharedProjects);
   }
 
@@ -100,7 +103,7 @@ final class ModelImage {
       throws IOException {
     try {
       return BaseImage.mount(
-          registry, Reference.parse(key.base()), installation.architecture(), target, folder);
+          registry, provide(key.base()), installation.architecture(), target, folder);
     } catch (BaseImageMissing e) {
       throw unusable(e.getMessage());
     } catch (RegistryFault fault) {
@@ -113,6 +116,14 @@ final class ModelImage {
           RunnerReason.INVALID_SPEC,
           "spec.image: %s. To have a model added, the image must be in the installation's registry."
               .formatted(e.getMessage()));
+    }
+  }
+
+  private Reference provide(String base) {
+    try {
+      return bases.provide(base);
+    } catch (RegistryFault fault) {
+      throw unusable(fault.getMessage());
     }
   }
 

@@ -5,7 +5,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import network.mandala.crds.runner.RunnerReason;
-import network.mandala.operator.image.InstallationRegistry;
+import network.mandala.operator.image.ProviderImages;
 import network.mandala.operator.reconcile.AsyncLookupCache;
 import network.mandala.registry.RegistryFault;
 import org.slf4j.Logger;
@@ -27,9 +27,9 @@ public final class ModelImages extends AsyncLookupCache<ModelKey, ModelAnswer> {
   /**
    * @param sharedProjects whose models everybody may run
    */
-  public ModelImages(InstallationRegistry registry, List<String> sharedProjects, Clock clock) {
+  public ModelImages(ProviderImages bases, List<String> sharedProjects, Clock clock) {
     super("models", CONCURRENCY, CACHE_SIZE);
-    this.assembler = new ModelImage(registry, sharedProjects);
+    this.assembler = new ModelImage(bases, sharedProjects);
     this.clock = clock;
   }
 

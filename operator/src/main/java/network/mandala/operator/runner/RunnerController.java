@@ -5,6 +5,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import network.mandala.operator.build.BuildGrants;
 import network.mandala.operator.controller.ControllerContext;
+import network.mandala.operator.image.ProviderImages;
 import network.mandala.operator.model.ModelImages;
 
 /** The entry point of this package: wires the controller and registers it. */
@@ -17,7 +18,8 @@ public final class RunnerController {
     var clock = context.platform().clock();
     var registry = context.registry();
     var eventSources = new RunnerEventSources(context.stale());
-    var models = new ModelImages(registry, settings.inference().sharedProjects(), clock);
+    var bases = ProviderImages.of(context.config(), registry);
+    var models = new ModelImages(bases, settings.inference().sharedProjects(), clock);
     context.lifecycle().closeOnShutdown(models).onAnswer(eventSources::wake);
     var loadPoller = new PodLoadPoller(clock);
     context.lifecycle().closeOnShutdown(loadPoller).onAnswer(eventSources::wake);

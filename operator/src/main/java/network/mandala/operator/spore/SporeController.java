@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import network.mandala.operator.bundle.Bundles;
 import network.mandala.operator.bundle.Sboms;
 import network.mandala.operator.controller.ControllerContext;
+import network.mandala.operator.image.ProviderImages;
 import network.mandala.operator.usage.Measurements;
 
 /** The entry point of this package: wires the controller and registers it. */
@@ -22,7 +23,7 @@ public final class SporeController {
     var eventSources = new SporeEventSources(context.stale());
     var bundles =
         new Bundles(
-            context.registry(),
+            ProviderImages.of(config, context.registry()),
             config.images().python(),
             config.spores().maxBundleBytes(),
             platform.metrics(),
