@@ -19,6 +19,7 @@ groups:
     classes:
       - ledger.*
       - operator.*.{Projects,Agents,Spores,Runners,Jobs}OnTheApiServerIT
+      - operator.agent.AgentCostsIT
       - tests.e2e.JourneyIT
     cluster: installed
 

@@ -2,9 +2,11 @@
 # Measures the system that runs on the local cluster (./mandala up) and prints tables. Asserts nothing; takes about ten minutes.
 # run.sh PART... measures only that: start (up.sh), push, builds, pods. BUILD_RUNS=1 measures fewer builds.
 # run.sh rounds counts lost requests: ROUNDS (25) for each of two agents, about half a minute each. It needs the activator: see ./mandala status.
+# run.sh scale [large] needs no cluster: see scale.sh.
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 CHECKOUT=$(cd "$HERE/../.." && pwd)
+if [ "${1:-}" = scale ]; then exec "$HERE/scale.sh" "${@:2}"; fi
 RUNS=5
 PROJECT=benchmark-push
 eval "$("$CHECKOUT/mandala" env)"
@@ -128,7 +130,7 @@ for part in "${@:-all}"; do
     all) pushes; builds; pods; spores ;;
     start | builds | pods | spores | rounds) "$part" ;;
     push) pushes ;;
-    *) echo "run.sh: start, push, builds, pods, spores, rounds; not $part" >&2; exit 2 ;;
+    *) echo "run.sh: start, push, builds, pods, spores, rounds, or scale alone; not $part" >&2; exit 2 ;;
   esac
 done
 echo "load of the machine at the end: $(cut -d' ' -f1-3 /proc/loadavg), $(nproc) cores"

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.UUID;
 import network.mandala.kubernetes.KubernetesClients;
 import network.mandala.operator.config.OperatorConfig;
+import network.mandala.operator.reconcile.LeanSerialization;
 import network.mandala.runtime.Program;
 
 /** Runs the operator with {@code /etc/mandala/config.yaml}, or the file in MANDALA_CONFIG. */
@@ -29,7 +30,7 @@ public final class Main {
     return OperatorProcess.create(
         config,
         new OperatorProcess.Inputs(
-            KubernetesClients.create(),
+            KubernetesClients.create(new LeanSerialization()),
             environment.getOrDefault("POD_NAME", "operator-" + UUID.randomUUID()),
             clock,
             // The start time that the OS reports may be off by a second.

@@ -1,9 +1,12 @@
 package network.mandala.operator;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.api.config.ConfigurationServiceOverrider;
+import io.javaoperatorsdk.operator.processing.Controller;
+import io.javaoperatorsdk.operator.processing.event.source.informer.ManagedInformerEventSource;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
@@ -11,6 +14,7 @@ import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -63,7 +67,7 @@ public final class OperatorProcess implements Running {
 
   private static final Logger log = LoggerFactory.getLogger(OperatorProcess.class);
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
-  private static final Duration CACHE_TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration CACHE_TIMEOUT = Duration.ofMinutes(3);
   private static final Duration API_SERVER_RETRY = Duration.ofSeconds(2);
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration STALE_SAMPLE = Duration.ofSeconds(10);
@@ -326,6 +330,15 @@ public final class OperatorProcess implements Running {
   /** The port of the token endpoint. */
   public int tokenPort() {
     return tokens.port();
+  }
+
+  /** Every object in the controllers' caches. */
+  public List<HasMetadata> cachedResources() {
+    return operator.getRegisteredControllers().stream()
+        .flatMap(it -> ((Controller<?>) it).getEventSourceManager().allEventSources().stream())
+        .filter(ManagedInformerEventSource.class::isInstance)
+        .<HasMetadata>flatMap(source -> ((ManagedInformerEventSource<?, ?, ?>) source).list())
+        .toList();
   }
 
   /** Gives running reconciles 15 seconds to finish, then releases the Lease. */

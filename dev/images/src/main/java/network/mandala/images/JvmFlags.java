@@ -63,6 +63,25 @@ public final class JvmFlags {
   public static final List<String> SERVING =
       with(EVERY, "-XX:NewSize=16m", "-XX:MaxNewSize=48m", "-XX:ReservedCodeCacheSize=64m");
 
+  /**
+   * For the operator, which runs thousands of methods too seldom for the optimizing compiler. So
+   * their code gathers no profile, and reflection generates no class for each getter and setter.
+   */
+  public static final List<String> RECONCILING =
+      with(
+          OPTIMIZING_LATE,
+          "-XX:-C1ProfileBranches",
+          "-XX:-C1ProfileCalls",
+          "-XX:-C1ProfileCheckcasts",
+          "-XX:-C1ProfileInlinedCalls",
+          "-XX:-C1ProfileVirtualCalls",
+          "-Djava.lang.invoke.MethodHandle.CUSTOMIZE_THRESHOLD=-1",
+          // Registry tokens are signed with RSA.
+          "-XX:CompileCommand=CompileThresholdScaling,java.math.BigInteger::*,0.01",
+          // What the running reconciles hold must not outlive a collection.
+          "-XX:NewSize=24m",
+          "-XX:MaxNewSize=24m");
+
   /** For a process that shares its container with a model, whose memory it must not take. */
   public static final List<String> BESIDE_A_MODEL =
       with(OPTIMIZING_LATE, "-Xmx128m", "-Donnxruntime.native.path=" + NativeLibraries.FOLDER);

@@ -16,7 +16,7 @@ import network.mandala.images.training.UsageTraining;
 
 /** The images of our own processes: what runs in each, and how it is trained. */
 enum OwnImage {
-  OPERATOR("network.mandala.operator.Main", JvmFlags.WAITING, OperatorTraining::new),
+  OPERATOR("network.mandala.operator.Main", JvmFlags.RECONCILING, OperatorTraining::new),
   BUILDER("network.mandala.builder.Main", JvmFlags.WAITING, BuilderTraining::new),
   ACTIVATOR("network.mandala.activator.Main", JvmFlags.WAITING, ActivatorTraining::new),
   BILLING("network.mandala.billing.Main", JvmFlags.WAITING, LedgerlessTraining::billing),

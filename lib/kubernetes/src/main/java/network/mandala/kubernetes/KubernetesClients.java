@@ -3,6 +3,7 @@ package network.mandala.kubernetes;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 
 /** Creates clients that fail within seconds when the API server is down, instead of minutes. */
 public final class KubernetesClients {
@@ -13,9 +14,16 @@ public final class KubernetesClients {
 
   /** Uses the pod's service account, or the current kubeconfig context outside a cluster. */
   public static KubernetesClient create() {
+    return create(new KubernetesSerialization());
+  }
+
+  public static KubernetesClient create(KubernetesSerialization serialization) {
     var config = Config.autoConfigure(null);
     config.setRequestTimeout(REQUEST_TIMEOUT_MILLIS);
     config.setRequestRetryBackoffLimit(RETRIES);
-    return new KubernetesClientBuilder().withConfig(config).build();
+    return new KubernetesClientBuilder()
+        .withConfig(config)
+        .withKubernetesSerialization(serialization)
+        .build();
   }
 }

@@ -4,9 +4,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.operator.registry.RegistryCleaner;
+import network.mandala.operator.registry.Usage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,7 +44,13 @@ final class AgentRemoval {
       return true;
     }
     var repository = project.get().getMetadata().getName() + "/" + agent.getMetadata().getName();
-    var needed = usage.without(agent, project.get().getMetadata().getName());
+    // Five lists and all of the project's objects: read once, and only if there are images.
+    var known = new AtomicReference<Usage.Mentions>();
+    Supplier<Usage.Mentions> needed =
+        () ->
+            known.updateAndGet(
+                it ->
+                    it != null ? it : usage.without(agent, project.get().getMetadata().getName()));
     try {
       for (var part : List.of("/source", FRONTEND, "")) {
         registry.deleteUnused(repository + part, needed);

@@ -141,6 +141,7 @@ final class ProjectEventSources implements ProjectDirectory {
     return new InformerEventSource<>(
         InformerEventSourceConfiguration.from(Agent.class, Project.class)
             .withName("agents")
+            .withInformerListLimit(Informers.PAGE)
             .withWatchAllNamespaces()
             .withItemStore(
                 Informers.trimmed(

@@ -8,10 +8,12 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.net.HttpURLConnection;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -41,8 +43,12 @@ public final class Children {
 
   private static final Logger log = LoggerFactory.getLogger(Children.class);
 
+  /** The revision of an empty store. */
+  private static final String NO_OBJECTS_VERSION = "1";
+
   private final KubernetesClient client;
   private final MeterRegistry metrics;
+  private final RecentChecks checks = new RecentChecks();
 
   public Children(KubernetesClient client, MeterRegistry metrics) {
     this.client = client;
@@ -94,6 +100,9 @@ public final class Children {
       var kind = (Class<R>) child.getClass();
       var seen = live(kind).get(ResourceID.fromResource(child));
       if (seen == null) {
+        if (createIfAbsent(kind, child)) {
+          return;
+        }
         seen = client.resource(child).get();
         if (seen != null && !isOurs(seen, child)) {
           throw new UserFixableException(
@@ -109,20 +118,21 @@ public final class Children {
         return;
       }
       prepare(child);
-      GpuPod.hideUnrequested(child);
-      NodePlacement.confine(child, this::project);
+      if (seen == null) {
+        create(kind, child, child.getMetadata().getResourceVersion());
+      } else if (!checks.hasPassed(child, seen)) {
+        update(kind, child, seen);
+      }
+    }
+
+    private <R extends HasMetadata> void update(Class<R> kind, R child, HasMetadata seen) {
       var desired = asMap(child);
       var hash = Hashes.of(desired);
       child.getMetadata().getAnnotations().put(Labels.DESIRED_HASH, hash);
-      if (seen == null) {
-        remember(kind, write(child), null);
-        count(child, "create");
-        log.info("Created {}", where(child));
-        return;
-      }
       var differences = Drift.between(desired, asMap(seen));
       var lastApplied = seen.getMetadata().getAnnotations().get(Labels.DESIRED_HASH);
       if (differences.isEmpty() && hash.equals(lastApplied)) {
+        passed(child, seen);
         return;
       }
       remember(kind, write(child), seen);
@@ -131,6 +141,53 @@ public final class Children {
           "Updated {}: {}",
           where(child),
           differences.isEmpty() ? "fields are no longer desired" : differences);
+    }
+
+    /** A cached object may be desired as it is, and must then keep its annotation. */
+    private void passed(HasMetadata child, HasMetadata seen) {
+      if (child.getMetadata().getResourceVersion() == null && !isMadeOnce(child)) {
+        child.getMetadata().getAnnotations().remove(Labels.DESIRED_HASH);
+        checks.passed(child, seen);
+      }
+    }
+
+    /**
+     * Saves the read that would show the name to be free. An apply with a resource version that no
+     * object has creates a missing object, and fails with a conflict on any existing one.
+     */
+    private <R extends HasMetadata> boolean createIfAbsent(Class<R> kind, R child) {
+      var metadata = child.getMetadata();
+      if (metadata.getUid() != null || metadata.getResourceVersion() != null) {
+        return false;
+      }
+      prepare(child);
+      try {
+        create(kind, child, NO_OBJECTS_VERSION);
+        return true;
+      } catch (KubernetesClientException e) {
+        if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+          throw e;
+        }
+        return false;
+      }
+    }
+
+    private <R extends HasMetadata> void create(Class<R> kind, R child, String version) {
+      var metadata = child.getMetadata();
+      var given = metadata.getResourceVersion();
+      metadata.getAnnotations().put(Labels.DESIRED_HASH, Hashes.of(asMap(child)));
+      metadata.setResourceVersion(version);
+      R written;
+      try {
+        written = write(child);
+      } finally {
+        metadata.setResourceVersion(given);
+        metadata.getAnnotations().remove(Labels.DESIRED_HASH);
+      }
+      remember(kind, written, null);
+      passed(child, written);
+      count(child, "create");
+      log.info("Created {}", where(child));
     }
 
     void deleteUndesired(
@@ -201,6 +258,8 @@ public final class Children {
                   || isElsewhere(child)
               ? List.of()
               : List.of(owner));
+      GpuPod.hideUnrequested(child);
+      NodePlacement.confine(child, this::project);
     }
 
     /** Lets the next pass see our own write, and spares the event that it causes. */

@@ -22,6 +22,7 @@ public final class Controllers {
       ControllerConfigurationOverrider<R> controller, Duration driftCheck) {
     controller
         .withFieldManager(Labels.FIELD_MANAGER)
+        .withInformerListLimit(Informers.PAGE)
         .withItemStore(Informers.trimmed())
         .withReconciliationMaxInterval(driftCheck)
         .withRetry(

@@ -24,6 +24,11 @@ import java.util.function.UnaryOperator;
 /** Event sources over children: all namespaces, a label selector, caches of trimmed objects. */
 public final class Informers {
 
+  /** Objects in one page of a list. All of a kind at once would not fit in memory. */
+  public static final long PAGE = 200;
+
+  private static final Compaction COMPACTION = new Compaction();
+
   private Informers() {}
 
   /** The cached children of one kind, sorted by name. */
@@ -103,6 +108,7 @@ public final class Informers {
             .withName(kind.getSimpleName().toLowerCase(Locale.ROOT))
             .withLabelSelector(labelSelector)
             .withWatchAllNamespaces()
+            .withInformerListLimit(PAGE)
             .withItemStore(trimmed(trim))
             .withOnUpdateFilter(matters)
             .withSecondaryToPrimaryMapper(child -> primaryOf(child, nameLabel, namespaced, home))
@@ -140,7 +146,7 @@ public final class Informers {
     return kept;
   }
 
-  /** A cache without managedFields, which are unused and half the size of a small object. */
+  /** A cache of {@linkplain Compaction compacted} objects without managedFields. */
   public static <R extends HasMetadata> ItemStore<R> trimmed() {
     return trimmed(resource -> {});
   }
@@ -152,6 +158,7 @@ public final class Informers {
       public R put(String key, R resource) {
         resource.getMetadata().setManagedFields(null);
         trim.accept(resource);
+        COMPACTION.compact(resource);
         return super.put(key, resource);
       }
     };

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import network.mandala.http.Json;
 import org.slf4j.Logger;
@@ -89,9 +90,13 @@ public final class RegistryCleaner {
   }
 
   /** Deletes what Mandala pushed to a repository, unless it is needed. Tenants' own tags stay. */
-  public void deleteUnused(String repository, Usage.Mentions needed)
+  public void deleteUnused(String repository, Supplier<Usage.Mentions> needed)
       throws IOException, InterruptedException {
-    for (var digest : Retention.unused(repository, tagsOf(repository), needed)) {
+    var tags = tagsOf(repository);
+    if (tags.isEmpty()) {
+      return;
+    }
+    for (var digest : Retention.unused(repository, tags, needed.get())) {
       delete(repository, digest);
     }
   }

@@ -124,7 +124,7 @@ public final class AgentControllers implements BeforeAllCallback, AfterAllCallba
 
   private KubernetesClient client(Config config) {
     return new KubernetesClientBuilder()
-        .withKubernetesSerialization(api.client().getKubernetesSerialization())
+        .withKubernetesSerialization(TestOperator.SERIALIZATION)
         .withConfig(config)
         .build();
   }

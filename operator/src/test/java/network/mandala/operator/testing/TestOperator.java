@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.operator.OperatorProcess;
 import network.mandala.operator.config.OperatorConfig;
+import network.mandala.operator.reconcile.LeanSerialization;
 import org.awaitility.Awaitility;
 
 /**
@@ -39,6 +40,9 @@ public final class TestOperator implements AutoCloseable {
       leaderElection: {enabled: false}
       """;
 
+  /** Some tests start dozens, and a new serializer would be a sixth of each start. */
+  static final LeanSerialization SERIALIZATION = new LeanSerialization();
+
   private final KubernetesClient client;
   private final OperatorProcess process;
 
@@ -56,10 +60,9 @@ public final class TestOperator implements AutoCloseable {
    */
   public static TestOperator start(
       ApiServer api, Path folder, Map<String, String> overrides, Writes writes) {
-    // Some tests start dozens, and a new serializer would be a sixth of each start.
     var client =
         new KubernetesClientBuilder()
-            .withKubernetesSerialization(api.client().getKubernetesSerialization())
+            .withKubernetesSerialization(SERIALIZATION)
             .withConfig(OperatorRole.configOf(api))
             .withHttpClientBuilderConsumer(http -> http.addOrReplaceInterceptor("writes", writes))
             .build();

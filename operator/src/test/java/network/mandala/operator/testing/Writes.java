@@ -4,6 +4,8 @@ import io.fabric8.kubernetes.client.http.BasicBuilder;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.Interceptor;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
@@ -16,6 +18,7 @@ public final class Writes implements Interceptor {
   private final int most;
   private final Consumer<String> listener;
   private final List<String> seen = new CopyOnWriteArrayList<>();
+  private final Queue<String> withReads = new ConcurrentLinkedQueue<>();
   private volatile boolean dead;
 
   private Writes(int most, Consumer<String> listener) {
@@ -42,6 +45,7 @@ public final class Writes implements Interceptor {
     if (dead) {
       throw new IllegalStateException("the process is dead");
     }
+    withReads.add(request.method() + " " + request.uri().getPath());
     if (request.method().equals("GET")) {
       return;
     }
@@ -58,6 +62,11 @@ public final class Writes implements Interceptor {
   /** Method and path of each write that left the process. */
   public List<String> seen() {
     return List.copyOf(seen);
+  }
+
+  /** Method and path of each request. */
+  public List<String> withReads() {
+    return List.copyOf(withReads);
   }
 
   public boolean isDead() {
