@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import network.mandala.ledger.archive.JdbiArchives;
 import network.mandala.ledger.database.LedgerDatabase;
+import network.mandala.ledger.project.DoctorProjects;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.PreparedBatch;
 
@@ -52,11 +53,10 @@ public final class JdbiBackup {
     return database.read(JdbiBackup::schemaVersion);
   }
 
-  /** Whether a project was ever registered. */
+  /** Whether a project was ever registered, other than the doctor's. */
   public boolean hasProjects() {
-    return database.read(
-        handle ->
-            handle.createQuery("select exists (select 1 from project)").mapTo(boolean.class).one());
+    var sql = "select exists (select 1 from project where %s)".formatted(DoctorProjects.OTHERS);
+    return database.read(handle -> handle.createQuery(sql).mapTo(boolean.class).one());
   }
 
   /**

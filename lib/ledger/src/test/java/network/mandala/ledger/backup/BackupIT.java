@@ -22,6 +22,7 @@ import network.mandala.ledger.FirstSchema;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.apikey.KeyLimits;
 import network.mandala.ledger.debit.DebitWindow;
+import network.mandala.ledger.project.DoctorProjects;
 import network.mandala.ledger.receipt.ReceiptChain;
 import network.mandala.ledger.testing.MySqlServer;
 import network.mandala.ledger.usage.Reading;
@@ -77,6 +78,20 @@ class BackupIT {
       var receipts = target.receipts().of(project, 1, 2000);
       assertThat(receipts).hasSize(1101);
       assertThat(ReceiptChain.verify(receipts, NODE_KEY.publicKey()).problems()).isEmpty();
+    }
+  }
+
+  @Test
+  void theDoctorsProjectsDoNotCountAsUse() {
+    try (var ledger = Ledger.open(mysql.another())) {
+      ledger.database().migrate();
+      var backup = new JdbiBackup(ledger.database());
+
+      registered(ledger, DoctorProjects.PREFIX + "0a1b2c3d");
+      assertThat(backup.hasProjects()).isFalse();
+
+      registered(ledger, "shop");
+      assertThat(backup.hasProjects()).isTrue();
     }
   }
 
