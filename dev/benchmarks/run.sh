@@ -33,8 +33,8 @@ pushes() {
   "$CHECKOUT/mandala" project create "$PROJECT" >/dev/null 2>&1
   push 0 >/dev/null # the first push fills the project's repository with the layers of the base image
   for run in $(seq "$RUNS"); do push "$run"; done | sort -n | awk '{t[NR] = $1} END {printf "min %d ms, median %d ms, max %d ms\n", t[1], t[int((NR + 1) / 2)], t[NR]}'
-  echo "the builder's own words of its last build:"
-  kubectl logs -n "mandala-project-$PROJECT" -l mandala.network/component=build -c assemble --tail=3
+  echo "the end of the last build's log:"
+  "$CHECKOUT/mandala" agent build-log plain --project "$PROJECT" | tail -n 4
   "$CHECKOUT/mandala" project delete "$PROJECT" >/dev/null 2>&1
 }
 

@@ -2,6 +2,7 @@
 {{- define "mandala.prometheus.connect" -}}
 {{- $source := .Values.billing.prometheus -}}
 {{- if $source.url }}{{ fail "prometheus.enabled: billing.prometheus.url names another Prometheus; set only one of them" }}{{ end -}}
+{{- if not .Values.prometheus.storage }}{{ fail "prometheus.enabled: --reuse-values omits its defaults; use --reset-then-reuse-values" }}{{ end -}}
 {{- if not .Values.metrics.annotations }}{{ fail "prometheus.enabled: it finds Mandala's pods by their annotations; set metrics.annotations=true" }}{{ end -}}
 {{- $_ := set $source "url" (printf "http://mandala-prometheus.%s.svc:9090" .Release.Namespace) -}}
 {{- $traefik := printf "traefik_service_requests_total{namespace=%q,service=~\"NAMESPACE-AGENT(-door)?-http@kubernetes\"}" .Values.ingress.namespace -}}
