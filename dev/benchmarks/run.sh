@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Measures the system that runs on the local cluster (./mandala up) and prints tables. Asserts nothing; takes about ten minutes.
-# run.sh PART... measures only that: start (up.sh), push, builds, pods. BUILD_RUNS=1 measures fewer builds.
+# run.sh PART... measures only that: start (up.sh), push (push.sh), builds, pods. BUILD_RUNS=1 measures fewer builds.
 # run.sh rounds counts lost requests: ROUNDS (25) for each of two agents, about half a minute each. It needs the activator: see ./mandala status.
 # run.sh scale [large] needs no cluster: see scale.sh.
 set -euo pipefail
@@ -8,35 +8,13 @@ HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 CHECKOUT=$(cd "$HERE/../.." && pwd)
 if [ "${1:-}" = scale ]; then exec "$HERE/scale.sh" "${@:2}"; fi
 RUNS=5
-PROJECT=benchmark-push
 eval "$("$CHECKOUT/mandala" env)"
 
 milliseconds() { date +%s%3N; }
 
-push() { # a copy of the program with one line more, so that every push is a new source: prints what the whole command took
-  local folder started
-  folder=$(mktemp -d)
-  cp -r "$HERE/apps/plain-node/." "$folder"
-  echo "// run $1, $(milliseconds)" >>"$folder/index.js"
-  started=$(milliseconds)
-  "$CHECKOUT/mandala" agent push "$folder" --project "$PROJECT" --name plain >/dev/null 2>&1
-  echo $(($(milliseconds) - started))
-  rm -rf "$folder"
-}
-
-
 start() { "$HERE/up.sh"; }
 
-pushes() {
-  local run
-  echo "== from source to a URL that answers: ./mandala agent push of a program without dependencies, $RUNS times"
-  "$CHECKOUT/mandala" project create "$PROJECT" >/dev/null 2>&1
-  push 0 >/dev/null # the first push fills the project's repository with the layers of the base image
-  for run in $(seq "$RUNS"); do push "$run"; done | sort -n | awk '{t[NR] = $1} END {printf "min %d ms, median %d ms, max %d ms\n", t[1], t[int((NR + 1) / 2)], t[NR]}'
-  echo "the end of the last build's log:"
-  "$CHECKOUT/mandala" agent build-log plain --project "$PROJECT" | tail -n 4
-  "$CHECKOUT/mandala" project delete "$PROJECT" >/dev/null 2>&1
-}
+push() { "$HERE/push.sh"; }
 
 compile() { # the program of the module benchmarks, once
   (cd "$CHECKOUT" && mvn -q -pl dev/benchmarks -am -Dmaven.test.skip=true -Dspotless.check.skip=true package \
@@ -127,9 +105,8 @@ rounds() {
 echo "load of the machine at the start: $(cut -d' ' -f1-3 /proc/loadavg), $(nproc) cores"
 for part in "${@:-all}"; do
   case $part in
-    all) pushes; builds; pods; spores ;;
-    start | builds | pods | spores | rounds) "$part" ;;
-    push) pushes ;;
+    all) push; builds; pods; spores ;;
+    start | push | builds | pods | spores | rounds) "$part" ;;
     *) echo "run.sh: start, push, builds, pods, spores, rounds, or scale alone; not $part" >&2; exit 2 ;;
   esac
 done

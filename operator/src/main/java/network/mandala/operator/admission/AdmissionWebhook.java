@@ -1,5 +1,6 @@
 package network.mandala.operator.admission;
 
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import network.mandala.domain.NameServers;
 import network.mandala.domain.ProofSearch;
 import network.mandala.operator.controller.ControllerContext;
@@ -33,7 +34,8 @@ public final class AdmissionWebhook {
     var endpoint =
         new ReviewEndpoint(
             new Reviewer(installation, cached, live),
-            client.getKubernetesSerialization(),
+            // The client's would refuse a whole review for a resource that it cannot decode.
+            new KubernetesSerialization(),
             platform.metrics());
     return new WebhookServer(
         config.webhook(), client, config.leaderElection().namespace(), endpoint, platform.clock());
