@@ -119,7 +119,7 @@ groups:
 
   - name: nodes
     about: Nodes are drained, cut off, killed and added under requests and billing
-    minutes: 10
+    minutes: 11
     sources: [cluster, operator, billing, charts]
     classes: [tests.e2e.NodesIT]
     cluster: installed

@@ -45,7 +45,8 @@ class DebianMirrorTest {
 
   private String run(String commands) throws IOException {
     var builder =
-        new ProcessBuilder("bash", "-c", "set -euo pipefail; . ./lib.sh; . ./debian-host.sh\n" + commands)
+        new ProcessBuilder(
+                "bash", "-c", "set -euo pipefail; . ./lib.sh; . ./debian-host.sh\n" + commands)
             .directory(Path.of("../cluster").toFile())
             .redirectErrorStream(true);
     builder.environment().put("WORK", work.toString());

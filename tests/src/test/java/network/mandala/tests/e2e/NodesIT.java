@@ -219,7 +219,8 @@ class NodesIT {
   @Order(6)
   void eachWindowWasChargedOnce() {
     var charged = Receipts.itemsWithWindows(PROJECT);
-    var windows = memoryWindows(PROJECT).stream().filter(began::isBefore).sorted().toList();
+    // Memory waits for the scrapes of a lost node until it is written off.
+    var windows = windowsOf("cpu", PROJECT).stream().filter(began::isBefore).sorted().toList();
 
     assertThat(charged).doesNotHaveDuplicates();
     assertThat(windows).hasSizeGreaterThan(5);
@@ -233,13 +234,13 @@ class NodesIT {
   private static void awaitMemoryChargedAfter(TestProject project, Instant time) {
     TestCluster.await()
         .pollInterval(Duration.ofSeconds(5))
-        .until(() -> memoryWindows(project).stream().anyMatch(time::isBefore));
+        .until(() -> windowsOf("memory", project).stream().anyMatch(time::isBefore));
   }
 
-  private static List<Instant> memoryWindows(TestProject project) {
+  private static List<Instant> windowsOf(String meter, TestProject project) {
     return Receipts.itemsWithWindows(project).stream()
-        .filter(item -> item.startsWith("memory at "))
-        .map(item -> Instant.parse(item.substring("memory at ".length())))
+        .filter(item -> item.startsWith(meter + " at "))
+        .map(item -> Instant.parse(item.substring((meter + " at ").length())))
         .toList();
   }
 
