@@ -123,7 +123,7 @@ final class Assemble {
       return Optional.empty();
     }
     var key =
-        DependencyLayers.Key.of(
+        CacheKey.of(
             settings.installer().orElseThrow(),
             Architecture.ofThisMachine(),
             base.get(),
@@ -144,8 +144,7 @@ final class Assemble {
   }
 
   /** A credential that is older than the provider's setting is refused: then the build installs. */
-  private Optional<DependencyLayers.Kept> findShared(
-      RegistryClient registry, DependencyLayers.Key key) {
+  private Optional<DependencyLayers.Kept> findShared(RegistryClient registry, CacheKey key) {
     try {
       return settings
           .sharedCache()

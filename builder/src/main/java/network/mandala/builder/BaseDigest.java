@@ -80,7 +80,7 @@ final class BaseDigest {
   }
 
   private Optional<Reference> tagOf(LocalDate day) {
-    var key = DependencyLayers.Key.hash("base " + settings.base() + " " + day);
+    var key = CacheKey.hash("base " + settings.base() + " " + day);
     return settings.cache().map(cache -> cache.with(key.hex()));
   }
 

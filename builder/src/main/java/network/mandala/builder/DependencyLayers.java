@@ -1,7 +1,6 @@
 package network.mandala.builder;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import network.mandala.registry.Digest;
@@ -42,45 +41,13 @@ final class DependencyLayers {
   }
 
   /**
-   * Stands for everything that a layer depends on.
-   *
-   * @param hex 32 digits: tags of that form are deleted by the operator when a week has passed
-   */
-  record Key(String hex) {
-    private static final int DIGITS = 32;
-
-    Key {
-      if (!hex.matches("[0-9a-f]{" + DIGITS + "}")) {
-        throw new IllegalArgumentException("no key of dependencies: " + hex);
-      }
-    }
-
-    /**
-     * @param base digest of the base
-     */
-    static Key of(String installer, String architecture, Digest base, Digest files) {
-      return hash(String.join(" ", "2", installer, architecture, base.value(), files.value()));
-    }
-
-    /** Of the image, which has a tag beside its record. */
-    Key ofImage() {
-      return hash(hex + " image");
-    }
-
-    static Key hash(String text) {
-      var digest = Digest.of(text.getBytes(StandardCharsets.UTF_8)).value();
-      return new Key(digest.substring("sha256:".length(), "sha256:".length() + DIGITS));
-    }
-  }
-
-  /**
    * @param image of the base and the dependencies, by digest
    * @param packages in them
    */
   record Kept(Reference image, Packages packages) {}
 
   /** What a build before has kept; nothing when any part of it is gone. */
-  Optional<Kept> find(Key key) {
+  Optional<Kept> find(CacheKey key) {
     try {
       var annotations = registry.manifest(repository.with(key.hex())).json().path("annotations");
       var image = repository.with(new Digest(annotations.path(IMAGE).asText()));
@@ -98,7 +65,8 @@ final class DependencyLayers {
   }
 
   /** Makes the image of the base and a layer, and remembers it. */
-  Kept keep(Key key, TarLayer layer, Packages packages) throws IOException, InterruptedException {
+  Kept keep(CacheKey key, TarLayer layer, Packages packages)
+      throws IOException, InterruptedException {
     var digest = push.pushLayer(registry, layer, repository.with(key.ofImage().hex()));
     var kept = new Kept(repository.with(digest), packages);
     var text = packages.json();

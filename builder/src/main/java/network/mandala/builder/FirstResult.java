@@ -71,7 +71,7 @@ final class FirstResult {
   }
 
   /** The script that installs dependencies sees it, and runs no scripts of packages then. */
-  void write(DependencyLayers.Key key, SecureRandom random) throws IOException {
+  void write(CacheKey key, SecureRandom random) throws IOException {
     var number = new byte[SEAL_BYTES];
     random.nextBytes(number);
     var text = HexFormat.of().formatHex(number);
@@ -87,9 +87,9 @@ final class FirstResult {
   }
 
   /** The key of what was installed; empty as well when code of packages has run meanwhile. */
-  Optional<DependencyLayers.Key> dependencies() throws IOException {
+  Optional<CacheKey> dependencies() throws IOException {
     return Files.exists(dependencies) && isWhole()
-        ? Optional.of(new DependencyLayers.Key(Files.readString(dependencies)))
+        ? Optional.of(new CacheKey(Files.readString(dependencies)))
         : Optional.empty();
   }
 

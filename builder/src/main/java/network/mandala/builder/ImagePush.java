@@ -74,8 +74,7 @@ final class ImagePush {
     if (digest.isEmpty()) {
       return base;
     }
-    var key =
-        DependencyLayers.Key.hash("copy " + digest.get() + " " + Architecture.ofThisMachine());
+    var key = CacheKey.hash("copy " + digest.get() + " " + Architecture.ofThisMachine());
     var copy = settings.cache().get().with(key.hex());
     var there = new CacheRecords(registry).findManifest(copy, Integer.MAX_VALUE);
     if (there.isPresent()) {

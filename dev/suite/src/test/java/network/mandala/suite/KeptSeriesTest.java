@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class KeptSeriesTest {
   private static final Path REPOSITORY = Path.of("../..");
   private static final Pattern SERIES =
-      Pattern.compile("\\b(container|kubelet|machine)(_[a-z]+){2,}");
+      Pattern.compile("\\b(container|kubelet|machine)(_[a-z]+){2,}\\b");
   private static final Pattern KEPT =
       Pattern.compile("\\[__name__], action: keep, regex: \"(.+)\"");
 

@@ -45,7 +45,8 @@ final class BuildFailure {
     }
     var refusal = NodeRefusal.of(pod);
     if (refusal.isPresent()) {
-      return refusal.get();
+      // Retryable, so that the build succeeds once the provider has changed the node.
+      return new BuildState.Failed(AgentReason.RUNTIME_UNSUPPORTED, refusal.get(), true);
     }
     return Jobs.containers(pod)
         .filter(c -> Jobs.terminated(c).filter(end -> end.getExitCode() != 0).isPresent())

@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Optional;
-import network.mandala.crds.agent.AgentReason;
 import network.mandala.operator.reconcile.Jobs;
 
 /** Recognizes a node that cannot run Dockerfile or buildpack builds, whatever their source. */
@@ -15,8 +14,8 @@ final class NodeRefusal {
 
   private NodeRefusal() {}
 
-  /** Retryable, so that the build succeeds once the provider has changed the node. */
-  static Optional<BuildState.Failed> of(Pod pod) {
+  /** The cause and its remedy. */
+  static Optional<String> of(Pod pod) {
     return ofKubelet(pod)
         .or(
             () ->
@@ -25,10 +24,7 @@ final class NodeRefusal {
                         step ->
                             Jobs.terminated(step).flatMap(end -> of(step.getName(), end)).stream())
                     .findFirst())
-        .map(
-            why ->
-                new BuildState.Failed(
-                    AgentReason.RUNTIME_UNSUPPORTED, why + " The source is not at fault.", true));
+        .map(why -> why + " The source is not at fault.");
   }
 
   private static Optional<String> ofKubelet(Pod pod) {
