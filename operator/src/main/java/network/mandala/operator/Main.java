@@ -10,6 +10,7 @@ import java.util.UUID;
 import network.mandala.kubernetes.KubernetesClients;
 import network.mandala.operator.config.OperatorConfig;
 import network.mandala.operator.reconcile.LeanSerialization;
+import network.mandala.runtime.PeriodicTasks;
 import network.mandala.runtime.Program;
 
 /** Runs the operator with {@code /etc/mandala/config.yaml}, or the file in MANDALA_CONFIG. */
@@ -21,6 +22,7 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] args) throws InterruptedException {
+    new PeriodicTasks().every(OldGeneration.INTERVAL, "old-generation", new OldGeneration());
     Program.run("The operator", Main::create);
   }
 

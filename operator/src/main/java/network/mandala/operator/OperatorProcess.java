@@ -36,6 +36,7 @@ import network.mandala.operator.image.InstallationRegistry;
 import network.mandala.operator.job.JobController;
 import network.mandala.operator.project.ProjectController;
 import network.mandala.operator.reconcile.Children;
+import network.mandala.operator.reconcile.Controllers;
 import network.mandala.operator.reconcile.Events;
 import network.mandala.operator.reconcile.Platform;
 import network.mandala.operator.registry.ProjectDirectory;
@@ -235,6 +236,7 @@ public final class OperatorProcess implements Running {
         () -> log.info("first reconcile after {} ms", startedAt.until(clock.instant()).toMillis());
     overrider
         .withKubernetesClient(client)
+        .withResourceCloner(Controllers.cloner(client))
         .withExecutorService(threads.executor())
         .withMetrics(new ReconcileMetrics(metrics, logStartupTime))
         .withUseSSAToPatchPrimaryResource(true)

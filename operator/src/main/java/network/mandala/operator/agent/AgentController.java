@@ -17,6 +17,7 @@ import network.mandala.operator.certificate.Certificates;
 import network.mandala.operator.controller.ControllerContext;
 import network.mandala.operator.domain.DomainProofs;
 import network.mandala.operator.funding.ReservationMetrics;
+import network.mandala.operator.quota.QuotaWatch;
 import network.mandala.operator.reconcile.Controllers;
 import network.mandala.operator.registry.TagDigests;
 import network.mandala.operator.registry.Usage;
@@ -59,7 +60,12 @@ public final class AgentController {
             .lifecycle()
             .closeOnShutdown(
                 new AgentMeter(platform.client(), config.prometheus(), platform.clock()));
-    var eventSources = new AgentEventSources(context.stale(), routes, logs::observe);
+    var eventSources =
+        new AgentEventSources(
+            context.stale(),
+            new QuotaWatch(context.operator(), context.platform().client()),
+            routes,
+            logs::observe);
     if (ledgerClient.isConnected()) {
       series.register(
           new AllocationMetrics(

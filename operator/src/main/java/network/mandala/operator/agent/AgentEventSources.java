@@ -30,6 +30,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -44,6 +46,7 @@ import network.mandala.operator.project.ProjectGate;
 import network.mandala.operator.project.ProjectNames;
 import network.mandala.operator.project.ProjectWatch;
 import network.mandala.operator.quota.QuotaWatch;
+import network.mandala.operator.reconcile.ChildEvents;
 import network.mandala.operator.reconcile.Informers;
 import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.reconcile.WorkloadKind;
@@ -60,6 +63,7 @@ final class AgentEventSources {
   private static final String WAITING_OR_RUNNING = "dockerfile-builds";
 
   private final StaleResources stale;
+  private final QuotaWatch quotas;
   private final RouteObjects routes;
   private final Consumer<Pod> podChanges;
   private EventSourceContext<Agent> context;
@@ -68,17 +72,23 @@ final class AgentEventSources {
   private InformerEventSource<ControllerRevision, Agent> revisions;
   private InformerEventSource<Job, Agent> jobs;
   private InformerEventSource<Service, Agent> services;
-  private InformerEventSource<ResourceQuota, Agent> quotas;
   private InformerEventSource<Project, Agent> projects;
   private InformerEventSource<PersistentVolumeClaim, Agent> claims;
   private final SimpleInboundEventSource<Agent> domains = new SimpleInboundEventSource<>("domains");
   private final SimpleInboundEventSource<Agent> woken = new SimpleInboundEventSource<>("woken");
+  private final ChildEvents childEvents =
+      new ChildEvents(
+          woken::propagateEvent,
+          CompletableFuture.delayedExecutor(
+              RolloutSteps.DELAY.toMillis(), TimeUnit.MILLISECONDS, Runnable::run));
 
   /** {@code podChanges} is called without the delay of the reconcile queue, and must not block. */
-  AgentEventSources(StaleResources stale, RouteObjects routes, Consumer<Pod> podChanges) {
+  AgentEventSources(
+      StaleResources stale, QuotaWatch quotas, RouteObjects routes, Consumer<Pod> podChanges) {
     this.podChanges = podChanges;
     this.routes = routes;
     this.stale = stale;
+    this.quotas = quotas;
   }
 
   List<EventSource<?, Agent>> of(EventSourceContext<Agent> context) {
@@ -112,7 +122,6 @@ final class AgentEventSources {
         Map.of(
             WAITING_OR_RUNNING,
             job -> BuildQueue.counts(job) ? List.of(WAITING_OR_RUNNING) : List.of()));
-    quotas = QuotaWatch.of(Agent.class, context);
     projects = projects();
     services = children(Service.class);
     claims = children(PersistentVolumeClaim.class);
@@ -131,12 +140,16 @@ final class AgentEventSources {
         children(StatefulSet.class),
         quietChildren(CronJob.class, CronJob::getSpec),
         trimmedChildren(Secret.class, AgentSecrets::trim),
-        pods,
-        quotas,
-        projects,
-        domains,
-        woken);
+        pods);
+    for (var source : sources) {
+      childEvents.route((InformerEventSource<?, ?>) source, RolloutSteps::canWait);
+    }
+    Collections.addAll(sources, projects, domains, woken);
     return sources;
+  }
+
+  ChildEvents childEvents() {
+    return childEvents;
   }
 
   Optional<Project> project(String name) {
@@ -177,7 +190,7 @@ final class AgentEventSources {
   }
 
   List<ResourceQuota> quotasIn(String namespace) {
-    return quotas.byIndex(QuotaWatch.BY_NAMESPACE, namespace);
+    return quotas.in(namespace);
   }
 
   Optional<Service> service(String namespace, String name) {

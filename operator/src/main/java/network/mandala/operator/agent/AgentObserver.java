@@ -228,7 +228,8 @@ final class AgentObserver {
   private static boolean lacksPods(
       List<Job> jobs, Context<Agent> context, Deployment... deployments) {
     return !jobs.isEmpty()
-        || context.getSecondaryResources(StatefulSet.class).stream()
+        || context
+            .getSecondaryResourcesAsStream(StatefulSet.class)
             .anyMatch(
                 server ->
                     server.getStatus() == null
@@ -245,7 +246,8 @@ final class AgentObserver {
 
   private static <R extends HasMetadata> R named(
       String name, Class<R> kind, Context<Agent> context) {
-    return context.getSecondaryResources(kind).stream()
+    return context
+        .getSecondaryResourcesAsStream(kind)
         .filter(child -> child.getMetadata().getName().equals(name))
         .findFirst()
         .orElse(null);
@@ -253,7 +255,8 @@ final class AgentObserver {
 
   /** Sorted by name, because caches have no order. */
   private static <R extends HasMetadata> List<R> all(Class<R> kind, Context<Agent> context) {
-    return context.getSecondaryResources(kind).stream()
+    return context
+        .getSecondaryResourcesAsStream(kind)
         .sorted(Comparator.comparing((R child) -> child.getMetadata().getName()))
         .toList();
   }

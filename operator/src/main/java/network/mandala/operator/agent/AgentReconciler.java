@@ -8,6 +8,7 @@ import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import java.time.Duration;
 import java.util.Comparator;
@@ -75,6 +76,7 @@ final class AgentReconciler implements Reconciler<Agent>, Cleaner<Agent> {
 
   @Override
   public UpdateControl<Agent> reconcile(Agent agent, Context<Agent> context) {
+    eventSources.childEvents().began(ResourceID.fromResource(agent));
     var now = platform.clock().instant();
     var observed = observer.observe(agent, context, now);
     var git = new GitWriter(platform.client());
@@ -119,6 +121,7 @@ final class AgentReconciler implements Reconciler<Agent>, Cleaner<Agent> {
 
   @Override
   public DeleteControl cleanup(Agent agent, Context<Agent> context) {
+    eventSources.childEvents().began(ResourceID.fromResource(agent));
     tags.forget(agent);
     boolean stopped = new QuickStop(platform.client()).advance(agent);
     actions.stop(agent, context);
@@ -126,9 +129,11 @@ final class AgentReconciler implements Reconciler<Agent>, Cleaner<Agent> {
     if (!stopped) {
       return DeleteControl.noFinalizerRemoval().rescheduleAfter(WHILE_STOPPING);
     }
-    return removal.isDone(agent, platform.clock().instant())
-        ? DeleteControl.defaultDelete()
-        : DeleteControl.noFinalizerRemoval().rescheduleAfter(SOON);
+    if (!removal.isDone(agent, platform.clock().instant())) {
+      return DeleteControl.noFinalizerRemoval().rescheduleAfter(SOON);
+    }
+    eventSources.childEvents().forget(ResourceID.fromResource(agent));
+    return DeleteControl.defaultDelete();
   }
 
   @Override

@@ -15,6 +15,7 @@ import network.mandala.operator.image.JobOutputs;
 import network.mandala.operator.jobpod.Kueue;
 import network.mandala.operator.jobpod.ProgramOutput;
 import network.mandala.operator.jobpod.ProgramSettings;
+import network.mandala.operator.quota.QuotaWatch;
 import network.mandala.operator.reconcile.Controllers;
 import network.mandala.runtime.config.KeyHistory;
 import network.mandala.scheduler.JobScheduler;
@@ -63,7 +64,11 @@ public final class JobController implements AutoCloseable {
             Ed25519PrivateKey.parse(Files.readString(keyFile)),
             config.reconcile().driftCheck());
     log.info("Signing job receipts with public key {}", settings.key().publicKey().hex());
-    var eventSources = new JobEventSources(context.stale(), settings.sharedProjects());
+    var eventSources =
+        new JobEventSources(
+            context.stale(),
+            new QuotaWatch(context.operator(), context.platform().client()),
+            settings.sharedProjects());
     var holds = new JobHolds(context.ledger().holds(), platform.clock());
     var history = KeyHistory.loadBeside(keyFile).stream().map(Ed25519PrivateKey::parse);
     var secrets =

@@ -37,6 +37,7 @@ final class JobEventSources {
   private static final String UNFINISHED = "unfinished-of-namespace";
 
   private final StaleResources stale;
+  private final QuotaWatch quotas;
   private final Collection<String> sharedProjects;
   private final SimpleInboundEventSource<InferenceJob> woken =
       new SimpleInboundEventSource<>("woken");
@@ -44,10 +45,10 @@ final class JobEventSources {
   private InformerEventSource<Project, InferenceJob> projects;
   private InformerEventSource<Runner, InferenceJob> runners;
   private InformerEventSource<Pod, InferenceJob> pods;
-  private InformerEventSource<ResourceQuota, InferenceJob> quotas;
 
-  JobEventSources(StaleResources stale, Collection<String> sharedProjects) {
+  JobEventSources(StaleResources stale, QuotaWatch quotas, Collection<String> sharedProjects) {
     this.stale = stale;
+    this.quotas = quotas;
     this.sharedProjects = sharedProjects;
   }
 
@@ -71,8 +72,7 @@ final class JobEventSources {
         ProjectWatch.of(InferenceJob.class, UNFINISHED, JobEventSources::changesJobs, context);
     runners = runners();
     pods = childrenOf(Pod.class, Informers::trimPod);
-    quotas = QuotaWatch.of(InferenceJob.class, context);
-    return List.of(projects, runners, childrenOf(Job.class, job -> {}), pods, quotas, woken);
+    return List.of(projects, runners, childrenOf(Job.class, job -> {}), pods, woken);
   }
 
   void wake(ResourceID job) {
@@ -99,7 +99,7 @@ final class JobEventSources {
   }
 
   List<ResourceQuota> quotasOf(String namespace) {
-    return quotas.byIndex(QuotaWatch.BY_NAMESPACE, namespace);
+    return quotas.in(namespace);
   }
 
   Stream<Pod> pods() {

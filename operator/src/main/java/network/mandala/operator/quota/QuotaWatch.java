@@ -1,41 +1,50 @@
 package network.mandala.operator.quota;
 
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ResourceQuota;
-import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
-import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.javaoperatorsdk.operator.Operator;
+import io.javaoperatorsdk.operator.processing.Controller;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import network.mandala.operator.reconcile.Informers;
+import network.mandala.crds.project.Project;
 import network.mandala.operator.reconcile.Labels;
 
-/** A cache of the quotas of all projects. */
+/**
+ * The quotas of all projects, from the Project controller's cache. Usage changes with every pod,
+ * Secret and Service, so other controllers have no watch of their own.
+ */
 public final class QuotaWatch {
 
-  public static final String BY_NAMESPACE = "quota-namespace";
+  private static final String BY_NAMESPACE = "quota-namespace";
 
-  private QuotaWatch() {}
+  private final InformerEventSource<ResourceQuota, ?> quotas;
+  private final KubernetesClient client;
 
-  /**
-   * Triggers no reconciliation, because usage changes with every pod.
-   *
-   * @param owner the controller's primary kind
-   */
-  public static <P extends HasMetadata> InformerEventSource<ResourceQuota, P> of(
-      Class<P> owner, EventSourceContext<P> context) {
-    var source =
-        new InformerEventSource<>(
-            InformerEventSourceConfiguration.from(ResourceQuota.class, owner)
-                .withName("quotas")
-                .withLabelSelector(Labels.PROJECT_CHILDREN_SELECTOR)
-                .withWatchAllNamespaces()
-                .withItemStore(Informers.trimmed())
-                .withSecondaryToPrimaryMapper(quota -> Set.of())
-                .build(),
-            context);
-    source.addIndexers(Map.of(BY_NAMESPACE, quota -> List.of(quota.getMetadata().getNamespace())));
-    return source;
+  /** Call it after the Project controller is registered and before it starts. */
+  public QuotaWatch(Operator operator, KubernetesClient client) {
+    var projects =
+        operator.getRegisteredControllers().stream()
+            .filter(it -> it.getConfiguration().getResourceClass().equals(Project.class))
+            .findFirst()
+            .orElseThrow();
+    this.client = client;
+    quotas =
+        (InformerEventSource<ResourceQuota, ?>)
+            ((Controller<?>) projects)
+                .getEventSourceManager()
+                .getEventSourceFor(ResourceQuota.class);
+    quotas.addIndexer(BY_NAMESPACE, quota -> List.of(quota.getMetadata().getNamespace()));
+  }
+
+  /** Without leader election, another controller may reconcile before the cache is filled. */
+  public List<ResourceQuota> in(String namespace) {
+    return quotas.isRunning()
+        ? quotas.byIndex(BY_NAMESPACE, namespace)
+        : client
+            .resourceQuotas()
+            .inNamespace(namespace)
+            .withLabelSelector(Labels.PROJECT_CHILDREN_SELECTOR)
+            .list()
+            .getItems();
   }
 }

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import network.mandala.crds.project.Project;
@@ -46,9 +48,12 @@ public final class Children {
   /** The revision of an empty store. */
   private static final String NO_OBJECTS_VERSION = "1";
 
+  private static final int NEW_SERVICES_AT_ONCE = 4;
+
   private final KubernetesClient client;
   private final MeterRegistry metrics;
   private final RecentChecks checks = new RecentChecks();
+  private final Semaphore newServices = new Semaphore(NEW_SERVICES_AT_ONCE, true);
 
   public Children(KubernetesClient client, MeterRegistry metrics) {
     this.client = client;
@@ -135,7 +140,9 @@ public final class Children {
         passed(child, seen);
         return;
       }
-      remember(kind, write(child), seen);
+      var written = write(child);
+      remember(kind, written, seen);
+      passed(child, written);
       count(child, "update");
       log.info(
           "Updated {}: {}",
@@ -179,7 +186,7 @@ public final class Children {
       metadata.setResourceVersion(version);
       R written;
       try {
-        written = write(child);
+        written = child instanceof Service ? writeNewService(child) : write(child);
       } finally {
         metadata.setResourceVersion(given);
         metadata.getAnnotations().remove(Labels.DESIRED_HASH);
@@ -212,7 +219,8 @@ public final class Children {
       return live.computeIfAbsent(
           kind,
           k ->
-              context.getSecondaryResources(kind).stream()
+              context
+                  .getSecondaryResourcesAsStream(kind)
                   .collect(Collectors.toMap(ResourceID::fromResource, Function.identity())));
     }
 
@@ -284,6 +292,24 @@ public final class Children {
         .fieldManager(Labels.FIELD_MANAGER)
         .forceConflicts()
         .serverSideApply();
+  }
+
+  /**
+   * The API server allocates one cluster IP at a time, and a request that has timed out keeps its
+   * place in that queue. With many waiting there, the retries would make all of them time out.
+   */
+  private <R extends HasMetadata> R writeNewService(R service) {
+    try {
+      newServices.acquire();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new KubernetesClientException("Interrupted before creating " + where(service), e);
+    }
+    try {
+      return write(service);
+    } finally {
+      newServices.release();
+    }
   }
 
   @SuppressWarnings("unchecked")

@@ -1,6 +1,8 @@
 package network.mandala.operator.reconcile;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.javaoperatorsdk.operator.api.config.Cloner;
 import io.javaoperatorsdk.operator.api.config.ControllerConfigurationOverrider;
 import io.javaoperatorsdk.operator.processing.retry.GenericRetry;
 import java.time.Duration;
@@ -31,6 +33,21 @@ public final class Controllers {
                 .setIntervalMultiplier(2)
                 .setMaxInterval(MAX_RETRY.toMillis())
                 .withoutMaxAttempts());
+  }
+
+  /**
+   * Gives a reconcile the cached resource itself, which it never changes. A cleanup gets a copy,
+   * because the SDK removes the finalizer from it.
+   */
+  public static Cloner cloner(KubernetesClient client) {
+    return new Cloner() {
+      @Override
+      public <R extends HasMetadata> R clone(R resource) {
+        return resource.isMarkedForDeletion()
+            ? client.getKubernetesSerialization().clone(resource)
+            : resource;
+      }
+    };
   }
 
   /** For kinds whose one-time requests are annotations, which do not change the generation. */

@@ -50,6 +50,13 @@ public final class LeanSerialization extends KubernetesSerialization {
         .forEach(this::registerKubernetesResource);
   }
 
+  /** The client wraps every property for OpenShift's templates, with a reflective call for each. */
+  @Override
+  protected void configureMapper(ObjectMapper mapper) {
+    getUnmatchedFieldTypeModule().setSerializerModifier(null).setDeserializerModifier(null);
+    super.configureMapper(mapper);
+  }
+
   @Override
   public <T> T unmarshal(String text, Class<T> type) {
     var event = type == WatchEvent.class ? EVENT.matcher(text) : null;

@@ -1,6 +1,9 @@
 package network.mandala.operator.reconcile;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
@@ -12,7 +15,10 @@ final class RecentChecks {
 
   private static final int MOST = 1024;
 
-  private record Check(HasMetadata desired, String resourceVersion) {}
+  /** Annotation that the Deployment controller writes with the status. */
+  private static final String ROLLOUT_NUMBER = "deployment.kubernetes.io/revision";
+
+  private record Check(HasMetadata desired, Object version) {}
 
   /** By UID, oldest first. */
   private final SequencedMap<String, Check> checks = new LinkedHashMap<>();
@@ -21,18 +27,33 @@ final class RecentChecks {
   boolean hasPassed(HasMetadata desired, HasMetadata live) {
     var check = find(live.getMetadata().getUid());
     return check != null
-        && check.resourceVersion().equals(live.getMetadata().getResourceVersion())
+        && check.version().equals(versionOf(live))
         // The same instance may have been changed since.
         && check.desired() != desired
         && check.desired().equals(desired);
   }
 
   synchronized void passed(HasMetadata desired, HasMetadata live) {
-    var metadata = live.getMetadata();
-    checks.putLast(metadata.getUid(), new Check(desired, metadata.getResourceVersion()));
+    checks.putLast(live.getMetadata().getUid(), new Check(desired, versionOf(live)));
     if (checks.size() > MOST) {
       checks.pollFirstEntry();
     }
+  }
+
+  /** A Deployment's status changes with each step of a rollout, and cannot be drift. */
+  private static Object versionOf(HasMetadata live) {
+    var metadata = live.getMetadata();
+    if (!(live instanceof Deployment) || metadata.getGeneration() == null) {
+      return metadata.getResourceVersion();
+    }
+    var annotations = new HashMap<>(metadata.getAnnotations());
+    annotations.remove(ROLLOUT_NUMBER);
+    return Arrays.asList(
+        metadata.getGeneration(),
+        metadata.getLabels(),
+        annotations,
+        metadata.getOwnerReferences(),
+        metadata.getFinalizers());
   }
 
   private synchronized Check find(String uid) {

@@ -7,6 +7,7 @@ import network.mandala.operator.build.BuildGrants;
 import network.mandala.operator.controller.ControllerContext;
 import network.mandala.operator.image.ProviderImages;
 import network.mandala.operator.model.ModelImages;
+import network.mandala.operator.quota.QuotaWatch;
 
 /** The entry point of this package: wires the controller and registers it. */
 public final class RunnerController {
@@ -17,7 +18,9 @@ public final class RunnerController {
     var settings = RunnerSettings.of(context.config());
     var clock = context.platform().clock();
     var registry = context.registry();
-    var eventSources = new RunnerEventSources(context.stale());
+    var eventSources =
+        new RunnerEventSources(
+            context.stale(), new QuotaWatch(context.operator(), context.platform().client()));
     var bases = ProviderImages.of(context.config(), registry);
     var models = new ModelImages(bases, settings.inference().sharedProjects(), clock);
     context.lifecycle().closeOnShutdown(models).onAnswer(eventSources::wake);

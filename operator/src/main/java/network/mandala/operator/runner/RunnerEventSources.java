@@ -36,14 +36,15 @@ final class RunnerEventSources {
   private static final String WITH_GPU = "gpu";
 
   private final StaleResources stale;
+  private final QuotaWatch quotas;
   private final SimpleInboundEventSource<Runner> woken = new SimpleInboundEventSource<>("woken");
   private EventSourceContext<Runner> context;
   private InformerEventSource<Project, Runner> projects;
   private InformerEventSource<Pod, Runner> pods;
-  private InformerEventSource<ResourceQuota, Runner> quotas;
 
-  RunnerEventSources(StaleResources stale) {
+  RunnerEventSources(StaleResources stale, QuotaWatch quotas) {
     this.stale = stale;
+    this.quotas = quotas;
   }
 
   List<EventSource<?, Runner>> of(EventSourceContext<Runner> context) {
@@ -70,7 +71,6 @@ final class RunnerEventSources {
             pod -> hasGpu(pod) ? List.of(WITH_GPU) : List.of(),
             BY_NAMESPACE,
             pod -> List.of(pod.getMetadata().getNamespace())));
-    quotas = QuotaWatch.of(Runner.class, context);
     return List.of(
         children(Deployment.class),
         children(Service.class),
@@ -84,7 +84,6 @@ final class RunnerEventSources {
             secret -> secret.setData(null),
             context),
         pods,
-        quotas,
         projects,
         woken);
   }
@@ -103,7 +102,7 @@ final class RunnerEventSources {
   }
 
   List<ResourceQuota> quotasIn(String namespace) {
-    return quotas.byIndex(QuotaWatch.BY_NAMESPACE, namespace);
+    return quotas.in(namespace);
   }
 
   /** The scheduled pods that hold GPUs. */
