@@ -74,9 +74,7 @@ registry:
 images:
   builder: {{ include "mandala.image" (list . "builder") | quote }}
   runner: {{ include "mandala.image" (list . "runner") | quote }}
-  {{- with .Values.images.mirror }}
-  mirror: {{ quote . }}
-  {{- end }}
+  mirror: {{ .Values.images.mirror | default "" | quote }}
   runnerGpu: {{ .Values.images.runnerGpu | quote }}
   runnerCuda: {{ .Values.images.runnerCuda | default "" | quote }}
   vllm: {{ include "mandala.mirrored" (list . (.Values.images.vllm | default "")) | quote }}
@@ -114,9 +112,7 @@ build:
     atOncePerProject: {{ int .atOncePerProject }}
     diskBytes: {{ int64 .diskBytes }}
     processes: {{ int .processes }}
-    {{- with .appArmorProfile }}
-    appArmorProfile: {{ quote . }}
-    {{- end }}
+    appArmorProfile: {{ .appArmorProfile | default "" | quote }}
   {{- end }}
   {{- with .Values.build.allowedCidrs }}
   allowedCidrs: {{- toYaml . | nindent 4 }}
