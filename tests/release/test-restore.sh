@@ -25,6 +25,17 @@ refuses_a_network_without_policies() {
   "$CHECKOUT/cluster/nodes.sh" policies on; return $result
 }
 
+# With --image-import, each node needs Mandala's images.
+add_two_nodes() {
+  local worker images
+  "$CHECKOUT/cluster/nodes.sh" count 3 || return 1
+  mapfile -t images < <("$BIN/ctr" images ls --quiet | grep -E 'mandala/[a-z-]+:[0-9a-f]{12}$')
+  for worker in $(workers); do
+    "$BIN/ctr" images export --local - "${images[@]}" |
+      "$BIN/ctr" --address "$RUN/workers/$worker/$CONTAINERD_SOCKET_IN_RUN" images import --local --no-unpack - || return 1
+  done
+}
+
 kill_a_restore() {
   JAVA_HOME=/nonexistent package/mandala backup restore backup >restore.log 2>&1 & local restore=$!
   while kill -0 "$restore" && ! grep -q "restoring volume" restore.log; do sleep 0.2; done
@@ -77,7 +88,7 @@ check "a dry run passes" install --dry-run
 check "a network that ignores policies is refused" refuses_a_network_without_policies
 check "neither changed anything" nothing_is_installed
 require "Mandala is installed from the package" install
-require "two nodes join" "$CHECKOUT/cluster/nodes.sh" count 3
+require "two nodes join" add_two_nodes
 check "a restore is killed" kill_a_restore
 require "and finishes when it is run again" mandala backup restore backup
 check_tenant "after the restore"
