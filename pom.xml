@@ -18,6 +18,7 @@
     <module>lib/prometheus</module>
     <module>lib/lightning</module>
     <module>lib/proxy</module>
+    <module>lib/access</module>
     <module>lib/bucket</module>
     <module>lib/source</module>
     <module>lib/registry</module>
@@ -188,6 +189,11 @@
       <dependency>
         <groupId>network.mandala</groupId>
         <artifactId>mandala-proxy</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.mandala</groupId>
+        <artifactId>mandala-access</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -64,6 +64,13 @@ spec:
           properties:
             spec:
               properties:
+                access:
+                  description: "public: anybody. members: the project's tokens and signed-in members. private: no URL, only the project's pods. Unset: as visibility says. Not rolled back."
+                  enum:
+                    - members
+                    - private
+                    - public
+                  type: string
                 args:
                   description: Overrides the image's arguments. Changes restart pods.
                   items:
@@ -701,6 +708,16 @@ spec:
                       minimum: 1
                       type: integer
                   type: object
+                openPaths:
+                  description: "Paths that anybody may call for free, each with everything below it, such as /webhooks."
+                  items:
+                    maxLength: 200
+                    minLength: 1
+                    pattern: "^(/|(/[.]*[A-Za-z0-9_~@:+=,-][A-Za-z0-9._~@:+=,-]*)+/?)$"
+                    type: string
+                  maxItems: 20
+                  type: array
+                  x-kubernetes-list-type: atomic
                 ports:
                   default:
                     - 8080
@@ -712,6 +729,37 @@ spec:
                   maxItems: 10
                   type: array
                   x-kubernetes-list-type: atomic
+                price:
+                  description: What others pay for a call. Needs access public. Not rolled back.
+                  properties:
+                    paths:
+                      description: Prices by path. The longest match applies.
+                      items:
+                        properties:
+                          path:
+                            description: Covers the path and everything below it.
+                            maxLength: 200
+                            minLength: 1
+                            pattern: "^(/|(/[.]*[A-Za-z0-9_~@:+=,-][A-Za-z0-9._~@:+=,-]*)+/?)$"
+                            type: string
+                          satoshis:
+                            description: For each call.
+                            maximum: 100000000
+                            minimum: 0
+                            type: integer
+                        required:
+                          - path
+                          - satoshis
+                        type: object
+                      maxItems: 20
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    satoshis:
+                      description: "For each call that no entry of paths covers. Unset: 0."
+                      maximum: 100000000
+                      minimum: 0
+                      type: integer
+                  type: object
                 release:
                   description: "ID from status.releases to roll back to. Unset: the newest."
                   maxLength: 63

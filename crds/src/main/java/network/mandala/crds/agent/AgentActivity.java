@@ -57,6 +57,12 @@ public final class AgentActivity {
    */
   public static final String ASLEEP = "mandala.network/asleep";
 
+  /**
+   * Annotation: who may call it and at which price, as JSON. Only the access proxy serves such an
+   * agent. Absent: anybody may, for free.
+   */
+  public static final String ACCESS = "mandala.network/access";
+
   /** The name of {@link #SERVICE_PORT}. */
   public static final String SERVICE_PORT_NAME = "http";
 

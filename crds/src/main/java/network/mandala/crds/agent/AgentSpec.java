@@ -237,8 +237,18 @@ public record AgentSpec(
     @Size(max = 20)
         @JsonPropertyDescription(
             "Agents that must be rolled out before a new release of this one starts.")
-        List<@Pattern(Formats.NAME) @Size(min = 1, max = 40) String> dependsOn) {
+        List<@Pattern(Formats.NAME) @Size(min = 1, max = 40) String> dependsOn,
+    @JsonPropertyDescription(
+            "public: anybody. members: the project's tokens and signed-in members. private: no URL, only the project's pods. Unset: as visibility says. Not rolled back.")
+        Access access,
+    @Size(max = 20)
+        @JsonPropertyDescription(
+            "Paths that anybody may call for free, each with everything below it, such as /webhooks.")
+        List<@Pattern(Formats.URL_PATH) @Size(min = 1, max = 200) String> openPaths,
+    @JsonPropertyDescription("What others pay for a call. Needs access public. Not rolled back.")
+        CallPrice price) {
   public AgentSpec {
+    openPaths = openPaths == null ? List.of() : List.copyOf(openPaths);
     generatedSecrets = generatedSecrets == null ? List.of() : List.copyOf(generatedSecrets);
     hostAliases =
         hostAliases == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(hostAliases));
@@ -364,5 +374,79 @@ public record AgentSpec(
         null,
         null,
         null);
+  }
+
+  /** Without access, openPaths, price. */
+  public AgentSpec(
+      AgentSource source,
+      Runtime runtime,
+      AgentType type,
+      AgentBuild build,
+      List<String> command,
+      List<String> args,
+      Long runAsUser,
+      Map<String, String> env,
+      Map<String, SecretKey> secretEnv,
+      List<EnvSource> envFrom,
+      Resources resources,
+      List<Integer> ports,
+      Schedule schedule,
+      HealthCheck healthCheck,
+      Integer terminationGraceSeconds,
+      Storage storage,
+      Databases databases,
+      AgentModels models,
+      Frontend frontend,
+      List<String> domains,
+      Scaling scaling,
+      String release,
+      Boolean suspend,
+      String restartedAt,
+      String releaseCommand,
+      List<String> generatedSecrets,
+      Visibility visibility,
+      Map<String, String> hostAliases,
+      List<String> dependsOn) {
+    this(
+        source,
+        runtime,
+        type,
+        build,
+        command,
+        args,
+        runAsUser,
+        env,
+        secretEnv,
+        envFrom,
+        resources,
+        ports,
+        schedule,
+        healthCheck,
+        terminationGraceSeconds,
+        storage,
+        databases,
+        models,
+        frontend,
+        domains,
+        scaling,
+        release,
+        suspend,
+        restartedAt,
+        releaseCommand,
+        generatedSecrets,
+        visibility,
+        hostAliases,
+        dependsOn,
+        null,
+        null,
+        null);
+  }
+
+  /** Who may call it, by access or else by visibility. */
+  public Access effectiveAccess() {
+    if (access != null) {
+      return access;
+    }
+    return visibility == Visibility.PRIVATE ? Access.PRIVATE : Access.PUBLIC;
   }
 }

@@ -60,6 +60,9 @@ public final class Formats {
   public static final String HTTPS_URL =
       "^https://([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:.]+\\])(:[0-9]{1,5})?([/?][^\\s#@<>\"\\\\]*)?$";
 
+  /** A path of a URL with nothing to decode or resolve: no %, no ;, no empty or dot segment. */
+  public static final String URL_PATH = "^(/|(/[.]*[A-Za-z0-9_~@:+=,-][A-Za-z0-9._~@:+=,-]*)+/?)$";
+
   private Formats() {}
 
   /**

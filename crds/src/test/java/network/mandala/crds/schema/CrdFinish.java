@@ -25,6 +25,8 @@ final class CrdFinish {
           Map.entry("folders", "atomic"),
           Map.entry("generatedSecrets", "atomic"),
           Map.entry("dependsOn", "atomic"),
+          Map.entry("openPaths", "atomic"),
+          Map.entry("paths", "atomic"),
           Map.entry("notes", "atomic"),
           Map.entry("backups", "atomic"),
           Map.entry("command", "atomic"),

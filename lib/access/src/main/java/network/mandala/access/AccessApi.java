@@ -1,0 +1,148 @@
+package network.mandala.access;
+
+import java.util.Map;
+
+/**
+ * What the access proxy asks the bridge: JSON by POST, on a port that only the proxy reaches, with
+ * their shared secret as a bearer token. Every decision has status 200. Any other status means that
+ * the check could not be made, and the proxy answers 503.
+ */
+public final class AccessApi {
+  /** {@link Identify} to {@link Identified}. */
+  public static final String IDENTIFY = "/identify";
+
+  /** {@link BeginSignIn} to {@link SignInAddress}. */
+  public static final String BEGIN_SIGN_IN = "/sign-in/begin";
+
+  /** {@link FinishSignIn} to {@link SignedIn}. */
+  public static final String FINISH_SIGN_IN = "/sign-in/finish";
+
+  /** {@link HoldByKey} to {@link Held}. */
+  public static final String HOLD = "/hold";
+
+  /** {@link Settle} to {@link Settled}. */
+  public static final String SETTLE = "/settle";
+
+  /** {@link Handshake} to {@link Answer}. */
+  public static final String HANDSHAKE = "/signed/handshake";
+
+  /** {@link HoldBySignature} to {@link Held}. */
+  public static final String HOLD_SIGNED = "/signed/hold";
+
+  /** {@link SettleSigned} to {@link Settled}. */
+  public static final String SETTLE_SIGNED = "/signed/settle";
+
+  /** Where the console sends a browser, at the agent's host, with the parameter {@code code}. */
+  public static final String SIGN_IN_PATH = "/.mandala/sign-in";
+
+  private AccessApi() {}
+
+  /**
+   * The agent that is called.
+   *
+   * @param host of the request, in lowercase, without a port
+   */
+  public record Target(String project, String agent, String host) {}
+
+  /**
+   * What the proxy sends to the caller unchanged, in place of the agent's answer.
+   *
+   * @param headers with lowercase names
+   */
+  public record Answer(int status, Map<String, String> headers, byte[] body) {}
+
+  /** Exactly one of {@code token}, from {@code Authorization}, and {@code cookie} is set. */
+  public record Identify(Target target, String token, String cookie) {}
+
+  /**
+   * Exactly one is set.
+   *
+   * @param caller a member of the agent's project as the program learns it, in printable ASCII:
+   *     {@code token:ID}, {@code key:IDENTITY_KEY} or {@code kubectl:USER}
+   */
+  public record Identified(String caller, Answer refusal) {}
+
+  /**
+   * @param state random, and kept in a cookie of the browser that began
+   */
+  public record BeginSignIn(Target target, String state) {}
+
+  /**
+   * @param url of the console; null: this installation has none
+   */
+  public record SignInAddress(String url) {}
+
+  /**
+   * @param state from the browser's cookie; the code is valid only with the state it began with
+   */
+  public record FinishSignIn(Target target, String code, String state) {}
+
+  /**
+   * Either {@code refusal} or the others are set.
+   *
+   * @param cookie its value, valid only for this agent and host
+   */
+  public record SignedIn(String cookie, long lifetimeSeconds, Answer refusal) {}
+
+  /**
+   * One call of an agent with a price.
+   *
+   * @param id 32 random hexadecimal digits; the same again changes nothing
+   * @param pricedPath the path of the price list that applies, or "/"
+   * @param holdSeconds after which an unsettled hold is released
+   */
+  public record Call(
+      String id, Target target, String pricedPath, long priceSatoshis, long holdSeconds) {}
+
+  /** A call paid from the balance of the project that has this API key. */
+  public record HoldByKey(Call call, String key) {}
+
+  /**
+   * Either {@code refusal} or the others are set.
+   *
+   * @param caller as in {@link Identified}, or {@code project:NAME}
+   * @param heldSatoshis 0: the call is free for this caller
+   */
+  public record Held(String caller, long heldSatoshis, Answer refusal) {}
+
+  /**
+   * Sent when the agent's status is known, and before the caller gets any of the answer.
+   * Repeatable.
+   *
+   * @param capture false: release
+   */
+  public record Settle(String callId, boolean capture) {}
+
+  /**
+   * @param headers to add to the answer: the receipt, and for a signed request the signature
+   * @param refusal replaces the answer, as when the hold has expired; else null
+   */
+  public record Settled(Map<String, String> headers, Answer refusal) {}
+
+  /** The body of a POST to {@code /.well-known/auth} (BRC-104). */
+  public record Handshake(Target target, String clientAddress, byte[] body) {}
+
+  /**
+   * A request with BRC-104 headers, as the caller sent it.
+   *
+   * @param query with its question mark; empty without one
+   * @param headers with lowercase names; the proxy refuses a request that repeats a signed one
+   */
+  public record SignedRequest(
+      String method, String path, String query, Map<String, String> headers, byte[] body) {}
+
+  /**
+   * Verifies a signed request, and takes its BRC-105 payment or answers with a signed 402. With a
+   * price of 0, only a member passes where {@code membersOnly} is set, and nothing is held.
+   */
+  public record HoldBySignature(Call call, boolean membersOnly, SignedRequest request) {}
+
+  /**
+   * Settles the call, if anything was held, and signs the answer, which may be the proxy's own
+   * error.
+   *
+   * @param requestHeaders the request's {@code x-bsv-auth-} headers
+   */
+  public record SettleSigned(
+      Settle settle, Target target, Map<String, String> requestHeaders, Answer answer) {}
+}
