@@ -19,23 +19,35 @@ public final class LedgerDatabase implements AutoCloseable {
   private static final Duration CONNECT = Duration.ofSeconds(5);
   private static final Duration ANSWER = Duration.ofSeconds(30);
   private static final int LOCK_SECONDS = 10;
+
+  /**
+   * When the server ends a silent session. A process on a lost node never closes its connections,
+   * and MySQL's default would keep the accounts of its open transaction locked for eight hours.
+   */
+  private static final Duration SILENCE = Duration.ofSeconds(45);
+
+  /** A snapshot locks no row, and its reader may wait for a slow disk or bucket. */
+  private static final Duration SILENCE_OF_SNAPSHOT = Duration.ofHours(8);
+
   private static final String MIGRATIONS = "classpath:network/mandala/ledger/migrations";
 
   private final DatabaseSettings settings;
+  private final Duration silence;
   private final HikariDataSource pool;
   private final Jdbi jdbi;
   private final Transactions transactions;
 
-  private LedgerDatabase(DatabaseSettings settings) {
+  LedgerDatabase(DatabaseSettings settings, Duration silence) {
     this.settings = settings;
-    this.pool = new HikariDataSource(pool(settings));
+    this.silence = silence;
+    this.pool = new HikariDataSource(pool(settings, silence));
     this.jdbi = Jdbi.create(pool);
     this.transactions = new Transactions(jdbi, this::forgetConnections);
   }
 
   /** The server need not be there yet: connections are made when they are needed. */
   public static LedgerDatabase open(DatabaseSettings settings) {
-    return new LedgerDatabase(settings);
+    return new LedgerDatabase(settings, SILENCE);
   }
 
   /**
@@ -133,11 +145,23 @@ public final class LedgerDatabase implements AutoCloseable {
    * @throws LedgerUnavailable if the database is unavailable
    */
   public <T, X extends Exception> T readAtOneMoment(HandleCallback<T, X> work) throws X {
-    try {
-      return jdbi.inTransaction(TransactionIsolationLevel.REPEATABLE_READ, work);
-    } catch (RuntimeException e) {
-      throw MySqlErrors.translate(e);
-    }
+    return read(
+        handle -> {
+          handle.execute(endSessionAfter(SILENCE_OF_SNAPSHOT));
+          try (SessionReset _ = () -> handle.execute(endSessionAfter(silence))) {
+            return handle.inTransaction(TransactionIsolationLevel.REPEATABLE_READ, work);
+          }
+        });
+  }
+
+  /** Its failure does not hide that of the work before it. */
+  private interface SessionReset extends AutoCloseable {
+    @Override
+    void close();
+  }
+
+  private static String endSessionAfter(Duration silence) {
+    return "set session wait_timeout = " + silence.toSeconds();
   }
 
   /** Whether the database answers within some seconds. */
@@ -159,7 +183,7 @@ public final class LedgerDatabase implements AutoCloseable {
     pool.getHikariPoolMXBean().softEvictConnections();
   }
 
-  private static HikariConfig pool(DatabaseSettings settings) {
+  private static HikariConfig pool(DatabaseSettings settings, Duration silence) {
     var config = new HikariConfig();
     config.setPoolName("ledger");
     config.setJdbcUrl(settings.jdbcUrl());
@@ -172,7 +196,8 @@ public final class LedgerDatabase implements AutoCloseable {
     config.setValidationTimeout(CONNECT.toMillis());
     config.setIdleTimeout(Duration.ofMinutes(5).toMillis());
     config.setMaxLifetime(Duration.ofMinutes(15).toMillis());
-    config.setKeepaliveTime(Duration.ofMinutes(1).toMillis());
+    config.setKeepaliveTime(Duration.ofSeconds(30).toMillis());
+    config.setConnectionInitSql(endSessionAfter(silence));
     config.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
     config.setDataSourceProperties(driver());
     return config;

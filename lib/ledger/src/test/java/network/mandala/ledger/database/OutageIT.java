@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import network.mandala.ledger.Ledger;
+import network.mandala.ledger.account.JdbiAccountRows;
 import network.mandala.ledger.database.LedgerUnavailable.Cause;
 import network.mandala.ledger.testing.MySqlServer;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -63,6 +65,33 @@ class OutageIT {
       }
       waiting.join();
       assertThat(database.isReachable()).isTrue();
+    }
+  }
+
+  @Test
+  void anAccountThatASilentProcessHasLockedIsFreed() {
+    var project = registered(mysql.ledger(), "locked");
+    try (var lost = new LedgerDatabase(mysql.settings(), Duration.ofSeconds(2))) {
+      lost.readAtOneMoment(handle -> handle.execute("do 1"));
+      JdbiAccountRows.lock(lost.jdbi().open().begin(), project);
+
+      mysql.ledger().journal().credit(project, sat(5), "after", "paid", "tenant");
+
+      assertThat(mysql.ledger().accounts().balance(project)).isEqualTo(sat(5));
+    }
+  }
+
+  @Test
+  void aSnapshotWaitsForASlowReader() throws InterruptedException {
+    try (var database = new LedgerDatabase(mysql.settings(), Duration.ofSeconds(2))) {
+      int answer =
+          database.readAtOneMoment(
+              handle -> {
+                Thread.sleep(Duration.ofSeconds(3));
+                return handle.createQuery("select 1").mapTo(int.class).one();
+              });
+
+      assertThat(answer).isOne();
     }
   }
 
