@@ -5,7 +5,7 @@
 # MEMORY_MIB        the operator's memory limit (default: the chart's)
 # LAYOUT            the folder of an operator image, to compare versions (default: this checkout's)
 # OPERATOR          a command to run in place of the image, such as a full JDK with a profiler
-# PATIENCE          the longest wait for one step (20m)
+# PATIENCE          the longest wait without progress (10m)
 set -euo pipefail
 SELF=$(readlink -f "${BASH_SOURCE[0]}")
 SOURCES=${SELF%.sh}
@@ -22,6 +22,10 @@ unpack_image() { # its folder /opt
   layout=${LAYOUT:-$("$CHECKOUT/dev/images/build.sh" --layouts operator | cut -d' ' -f3)}
   manifest=$(jq -r '.manifests[0].digest' "$layout/index.json")
   for layer in $(jq -r '.layers[-3:][].digest' "$layout/blobs/${manifest/://}"); do tar -xf "$layout/blobs/${layer/://}" -C "$WORK"; done
+}
+
+compile() { # folder of a Go module, its package, name of the program
+  (cd "$1" && PATH=$(find_go):$PATH GOTOOLCHAIN=local CGO_ENABLED=0 GOGC=400 go build -buildvcs=false -gcflags all=-dwarf=false -trimpath -ldflags '-s -w' -o "$WORK/bin/$3" "$2")
 }
 
 limit_memory() {
@@ -57,16 +61,18 @@ await_program() { # the name of the one that was started last, a command that su
 }
 
 start_control_plane() { # table or large
-  local without=()
+  local without=() collect=200
   account admin admin system:masters
   account operator system:serviceaccount:mandala-system:mandala-operator system:serviceaccounts,system:serviceaccounts:mandala-system
   account peer system:serviceaccount:default:peer system:serviceaccounts
   export KUBECONFIG=$PWD/admin.kubeconfig
   openssl ecparam -name prime256v1 -genkey -noout -out accounts.key
-  [ "$1" = table ] || without=(--disable-admission-plugins=ResourceQuota)
-  etcd --data-dir=etcd --unsafe-no-fsync --quota-backend-bytes=8000000000 --listen-client-urls=http://127.0.0.1:2379 \
-    --advertise-client-urls=http://127.0.0.1:2379 >etcd.log 2>&1 &
-  GOGC=200 kube-apiserver --etcd-servers=http://127.0.0.1:2379 --bind-address=127.0.0.1 --advertise-address=127.0.0.1 --endpoint-reconciler-type=none \
+  [ "$1" = table ] || without=(--disable-admission-plugins=ResourceQuota --enable-priority-and-fairness=false) collect=600
+  # Not the local cluster's etcd: with that old version the API server reads every list from etcd, and not from its cache.
+  GOGC=$collect "$WORK/bin/etcd" --data-dir=etcd --unsafe-no-fsync --quota-backend-bytes=8000000000 --log-level=error \
+    --listen-client-urls=http://127.0.0.1:2379 --advertise-client-urls=http://127.0.0.1:2379 >etcd.log 2>&1 &
+  GOGC=$collect GOMEMLIMIT=$(awk '/^MemAvailable/ {printf "%dKiB", $2 / 2}' /proc/meminfo) \
+    kube-apiserver --etcd-servers=http://127.0.0.1:2379 --bind-address=127.0.0.1 --advertise-address=127.0.0.1 --endpoint-reconciler-type=none \
     --cert-dir=certificates --token-auth-file=tokens.csv --authorization-mode=RBAC --service-cluster-ip-range=10.43.0.0/16 \
     --feature-gates=SizeBasedListCostEstimate=false,DetectCacheInconsistency=false --service-account-issuer=https://example.org \
     --service-account-key-file=accounts.key --service-account-signing-key-file=accounts.key "${without[@]}" >kube-apiserver.log 2>&1 &
@@ -114,8 +120,9 @@ inside() { # table or large, agents, projects. The first process of its namespac
   install_chart
   [ "$1" != table ] || start_controllers
   write_launchers
-  "$WORK/bin/load" -folder "$PWD" -agents "$2" -projects "$3" -runs "${RUNS:-3}" -patience "${PATIENCE:-20m}" "$1" ||
+  "$WORK/bin/load" -folder "$PWD" -agents "$2" -projects "$3" -runs "${RUNS:-3}" -patience "${PATIENCE:-10m}" "$1" ||
     { grep -v '"level":"INFO"' operator.log | tail -20 | cut -c1-600 >&2; exit 1; }
+  ! grep -q OutOfMemoryError operator.log || die "the operator's heap was too small"
 }
 
 isolated() { unshare --net --pid --mount-proc --fork --kill-child "$SELF" inside "$@"; }
@@ -126,7 +133,9 @@ if [ "${1:-}" = inside ] && [ $$ = 1 ]; then inside "${@:2}"; exit; fi
 "$HERE/programs.sh" kubernetes registry
 WORK=$(mktemp -d) LIMITED=""
 trap 'rm -rf "$WORK"; [ -z "$LIMITED" ] || rmdir "$LIMITED"' EXIT
-(cd "$SOURCES" && PATH=$(find_go):$PATH GOTOOLCHAIN=local CGO_ENABLED=0 GOGC=400 go build -buildvcs=false -gcflags all=-dwarf=false -trimpath -ldflags '-s -w' -o "$WORK/bin/" ./peer ./load)
+compile "$SOURCES" ./load load
+compile "$SOURCES/etcd" go.etcd.io/etcd/server/v3 etcd
+[ "${1:-}" = large ] || compile "$SOURCES" ./peer peer
 [ -n "${OPERATOR:-}" ] || unpack_image
 limit_memory
 export WORK LIMITED

@@ -2,6 +2,8 @@ package main
 
 import (
 	"fmt"
+	"os"
+	"runtime/debug"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -10,9 +12,11 @@ import (
 
 // large takes our operator through the life of many Agents, and fails if anything is lost or left.
 func large() {
+	debug.SetGCPercent(400)
 	c := connect()
 	actAsControllers(c)
 	f := newFleet(c, mandala)
+	go printProgress(f)
 	operator := start("operator", operatorURL)
 	createProjects(c)
 	tenth := max(1, *agents/10)
@@ -37,7 +41,7 @@ func large() {
 	step("created", *agents, func() { f.write(*agents, 1); f.awaitReady() })
 	created := children(f)
 	if len(created) != *agents*len(f.childKinds) {
-		fail("%d Agents have %d children instead of %d each", *agents, len(created), len(f.childKinds))
+		fault("%d Agents have %d children instead of %d each", *agents, len(created), len(f.childKinds))
 	}
 	step("a tenth changed", tenth, func() { change(2, func() {}) })
 	step("the leader killed during a change, until a new process has reconciled all", *agents, func() {
@@ -50,19 +54,28 @@ func large() {
 	kept := children(f)
 	for uid, name := range created {
 		if kept[uid] == "" {
-			fail("%s was lost or replaced", name)
+			fault("%s was lost or replaced", name)
 		}
 	}
 	// Each change adds a Secret and a ControllerRevision, which are kept for rollbacks.
 	if wanted := len(created) + 4*tenth; len(kept) != wanted {
-		fail("there are %d children after the changes instead of %d", len(kept), wanted)
+		fault("there are %d children after the changes instead of %d", len(kept), wanted)
 	}
 	step("deleted", *agents, f.deleteAll)
 	for _, name := range children(f) {
-		fail("%s is left after the deletion", name)
+		fault("%s is left after the deletion", name)
 	}
 	operator.kill()
+	requireNoFaults()
 	fmt.Println("Nothing was lost or left, and no process was killed for memory.")
+}
+
+func printProgress(f *fleet) {
+	begun := time.Now()
+	for range time.Tick(30 * time.Second) {
+		fmt.Fprintf(os.Stderr, "after %v: %d Agents, %d ready; %d Deployments, %d rolled out; %d pods\n",
+			time.Since(begun).Round(time.Second), f.existing(), f.ready(), f.deployments(), f.rolledOut(), f.pods())
+	}
 }
 
 func awaitAllReconciled(operator *process) {
@@ -79,7 +92,7 @@ func children(f *fleet) map[types.UID]string {
 	for _, kind := range f.childKinds {
 		var list metav1.PartialObjectMetadataList
 		list.SetGroupVersionKind(kindOf(kind + "List"))
-		check(f.cluster.List(ctx, &list))
+		check(retried(func() error { return f.cluster.List(ctx, &list) }))
 		for i := range list.Items {
 			if child := &list.Items[i]; f.owns(child) {
 				found[child.UID] = kind + " " + child.Name

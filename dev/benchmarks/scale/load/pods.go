@@ -27,12 +27,13 @@ func control[T any, P interface {
 		go func() {
 			for {
 				key, _ := queue.Get()
-				object := P(new(T))
-				err := c.watches.Get(ctx, key, object)
-				if err == nil {
-					err = act(object)
-				}
-				check(client.IgnoreNotFound(err))
+				check(client.IgnoreNotFound(retried(func() error {
+					object := P(new(T))
+					if err := c.watches.Get(ctx, key, object); err != nil {
+						return err
+					}
+					return act(object)
+				})))
 				queue.Done(key)
 			}
 		}()
@@ -75,14 +76,16 @@ func actAsControllers(c *cluster) {
 			return nil
 		}
 		pod := podOf(deployment, deployment.Generation)
-		if err := c.Create(ctx, pod); err != nil {
-			return client.IgnoreAlreadyExists(err)
+		if err := c.Create(ctx, pod); client.IgnoreAlreadyExists(err) != nil {
+			return err
 		}
 		if err := reportReady(c, pod); err != nil {
 			return err
 		}
 		for older := max(1, deployment.Status.ObservedGeneration); older < deployment.Generation; older++ {
-			check(client.IgnoreNotFound(c.Delete(ctx, podOf(deployment, older))))
+			if err := c.Delete(ctx, podOf(deployment, older)); client.IgnoreNotFound(err) != nil {
+				return err
+			}
 		}
 		const status = `{"status": {"observedGeneration": %d, "replicas": 1, "updatedReplicas": 1, "readyReplicas": 1, "availableReplicas": 1,
 			"conditions": [{"type": "Available", "status": "True", "reason": "MinimumReplicasAvailable", "lastTransitionTime": %[2]q},

@@ -17,31 +17,23 @@ const (
 	operatorURL    = "http://127.0.0.1:8081"
 	peerURL        = "http://127.0.0.1:18081"
 	ticksPerSecond = 100
+	attempts       = 4
 )
 
-// process is a running operator. If it ends by itself, as at its memory limit, the benchmark fails.
+// process is a running operator. An end that was not asked for, as at its memory limit, is a fault.
 type process struct {
-	command *exec.Cmd
-	url     string
-	killed  atomic.Bool
-	ended   chan struct{}
+	name, url string
+	current   atomic.Pointer[os.Process]
+	// The CPU time of earlier attempts.
+	spentNanos atomic.Int64
+	killed     atomic.Bool
+	ended      chan struct{}
 }
 
 // start runs a program of the folder, and waits until it is ready.
 func start(name, url string) *process {
-	log, err := os.OpenFile(filepath.Join(*folder, name+".log"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
-	check(err)
-	defer log.Close()
-	p := &process{command: exec.Command(filepath.Join(*folder, name)), url: url, ended: make(chan struct{})}
-	p.command.Stdout, p.command.Stderr = log, log
-	check(p.command.Start())
-	go func() {
-		err := p.command.Wait()
-		if !p.killed.Load() {
-			fail("the %s has ended: %v", name, err)
-		}
-		close(p.ended)
-	}()
+	p := &process{name: name, url: url, ended: make(chan struct{})}
+	go p.supervise(p.launch())
 	await("readiness of the "+name, http.StatusOK, func() int {
 		status, _ := p.get("/readyz")
 		time.Sleep(100 * time.Millisecond)
@@ -50,9 +42,37 @@ func start(name, url string) *process {
 	return p
 }
 
+func (p *process) launch() *exec.Cmd {
+	log, err := os.OpenFile(filepath.Join(*folder, p.name+".log"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
+	check(err)
+	defer log.Close()
+	command := exec.Command(filepath.Join(*folder, p.name))
+	command.Stdout, command.Stderr = log, log
+	check(command.Start())
+	p.current.Store(command.Process)
+	return command
+}
+
+// supervise restarts the program as a kubelet would, so that the later steps are still measured.
+func (p *process) supervise(command *exec.Cmd) {
+	for attempt := 1; ; attempt++ {
+		err := command.Wait()
+		if p.killed.Load() {
+			close(p.ended)
+			return
+		}
+		fault("the %s has ended: %v", p.name, err)
+		if attempt == attempts {
+			fail("the %s has ended %d times", p.name, attempts)
+		}
+		p.spentNanos.Add(int64(command.ProcessState.UserTime() + command.ProcessState.SystemTime()))
+		command = p.launch()
+	}
+}
+
 func (p *process) kill() {
 	p.killed.Store(true)
-	check(p.command.Process.Kill())
+	check(p.current.Load().Kill())
 	<-p.ended
 }
 
@@ -71,10 +91,11 @@ func (p *process) get(path string) (int, string) {
 
 // metric is the sum of the samples whose lines begin with prefix.
 func (p *process) metric(prefix string) int {
-	status, text := p.get("/metrics")
-	if status != http.StatusOK {
-		fail("the operator's metrics answered %d", status)
-	}
+	var text string
+	await("the status of the operator's metrics", http.StatusOK, func() (status int) {
+		status, text = p.get("/metrics")
+		return status
+	})
 	sum := 0.0
 	for line := range strings.Lines(text) {
 		if strings.HasPrefix(line, prefix) {
@@ -88,7 +109,7 @@ func (p *process) metric(prefix string) int {
 func (p *process) cpuSeconds() float64 {
 	_, afterName, _ := strings.Cut(p.read("stat"), ") ")
 	fields := strings.Fields(afterName)
-	return (number(fields[11]) + number(fields[12])) / ticksPerSecond
+	return (number(fields[11])+number(fields[12]))/ticksPerSecond + time.Duration(p.spentNanos.Load()).Seconds()
 }
 
 // peakMiB is the largest resident set since its start, with the pages of files.
@@ -98,8 +119,11 @@ func (p *process) peakMiB() float64 {
 }
 
 func (p *process) read(name string) string {
-	text, err := os.ReadFile(fmt.Sprintf("/proc/%d/%s", p.command.Process.Pid, name))
-	check(err)
+	var text []byte
+	check(retried(func() (err error) {
+		text, err = os.ReadFile(fmt.Sprintf("/proc/%d/%s", p.current.Load().Pid, name))
+		return err
+	}))
 	return string(text)
 }
 

@@ -120,10 +120,10 @@ func (f *fleet) awaitReady() {
 }
 
 func (f *fleet) deleteAll() {
-	inParallel(*agents, func(i int) error { return f.cluster.Delete(ctx, f.agent(i, 0)) })
-	await("Agents after their deletion", 0, f.existing)
+	inParallel(*agents, func(i int) error { return client.IgnoreNotFound(f.cluster.Delete(ctx, f.agent(i, 0))) })
 	await("Deployments after the deletion", 0, f.deployments)
 	await("pods after the deletion", 0, f.pods)
+	await("Agents after their deletion", 0, f.existing)
 }
 
 func createProjects(c *cluster) {
@@ -133,7 +133,7 @@ func createProjects(c *cluster) {
 		project := whole(kind)
 		project.SetName(fmt.Sprint("p", i))
 		project.Object["spec"] = map[string]any{"quota": map[string]any{"cpu": "500", "memory": "1000Gi", "pods": int64(500)}}
-		return c.Create(ctx, project)
+		return client.IgnoreAlreadyExists(c.Create(ctx, project))
 	})
 	await("ready projects", *projects, ready)
 }

@@ -43,6 +43,7 @@ func table() {
 		a, b := median(ours, row), median(theirs, row)
 		fmt.Printf("| %s | %.2f | %.2f | %.1f | %.2f |\n", name, a, b, a/b, first[row])
 	}
+	requireNoFaults()
 }
 
 // measurement returns a function that makes one run. A step's CPU counts until its pods are ready.
