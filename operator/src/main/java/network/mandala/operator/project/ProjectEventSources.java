@@ -19,6 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.project.Namespaces;
@@ -39,6 +42,14 @@ final class ProjectEventSources implements ProjectDirectory {
 
   private final StaleResources stale;
   private final SimpleInboundEventSource<Project> ledger = new SimpleInboundEventSource<>("ledger");
+  private final SimpleInboundEventSource<Project> counted =
+      new SimpleInboundEventSource<>("counted");
+  private final AgentCountEvents counts =
+      new AgentCountEvents(
+          AgentCountEvents.MOST_PER_PERIOD,
+          counted::propagateEvent,
+          CompletableFuture.delayedExecutor(
+              AgentCountEvents.PERIOD.toMillis(), TimeUnit.MILLISECONDS, Runnable::run));
   private volatile EventSourceContext<Project> context;
 
   ProjectEventSources(StaleResources stale) {
@@ -68,6 +79,7 @@ final class ProjectEventSources implements ProjectDirectory {
         children(ServiceAccount.class),
         children(RoleBinding.class),
         agents(),
+        counted,
         ledger);
   }
 
@@ -155,12 +167,25 @@ final class ProjectEventSources implements ProjectDirectory {
                       agent.getMetadata().setAnnotations(kept);
                     }))
             .withOnUpdateFilter((now, before) -> hasDockerfile(now) != hasDockerfile(before))
-            .withSecondaryToPrimaryMapper(
-                agent ->
-                    Namespaces.projectOf(agent.getMetadata().getNamespace()).stream()
-                        .map(ResourceID::new)
-                        .collect(Collectors.toSet()))
+            .withOnAddFilter(this::reconcileOrCount)
+            .withOnDeleteFilter((agent, _) -> reconcileOrCount(agent))
+            .withSecondaryToPrimaryMapper(ProjectEventSources::projectOf)
             .build(),
         context);
+  }
+
+  /** A Dockerfile decides on the build namespace. Any other Agent only changes the count. */
+  private boolean reconcileOrCount(Agent agent) {
+    if (hasDockerfile(agent)) {
+      return true;
+    }
+    projectOf(agent).forEach(counts::changed);
+    return false;
+  }
+
+  private static Set<ResourceID> projectOf(Agent agent) {
+    return Namespaces.projectOf(agent.getMetadata().getNamespace()).stream()
+        .map(ResourceID::new)
+        .collect(Collectors.toSet());
   }
 }

@@ -89,15 +89,19 @@ public final class RegistryCleaner {
     return deleted;
   }
 
-  /** Deletes what Mandala pushed to a repository, unless it is needed. Tenants' own tags stay. */
-  public void deleteUnused(String repository, Supplier<Usage.Mentions> needed)
+  /** Deletes what Mandala pushed to repositories, unless it is needed. Tenants' own tags stay. */
+  public void deleteUnused(List<String> repositories, Supplier<Usage.Mentions> needed)
       throws IOException, InterruptedException {
-    var tags = tagsOf(repository);
-    if (tags.isEmpty()) {
-      return;
-    }
-    for (var digest : Retention.unused(repository, tags, needed.get())) {
-      delete(repository, digest);
+    // One for all, because its signature costs more than the requests.
+    var rights = repositories.stream().map(name -> new Access(name, List.of(Access.PULL))).toList();
+    var token = grants.token(OPERATOR, rights).token();
+    for (var repository : repositories) {
+      var tags = tagsOf(repository, token);
+      if (!tags.isEmpty()) {
+        for (var digest : Retention.unused(repository, tags, needed.get())) {
+          delete(repository, digest);
+        }
+      }
     }
   }
 
@@ -118,7 +122,11 @@ public final class RegistryCleaner {
 
   /** The tags of a repository, each with the digest that it names. */
   Map<String, String> tagsOf(String repository) throws IOException, InterruptedException {
-    var token = token(repository, Access.PULL);
+    return tagsOf(repository, token(repository, Access.PULL));
+  }
+
+  private Map<String, String> tagsOf(String repository, String token)
+      throws IOException, InterruptedException {
     var digests = new TreeMap<String, String>();
     for (var tag : tags(repository, token)) {
       var head = send("HEAD", manifest(repository, tag), token);

@@ -94,7 +94,7 @@ class AgentCostsIT {
 
   /** It polls until the pods are gone, so each request counts once. */
   @Test
-  void aDeletionListsOnlyWhatRunsPods() {
+  void aDeletionListsOnlyReplicaSetsAndPods() {
     var name = created();
     var deployment = api.client().apps().deployments().inNamespace(tenant.namespace());
     int before = writes.withReads().size();
@@ -117,12 +117,12 @@ class AgentCostsIT {
               return tenant.get(name) == null;
             });
 
-    // Seven children, three lists and the finalizer. The rest depends on timing.
+    // Seven children, two lists and the finalizer. The rest depends on timing.
     assertThat(
             since(before).stream()
                 .filter(it -> !it.matches("GET .*/agents/.*|.*/(events|status).*"))
                 .distinct())
-        .hasSizeLessThanOrEqualTo(11);
+        .hasSizeLessThanOrEqualTo(10);
     assertThat(tenant.children(name)).isEmpty();
   }
 

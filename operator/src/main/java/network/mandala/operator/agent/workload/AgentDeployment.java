@@ -27,30 +27,33 @@ public final class AgentDeployment {
   public static Deployment desired(AgentPod pod, String restartedAt) {
     var agent = pod.agent();
     var target = pod.target();
-    return new DeploymentBuilder()
-        .withMetadata(metadata(agent, target))
-        .withNewSpec()
-        .withRevisionHistoryLimit(OLD_REPLICA_SETS)
-        .withMinReadySeconds(
-            target.content().hasProbes() ? null : ReadinessTimeouts.MIN_READY_SECONDS)
-        .withProgressDeadlineSeconds(
-            (int)
-                ReadinessTimeouts.rollout(target.content(), pod.settings().rolloutTimeout())
-                    .toSeconds())
-        .withStrategy(strategy(target.content()))
-        .withNewSelector()
-        .withMatchLabels(agent.selector(Labels.COMPONENT_AGENT))
-        .endSelector()
-        .withNewTemplate()
-        .withNewMetadata()
-        .withLabels(pod.labels())
-        .withAnnotations(
-            restartedAt == null ? null : Map.of(LiveDeployment.RESTARTED_AT, restartedAt))
-        .endMetadata()
-        .withSpec(pod.spec())
-        .endTemplate()
-        .endSpec()
-        .build();
+    var deployment =
+        new DeploymentBuilder()
+            .withMetadata(metadata(agent, target))
+            .withNewSpec()
+            .withRevisionHistoryLimit(OLD_REPLICA_SETS)
+            .withMinReadySeconds(
+                target.content().hasProbes() ? null : ReadinessTimeouts.MIN_READY_SECONDS)
+            .withProgressDeadlineSeconds(
+                (int)
+                    ReadinessTimeouts.rollout(target.content(), pod.settings().rolloutTimeout())
+                        .toSeconds())
+            .withStrategy(strategy(target.content()))
+            .withNewSelector()
+            .withMatchLabels(agent.selector(Labels.COMPONENT_AGENT))
+            .endSelector()
+            .withNewTemplate()
+            .withNewMetadata()
+            .withLabels(pod.labels())
+            .withAnnotations(
+                restartedAt == null ? null : Map.of(LiveDeployment.RESTARTED_AT, restartedAt))
+            .endMetadata()
+            .endTemplate()
+            .endSpec()
+            .build();
+    // Each level of the builder would copy it twice.
+    deployment.getSpec().getTemplate().setSpec(pod.spec());
+    return deployment;
   }
 
   /** A release that shares its pods with another is identified by an annotation. */
