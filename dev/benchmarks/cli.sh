@@ -6,16 +6,13 @@ set -euo pipefail
 ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 REMOTE=--remote=http://localhost:7777
 RUNS=${RUNS:-11}
-[ "$#" -gt 0 ] || set -- "$ROOT"/target/dist/mandala-cli-*-linux-x64.tar.gz
-[ -f "$1" ] || { echo "there is no archive $1: make one with ./mandala package --cli-only" >&2; exit 1; }
+# shellcheck source=dev/benchmarks/package.sh
+. "$ROOT/dev/benchmarks/package.sh"
 variables=$("$ROOT/mandala" env); eval "$variables"
 work=$(mktemp -d)
 export XDG_CONFIG_HOME=$work
 trap '"$ROOT/mandala" project delete lists $REMOTE --yes >/dev/null 2>&1 || true; rm -rf "$work"' EXIT
-mkdir "$work/package"
-tar --extract --file "$1" --directory "$work/package" --strip-components 1
-
-package() { CI='' MANDALA_CACHE=$work/cache "$work/package/mandala" "$@"; }
+unpack "$ROOT" "$@"
 
 measure() { # what, command...
   local started=${EPOCHREALTIME/[.,]/}
@@ -41,11 +38,7 @@ YAML
 done | kubectl apply -f - >/dev/null
 
 measure "package, first use" package agent list
-for _ in $(seq 300); do
-  ! compgen -G "$work/cache/classes/*.aot" >/dev/null || break
-  sleep 1
-done
-[ -n "$(find "$work/cache/classes" -maxdepth 1 -name '*.aot' -size +0)" ] || echo "the package made no class cache" >&2
+await_class_cache
 
 echo "load of the machine before: $(cut -d' ' -f1-3 /proc/loadavg), $(nproc) cores"
 for _ in $(seq "$RUNS"); do

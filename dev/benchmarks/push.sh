@@ -1,15 +1,20 @@
 #!/usr/bin/env bash
 # Measures a push with one changed line until the URL gives the new answer, beside the rollout of a plain Deployment until its new answer.
-# Both run the same program on the same image, in turn. Needs the cluster of ./mandala up. RUNS=5 by default. Asserts nothing.
+# Both run the same program on the same image, in turn. The push is a package's, with its class cache; the Deployment only gets a new variable.
+# Usage: dev/benchmarks/push.sh [ARCHIVE]      default: the one for Linux of ./mandala package --cli-only
+# Needs the cluster of ./mandala up. RUNS=5 by default. Asserts nothing.
 set -euo pipefail
 CHECKOUT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
-MANDALA=${MANDALA:-$CHECKOUT/mandala} # or the command of a package
+# shellcheck source=dev/benchmarks/package.sh
+. "$CHECKOUT/dev/benchmarks/package.sh"
 eval "$("$CHECKOUT/mandala" env)"
 project=benchmark-push-$$ namespace=mandala-project-benchmark-push-$$
 work=$(mktemp -d)
-trap '"$MANDALA" project delete "$project" >/dev/null 2>&1; rm -rf "$work"' EXIT
+export XDG_CONFIG_HOME=$work
+trap 'package project delete "$project" --yes >/dev/null 2>&1 || true; rm -rf "$work"' EXIT
+unpack "$CHECKOUT" "$@"
 
-milliseconds() { date +%s%3N; }
+milliseconds() { echo $((${EPOCHREALTIME/[.,]/} / 1000)); }
 
 quietly() { "$@" >"$work/log" 2>&1 || { cat "$work/log" >&2; exit 1; }; }
 
@@ -40,7 +45,7 @@ push() { # words
   write_program "$1"; settle
   started=$(milliseconds)
   until_answer "$url" "$1" "$started" >>"$work/answer" & watcher=$!
-  quietly "$MANDALA" agent push "$work/app" --project "$project"
+  quietly package agent push "$work/app" --project "$project"
   echo $(($(milliseconds) - started)) >>"$work/command"
   wait "$watcher"
 }
@@ -63,8 +68,9 @@ row() { # title, file
 echo "load of the machine at the start: $(cut -d' ' -f1-3 /proc/loadavg), $(nproc) cores"
 mkdir "$work/app"; cp "$CHECKOUT/dev/benchmarks/apps/plain-node/package.json" "$work/app/"
 write_program first
-quietly "$MANDALA" project create "$project"
-quietly "$MANDALA" agent push "$work/app" --project "$project"
+quietly "$CHECKOUT/cluster/provide-images.sh" node:22 node:22-build # as a provider has them
+quietly package project create "$project"
+quietly package agent push "$work/app" --project "$project"
 url=$(kubectl get agents.mandala.network app -n "$namespace" -o 'jsonpath={.status.url}')
 image=$(kubectl get deployment app -n "$namespace" -o 'jsonpath={.spec.template.spec.containers[0].image}')
 resources=$(kubectl get deployment app -n "$namespace" -o 'jsonpath={.spec.template.spec.containers[0].resources}')
@@ -97,6 +103,7 @@ quietly kubectl expose deployment plain -n "$namespace" --port 80 --target-port 
 quietly kubectl create ingress plain -n "$namespace" --class traefik --rule="plain-$$.localhost/*=plain:80"
 until_answer "$plain_url" first "$(milliseconds)" >/dev/null
 
+await_class_cache
 push warm; roll_out warm
 rm "$work"/{answer,command,plain}
 for run in $(seq "${RUNS:-5}"); do push "run $run"; roll_out "run $run"; done
@@ -107,5 +114,5 @@ row "a changed line: until the command returns" command
 row "a plain Deployment: until the new answer" plain
 awk -v ours="$(median answer)" -v plain="$(median plain)" 'BEGIN {printf "ratio of the medians: %.1f\n", ours / plain}'
 echo "the log of the last build:"
-"$MANDALA" agent build-log app --project "$project"
+package agent build-log app --project "$project"
 echo "load of the machine at the end: $(cut -d' ' -f1-3 /proc/loadavg), $(nproc) cores"

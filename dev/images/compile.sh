@@ -60,9 +60,15 @@ keep() { # module, folder
     class_path+=:$2/lib/${jar##*/}
   done < <(jars_of "${1/#cli/suite}")
   echo "${class_path#:}" >"$2/$1.classpath"
-  [ "$1" != cli ] || prepare_cli "$2"
+  if [ "$1" = cli ]; then add_stack_maps "$2" "$2"/lib/picocli-*.jar; prepare_cli "$2"; fi
   hash_of_jars "$2/lib" <<<"$class_path" >"$2/$1.new"
   mv "$2/$1.new" "$2/$1.hash" # the last file: it says that all is there
+}
+
+# Into a new file, because the jar is a link to Maven's.
+add_stack_maps() { # folder, jar
+  "$JDK/bin/java" "${JAVA_FLAGS[@]}" -cp "$(cat "$1/cli.classpath")" network.mandala.suite.StackMaps "$2" "$2.new"
+  mv "$2.new" "$2"
 }
 
 # A run that is allowed to fail: it only shows the JVM which classes a command needs, so that later starts find them prepared.

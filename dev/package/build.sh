@@ -76,6 +76,9 @@ add_runtime() {
   rm -f "$stage"/runtime/lib/server/*_{nocoops,coh}.jsa # for JVM options that the launcher does not use
   # Looking for a provider that the runtime lacks loads all of BouncyCastle's, which takes 0.3 s. The list may have repeats, but no gaps.
   sed -Ei 's/^(security\.provider\.[0-9]+=)(XMLDSig|SunPCSC|JdkSASL|SunPKCS11)$/\1SUN/' "$stage/runtime/conf/security/java.security"
+  local secp256k1=fr/acinq/secp256k1/jni/native/linux-x86_64/libsecp256k1-jni.so
+  (cd "$work" && "$JDK/bin/jar" --extract --file "$stage"/lib/secp256k1-kmp-jni-jvm-linux-*.jar $secp256k1)
+  mv "$work/$secp256k1" "$stage/runtime/lib"
 }
 
 # One OCI layout, so that shared layers are stored once.

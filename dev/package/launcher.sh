@@ -23,4 +23,8 @@ case "${1:-} ${2:-}" in
     flags="$flags -XX:CompileThresholdScaling=5" ;; # they start sooner if code that runs only at the start is not compiled
   *) flags="$flags -XX:TieredStopAtLevel=1" ;;
 esac
-exec "$java" $flags ${cache:+$CACHE_FLAGS} ${cache:+"-XX:AOTCache=$cache"} -Dmandala.home="$home" -cp "$home/lib/*" network.mandala.cli.Main "$@"
+# Reflection otherwise generates classes at each first call, which pays only in a server.
+case ${1:-} in mesh | node) ;; *) flags="$flags -Djdk.reflect.useNativeAccessorOnly=true" ;; esac
+# Where the runtime has no libsecp256k1, each start unpacks it from its jar.
+exec "$java" $flags ${cache:+$CACHE_FLAGS} ${cache:+"-XX:AOTCache=$cache"} -Dfr.acinq.secp256k1.lib.path="$home/runtime/lib" \
+  -Dmandala.home="$home" -cp "$home/lib/*" network.mandala.cli.Main "$@"

@@ -7,7 +7,6 @@ import io.fabric8.kubernetes.api.model.ConfigBuilder;
 import io.fabric8.kubernetes.api.model.NamedAuthInfo;
 import io.fabric8.kubernetes.api.model.NamedCluster;
 import io.fabric8.kubernetes.api.model.NamedContext;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -91,7 +90,7 @@ public final class Kubeconfig {
             .withUsers(user == null ? List.of() : List.of(user))
             .build();
     return new KubeconfigContext(
-        name, cluster.getCluster().getServer(), Serialization.asYaml(alone));
+        name, cluster.getCluster().getServer(), KubeconfigYaml.write(alone));
   }
 
   /**
@@ -154,7 +153,7 @@ public final class Kubeconfig {
       throw new ClusterException(file + " cannot be read as a kubeconfig", e);
     }
     try {
-      var config = text.isBlank() ? new Config() : Serialization.unmarshal(text, Config.class);
+      var config = text.isBlank() ? new Config() : KubeconfigYaml.read(text);
       if (config.getKind() == null || "Config".equals(config.getKind())) {
         return config;
       }

@@ -1,6 +1,7 @@
 package network.mandala.cluster;
 
 import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.internal.KubeConfigUtils;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
@@ -38,7 +39,9 @@ public record KubeconfigContext(String name, String server, String content) {
 
   /** How a client reaches the cluster; a program that the user's entry names for that is run. */
   public Config config() {
-    return Config.fromKubeconfig(content);
+    var config = Config.empty();
+    KubeConfigUtils.merge(config, null, KubeconfigYaml.read(content));
+    return config;
   }
 
   /**

@@ -86,10 +86,11 @@ record LocalProgramsCluster(
     Script.run(scripts.resolve("nodes.sh"), arguments, environment, "", progress);
   }
 
-  /** A server pulls public images. */
+  /** A server pulls public images, and the command line's own package has no scripts. */
   @Override
   public boolean makesImages() {
-    return !Files.exists(state.resolve("server.properties"));
+    return !Files.exists(state.resolve("server.properties"))
+        && Files.exists(scripts.resolve("provide-images.sh"));
   }
 
   @Override

@@ -46,6 +46,30 @@ class KubeconfigTest {
   }
 
   @Test
+  void extensionsOfAnyKindAreKept() throws IOException {
+    var file =
+        Files.writeString(
+            folder.resolve("config"),
+            """
+            current-context: a
+            contexts: [{name: a, context: {cluster: a}}]
+            clusters:
+            - name: a
+              cluster:
+                server: https://one.test
+                extensions:
+                - {name: plain, extension: {provider: minikube}}
+                - {name: typed, extension: {apiVersion: v1, kind: ConfigMap, data: {zone: north}}}
+                - {name: text, extension: words}
+            """);
+
+    var context = Kubeconfig.read(List.of(file)).currentContext();
+
+    assertThat(context.config().getMasterUrl()).startsWith("https://one.test");
+    assertThat(context.content()).contains("minikube", "north", "words");
+  }
+
+  @Test
   void filesThatAreMissingArePassedOverWhileOneIsThere() throws IOException {
     var there = KubeconfigFiles.write(folder.resolve("there"), "a", "https://one.test");
     var missing = folder.resolve("missing");

@@ -82,6 +82,15 @@ class LocalProgramsTest {
   }
 
   @Test
+  void aPackageWithoutTheScriptsMakesNoImages() throws IOException {
+    assertThat(cluster().makesImages()).isFalse();
+
+    script("provide-images.sh", "true");
+
+    assertThat(cluster().makesImages()).isTrue();
+  }
+
+  @Test
   void statusIsTheScriptsExitCodeAndLines() throws IOException {
     script("status.sh", "echo 'kubelet is gone'; exit 3");
 

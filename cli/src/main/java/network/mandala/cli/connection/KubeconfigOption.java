@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import network.mandala.cli.console.Failure;
+import network.mandala.cli.remote.TlsWarmUp;
 import network.mandala.cluster.ClusterException;
 import network.mandala.cluster.Kubeconfig;
 import network.mandala.cluster.KubeconfigContext;
@@ -116,6 +117,7 @@ public final class KubeconfigOption {
   }
 
   private KubeconfigContext read(List<Path> files) {
+    TlsWarmUp.start();
     try {
       var kubeconfig = Kubeconfig.read(files);
       return context == null ? kubeconfig.currentContext() : kubeconfig.context(context);

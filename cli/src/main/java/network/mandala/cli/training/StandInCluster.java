@@ -1,5 +1,6 @@
 package network.mandala.cli.training;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
@@ -13,28 +14,38 @@ import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import network.mandala.http.Json;
+import network.mandala.registry.PushAccess;
 
-/** An API server on loopback that lists one Project and one Agent, and has nothing else. */
+/** An API server on loopback with one Project and one Agent, which no write changes. */
 final class StandInCluster implements AutoCloseable {
   private static final String NAME = "training";
 
+  private static final String AUTHORITY = "authority";
+
+  private final ObjectNode resources;
   private final HttpsServer server;
   private final Path kubeconfig;
 
-  StandInCluster(Path folder) throws IOException, GeneralSecurityException, InterruptedException {
-    var store = selfSigned(folder.resolve("server.p12"));
+  /** The registry's host is also where the Agent answers. */
+  StandInCluster(Path folder, String registryHost)
+      throws IOException, GeneralSecurityException, InterruptedException {
+    resources = resources(registryHost);
+    var store = keyStore(folder.resolve("server.p12"));
+    var authority = pem("CERTIFICATE", store.getCertificate(AUTHORITY).getEncoded());
+    store.deleteEntry(AUTHORITY);
     var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     keys.init(store, NAME.toCharArray());
     var tls = SSLContext.getInstance("TLS");
     tls.init(keys.getKeyManagers(), null, null);
     var certificate = pem("CERTIFICATE", store.getCertificate(NAME).getEncoded());
-    var key = pem("PRIVATE KEY", store.getKey(NAME, NAME.toCharArray()).getEncoded());
+    var key = pem("EC PRIVATE KEY", store.getKey(NAME, NAME.toCharArray()).getEncoded());
     server = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
     server.setHttpsConfigurator(new HttpsConfigurator(tls));
-    server.createContext("/", StandInCluster::answer);
+    server.createContext("/", this::answer);
     kubeconfig =
         Files.writeString(
             folder.resolve("kubeconfig"),
@@ -48,9 +59,9 @@ final class StandInCluster implements AutoCloseable {
             - name: training
               cluster: {server: "https://127.0.0.1:%s", certificate-authority-data: %s}
             users:
-            - {name: training, user: {client-certificate-data: %2$s, client-key-data: %3$s}}
+            - {name: training, user: {client-certificate-data: %s, client-key-data: %s}}
             """
-                .formatted(server.getAddress().getPort(), certificate, key));
+                .formatted(server.getAddress().getPort(), authority, certificate, key));
     server.start();
   }
 
@@ -58,10 +69,24 @@ final class StandInCluster implements AutoCloseable {
     return kubeconfig;
   }
 
-  private static void answer(HttpExchange exchange) throws IOException {
+  /** By the last segment of their paths. */
+  private static ObjectNode resources(String registryHost) {
+    ObjectNode all = Samples.ALL.deepCopy();
+    all.set("demo", all.at("/projects/items/0"));
+    ObjectNode agent = all.at("/agents/items/0").deepCopy();
+    agent.withObjectProperty("status").put("url", "http://" + registryHost);
+    all.set("shop", agent);
+    var secret = all.putObject(PushAccess.SECRET).put("apiVersion", "v1").put("kind", "Secret");
+    var data = secret.putObject("data");
+    Map.of("host", registryHost, "insecure", "true", "username", NAME, "password", NAME)
+        .forEach((key, value) -> data.put(key, value.getBytes(StandardCharsets.US_ASCII)));
+    return all;
+  }
+
+  private void answer(HttpExchange exchange) throws IOException {
     try (exchange) {
       var path = exchange.getRequestURI().getPath();
-      var found = Samples.ALL.path(path.substring(path.lastIndexOf('/') + 1));
+      var found = resources.path(path.substring(path.lastIndexOf('/') + 1));
       var body = Json.bytes(found.isMissingNode() ? Samples.ALL.get("notFound") : found);
       exchange.getRequestBody().readAllBytes();
       exchange.sendResponseHeaders(found.isMissingNode() ? 404 : 200, body.length);
@@ -69,20 +94,29 @@ final class StandInCluster implements AutoCloseable {
     }
   }
 
-  /** The JDK has no interface that makes certificates, but every runtime has this program. */
-  private static KeyStore selfSigned(Path file)
+  /** Both kinds of keys, and a chain: real servers need the classes of all three. */
+  private static KeyStore keyStore(Path file)
       throws IOException, GeneralSecurityException, InterruptedException {
+    addKey(file, AUTHORITY, "-keyalg RSA -keysize 2048 -ext BC");
+    addKey(
+        file, NAME, "-keyalg EC -groupname secp256r1 -ext SAN=IP:127.0.0.1 -signer " + AUTHORITY);
+    return KeyStore.getInstance(file.toFile(), NAME.toCharArray());
+  }
+
+  /** The JDK has no interface that makes certificates, but every runtime has this program. */
+  private static void addKey(Path file, String name, String options)
+      throws IOException, InterruptedException {
     var command = new ArrayList<String>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
-    command.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-genkeypair", "-keyalg", "RSA"));
-    command.addAll(List.of("-keysize", "2048", "-dname", "CN=" + NAME, "-ext", "SAN=IP:127.0.0.1"));
-    command.addAll(List.of("-alias", NAME, "-storepass", NAME, "-keystore", file.toString()));
+    command.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "-genkeypair"));
+    command.addAll(List.of(options.split(" ")));
+    command.addAll(List.of("-dname", "CN=" + name, "-alias", name));
+    command.addAll(List.of("-storepass", NAME, "-keystore", file.toString()));
     var keytool = new ProcessBuilder(command).redirectErrorStream(true).start();
     var said = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (keytool.waitFor() != 0) {
       throw new IOException("keytool made no certificate: " + said);
     }
-    return KeyStore.getInstance(file.toFile(), NAME.toCharArray());
   }
 
   /** In Base64 once more, as a kubeconfig holds it. */

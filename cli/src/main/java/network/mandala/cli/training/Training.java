@@ -9,8 +9,11 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import network.mandala.cli.Main;
+import network.mandala.cli.connection.DefaultProject;
+import network.mandala.cli.connection.FolderLinks;
 import network.mandala.cli.file.FileModes;
 
 /**
@@ -34,25 +37,36 @@ public final class Training {
     Files.writeString(program.resolve("a.js"), "require('node:http').createServer().listen(8080)");
     var key = folder.resolve("key");
     FileModes.createPrivate(key, "01".repeat(32).getBytes(StandardCharsets.US_ASCII));
-    var codes = new ArrayList<Integer>();
-    try (var cluster = new StandInCluster(folder);
+    var commands = new ArrayList<Stream<String>>();
+    try (var registry = new StandInRegistry();
+        var cluster = new StandInCluster(folder, registry.host());
         var bridge = new StandInBridge()) {
       var kubeconfig = List.of("--kubeconfig", cluster.kubeconfig().toString());
       for (var target :
           List.of(kubeconfig, List.of("--remote", bridge.url(), "--key-file", key.toString()))) {
-        codes.add(execute(out, target, "agent", "list"));
-        codes.add(execute(out, target, "agent", "list", "--project", "demo", "-o", "json"));
-        codes.add(execute(out, target, "project", "list"));
+        commands.add(at(target, "agent", "list"));
+        commands.add(at(target, "agent", "list", "--project", "demo", "-o", "json"));
+        commands.add(at(target, "project", "list"));
       }
-      codes.add(execute(out, List.of(), "agent", "plan", program.toString()));
-      // It ends at the project, which is not there.
-      codes.add(execute(out, kubeconfig, "agent", "push", program.toString(), "-p", "nobody"));
+      commands.add(Stream.of("agent", "plan", program.toString()));
+      commands.add(at(kubeconfig, "agent", "push", program.toString(), "-p", "demo"));
+      // For the classes of a failure.
+      commands.add(at(kubeconfig, "agent", "push", program.toString(), "-p", "nobody"));
+      return commands.stream()
+          .map(words -> execute(folder, out, words.toArray(String[]::new)))
+          .toList();
     }
-    return codes;
   }
 
-  private static int execute(PrintWriter out, List<String> target, String... words) {
-    var arguments = Stream.concat(Stream.of(words), target.stream()).toArray(String[]::new);
-    return Main.commandLine(arguments).setOut(out).setErr(out).execute(arguments);
+  private static Stream<String> at(List<String> target, String... words) {
+    return Stream.concat(Stream.of(words), target.stream());
+  }
+
+  private static int execute(Path folder, PrintWriter out, String[] arguments) {
+    return Main.commandLine(arguments)
+        .setDefaultValueProvider(new DefaultProject(Map.of(), new FolderLinks(folder)))
+        .setOut(out)
+        .setErr(out)
+        .execute(arguments);
   }
 }

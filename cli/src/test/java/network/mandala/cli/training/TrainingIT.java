@@ -11,12 +11,14 @@ import org.junit.jupiter.api.io.TempDir;
 class TrainingIT {
   /** A command that ended early would leave its classes out of the cache, and nobody would see. */
   @Test
-  void itsCommandsGetTheirAnswersAndThePushEndsAtTheProject(@TempDir Path folder) throws Exception {
+  void itsCommandsGetTheirAnswersAndAPushReachesItsUrl(@TempDir Path folder) throws Exception {
     var out = new StringWriter();
 
     var codes = Training.run(folder, new PrintWriter(out));
 
-    assertThat(codes).as(out.toString()).containsExactly(0, 0, 0, 0, 0, 0, 0, 1);
-    assertThat(out.toString()).contains("https://shop.demo.example.com", "nobody");
+    assertThat(codes).as(out.toString()).containsExactly(0, 0, 0, 0, 0, 0, 0, 0, 1);
+    assertThat(out.toString())
+        .contains(
+            "https://shop.demo.example.com", "pushed 2 files", "\nhttp://127.0.0.1:", "nobody");
   }
 }

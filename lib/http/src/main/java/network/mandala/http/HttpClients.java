@@ -1,6 +1,7 @@
 package network.mandala.http;
 
 import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -28,6 +29,16 @@ public final class HttpClients {
     return caFile == null
         ? create(connectTimeout)
         : builder(connectTimeout).sslContext(Trust.in(caFile)).build();
+  }
+
+  /** For requests to this server only. Without TLS it is quick to create. */
+  public static HttpClient to(URI server, Duration connectTimeout) {
+    return "http".equals(server.getScheme())
+        ? builder(connectTimeout)
+            .sslContext(NoTls.context())
+            .sslParameters(new SSLParameters())
+            .build()
+        : create(connectTimeout);
   }
 
   /** For a child process on this machine: no TLS and no proxy, which makes it quick to create. */

@@ -49,7 +49,7 @@ public final class SignedClient implements BridgeConnection {
   private final WalletKey key;
   private final PublicKey expected;
   private final SecureRandom random = new SecureRandom();
-  private final HttpClient http = HttpClients.create(CONNECT);
+  private final HttpClient http;
   private volatile Session session;
 
   /**
@@ -57,6 +57,7 @@ public final class SignedClient implements BridgeConnection {
    */
   public SignedClient(BridgeUrl node, WalletKey key, PublicKey expected) {
     this.node = node;
+    this.http = HttpClients.to(node.resolve("/"), CONNECT);
     this.key = key;
     this.expected = expected;
   }
