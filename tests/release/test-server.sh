@@ -226,7 +226,8 @@ lasts() {
   check "a backup is made" eventually back_up
   check "removal needs a confirmation" machine_refuses "confirm it with --yes" mandala server down
   check "the server is removed" mandala server down --yes
-  check "which leaves nothing" is_unchanged
+  # The command line may still be making its class cache, at the lowest priority.
+  check "which leaves nothing" within 420 is_unchanged
 }
 
 [ "${BASH_SOURCE[0]}" = "$0" ] || return 0 # sourced, to repeat single steps
