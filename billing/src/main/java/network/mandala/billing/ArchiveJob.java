@@ -44,7 +44,7 @@ final class ArchiveJob implements AutoCloseable {
     done = cutoff;
     if (result.archives() > 0) {
       LOG.info(
-          "Archived {} receipts, {} entries and {} model calls from before {}",
+          "Archived {} receipts, {} entries and {} calls from before {}",
           result.receipts(),
           result.entries(),
           result.calls(),

@@ -138,6 +138,9 @@ public final class AuditJob implements AutoCloseable {
       case CHARGES ->
           "Charges and postings differ: stop billing (billing.replicas: 0) and compare "
               + "receipts with entries of kind DEBIT";
+      case CALLS ->
+          "A paid call or its totals were changed outside the ledger, or a receipt was signed with"
+              + " another key: compare the tables agent_call and agent_call_day with a backup";
       case ARCHIVES ->
           "An archive or its rows were changed outside the ledger: run 'mandala ledger audit"
               + " --full', and compare with a backup";

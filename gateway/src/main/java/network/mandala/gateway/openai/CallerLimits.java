@@ -37,6 +37,10 @@ final class CallerLimits {
                 () ->
                     ApiError.wrongKey(
                         "Incorrect API key provided: keys begin with mk_ and are issued by the provider"));
+    if (key.limits().paysCalls()) {
+      throw ApiError.wrongKey(
+          "this API key pays agents, and calls no models: create one without --max-price");
+    }
     return switch (key.state(clock.instant())) {
       case USABLE -> key;
       case EXPIRED -> throw ApiError.wrongKey("this API key expired at " + key.expiresAt());

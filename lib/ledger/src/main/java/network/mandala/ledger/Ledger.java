@@ -13,6 +13,10 @@ import network.mandala.ledger.archiver.Archiver;
 import network.mandala.ledger.archiver.JdbiArchiver;
 import network.mandala.ledger.audit.Audit;
 import network.mandala.ledger.audit.JdbiAudit;
+import network.mandala.ledger.call.CallPayments;
+import network.mandala.ledger.call.Calls;
+import network.mandala.ledger.call.JdbiCallPayments;
+import network.mandala.ledger.call.JdbiCalls;
 import network.mandala.ledger.database.DatabaseSettings;
 import network.mandala.ledger.database.LedgerDatabase;
 import network.mandala.ledger.debit.Debits;
@@ -78,6 +82,19 @@ public final class Ledger implements AutoCloseable {
 
   public Holds holds() {
     return new JdbiHolds(database);
+  }
+
+  public Calls calls() {
+    return new JdbiCalls(database);
+  }
+
+  /**
+   * Holds and charges calls of agents, and signs their receipts.
+   *
+   * @param shareBasisPoints the provider's share of each price, 0 to 10,000
+   */
+  public CallPayments callPayments(PrivateKey nodeKey, int shareBasisPoints) {
+    return new JdbiCallPayments(database, nodeKey, shareBasisPoints);
   }
 
   public ApiKeys apiKeys() {

@@ -53,6 +53,14 @@ public final class ApiKeySecret {
     return Sha256.of(text.getBytes(StandardCharsets.US_ASCII));
   }
 
+  /**
+   * The stored form of a key that pays calls. An earlier release does not find it, and so cannot
+   * take it for a key for models.
+   */
+  byte[] hashForCalls() {
+    return Sha256.of(("calls:" + text).getBytes(StandardCharsets.US_ASCII));
+  }
+
   /** Enough for display to know it again, and too little to guess the rest. */
   String hint() {
     return text.substring(0, HINT);

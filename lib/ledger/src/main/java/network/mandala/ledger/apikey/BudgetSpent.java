@@ -7,7 +7,7 @@ public final class BudgetSpent extends RuntimeException {
   /**
    * @param period a month or a day, as 2026-12-24
    */
-  BudgetSpent(Satoshis budget, String period) {
+  public BudgetSpent(Satoshis budget, String period) {
     super(
         "the budget of this key, %s for %s, is insufficient for the call"
             .formatted(text(budget), period),

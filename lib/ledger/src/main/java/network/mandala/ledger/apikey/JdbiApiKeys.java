@@ -9,6 +9,7 @@ import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
+import network.mandala.ledger.archive.JdbiArchives;
 import network.mandala.ledger.database.LedgerDatabase;
 import network.mandala.ledger.money.Millisatoshis;
 import network.mandala.ledger.money.Satoshis;
@@ -19,8 +20,7 @@ import org.jdbi.v3.core.statement.StatementContext;
 public final class JdbiApiKeys implements ApiKeys {
   private static final int SECONDS = 60;
   private static final String COLUMNS =
-      "k.id, k.project_id, p.name as project, k.hint, k.name, k.agent, k.per_minute, k.budget,"
-          + " k.daily_budget, k.created_at, k.expires_at, k.revoked_at,"
+      "k.*, p.name as project,"
           + " exists (select 1 from project_block b where b.project_id = k.project_id) as blocked";
   private static final String FROM =
       " from api_key k join project p on p.project_id = k.project_id";
@@ -69,7 +69,7 @@ public final class JdbiApiKeys implements ApiKeys {
                     + " :name, :agent, :perMinute, :budget, :dailyBudget, utc_timestamp(6),"
                     + " :expiresAt)")
             .bind("project", projectId)
-            .bind("hash", secret.hash())
+            .bind("hash", limits.paysCalls() ? secret.hashForCalls() : secret.hash())
             .bind("hint", secret.hint())
             .bind("name", name)
             .bind("agent", agent)
@@ -80,6 +80,13 @@ public final class JdbiApiKeys implements ApiKeys {
             .executeAndReturnGeneratedKeys("id")
             .mapTo(Long.class)
             .one();
+    if (limits.paysCalls()) {
+      tx.createUpdate("update api_key set max_price = :price, agents = :agents where id = :id")
+          .bind("price", limits.maxPrice().value())
+          .bind("agents", String.join(" ", limits.agents()))
+          .bind("id", id)
+          .execute();
+    }
     return new NewApiKey(byId(tx, id).orElseThrow(), secret);
   }
 
@@ -158,7 +165,11 @@ public final class JdbiApiKeys implements ApiKeys {
         handle ->
             handle
                 .createQuery(
-                    "select " + COLUMNS + FROM + " where k.hash = :hash and p.closed_at is null")
+                    "select "
+                        + COLUMNS
+                        + FROM
+                        + " where k.hash in (:hash, :forCalls) and p.closed_at is null")
+                .bind("forCalls", secret.hashForCalls())
                 .bind("hash", secret.hash())
                 .map(JdbiApiKeys::key)
                 .findOne());
@@ -191,6 +202,9 @@ public final class JdbiApiKeys implements ApiKeys {
   }
 
   private static ApiKey key(ResultSet row, StatementContext context) throws SQLException {
+    // By name, because a new command line also works with a ledger that lacks these columns.
+    var newer = JdbiArchives.row(row, context).values();
+    var agents = newer.getOrDefault("agents", "");
     return new ApiKey(
         row.getLong("id"),
         row.getString("project_id"),
@@ -201,7 +215,9 @@ public final class JdbiApiKeys implements ApiKeys {
         new KeyLimits(
             row.getInt("per_minute"),
             Satoshis.of(row.getLong("budget")),
-            Satoshis.of(row.getLong("daily_budget"))),
+            Satoshis.of(row.getLong("daily_budget")),
+            Satoshis.of(Long.parseLong(newer.getOrDefault("max_price", "0"))),
+            agents.isEmpty() ? List.of() : List.of(agents.split(" ", -1))),
         time(row, "created_at"),
         time(row, "expires_at"),
         time(row, "revoked_at"),

@@ -1,2 +1,2 @@
-/** Keys by which programs call models at a project's expense. */
+/** Keys by which programs call models, or pay agents, at a project's expense. */
 package network.mandala.ledger.apikey;

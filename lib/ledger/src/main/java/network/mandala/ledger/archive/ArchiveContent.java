@@ -20,7 +20,7 @@ import java.util.zip.GZIPOutputStream;
  *     the body
  * @param entries consecutive entries of every kind, also those that stay live
  * @param calls model calls
- * @param holds settled holds of model calls
+ * @param holds settled holds of calls of models and agents
  */
 public record ArchiveContent(
     List<Row> receipts, List<Row> entries, List<Row> calls, List<Row> holds) {

@@ -21,6 +21,7 @@ import network.mandala.ledger.audit.AuditReport.Finding;
 import network.mandala.ledger.audit.JdbiArchiveAudit;
 import network.mandala.ledger.audit.JdbiAuditCursors;
 import network.mandala.ledger.audit.Replay;
+import network.mandala.ledger.call.JdbiCallArchiver;
 import network.mandala.ledger.database.LedgerDatabase;
 import network.mandala.ledger.receipt.JdbiArchivedReceipts;
 import org.jdbi.v3.core.Handle;
@@ -71,7 +72,17 @@ public final class JdbiArchiver implements Archiver {
     for (var projectId : projects) {
       result = result.plus(archive(projectId, before));
     }
-    return result;
+    return result.plus(archiveAgentCalls(before));
+  }
+
+  private Result archiveAgentCalls(Instant before) {
+    try {
+      return new Result(0, 0, 0, new JdbiCallArchiver(database).archive(before), List.of());
+    } catch (IllegalArgumentException e) {
+      var why = "old calls of agents cannot be archived: " + e.getMessage();
+      return new Result(
+          0, 0, 0, 0, List.of(new Finding(Check.CALLS, ArchiveIndex.NO_PROJECT, why)));
+    }
   }
 
   private Result archive(String projectId, Instant before) {

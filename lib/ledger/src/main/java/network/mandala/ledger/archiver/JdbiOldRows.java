@@ -62,7 +62,7 @@ final class JdbiOldRows {
                     .bindMethods(previous),
                 MAX_ROWS)
             .filter(row -> row.time("at").isBefore(before));
-    // Jobs look their holds up by key at any age, so only those of model calls move.
+    // Jobs look their holds up by key at any age, so only those of calls move.
     var holds =
         Stream.of("CAPTURED", "RELEASED", "EXPIRED")
             .flatMap(
@@ -70,8 +70,9 @@ final class JdbiOldRows {
                     allButTheLast(
                         tx.createQuery(
                                 "select * from hold force index (by_project) where project_id ="
-                                    + " :project and state = :state and idempotency_key like"
-                                    + " 'inference:%' order by id limit :limit")
+                                    + " :project and state = :state and (idempotency_key like"
+                                    + " 'inference:%' or idempotency_key like 'call:%') order by id"
+                                    + " limit :limit")
                             .bind("project", projectId)
                             .bind("state", state),
                         MAX_ROWS))

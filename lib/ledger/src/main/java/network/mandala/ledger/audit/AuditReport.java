@@ -50,6 +50,8 @@ public record AuditReport(
     /** What receipts charged was posted, but for the carry. */
     CHARGES,
     /** Every archive is what its signed checkpoint says, and follows the one before. */
-    ARCHIVES
+    ARCHIVES,
+    /** Every paid call has a signed receipt, and was charged and credited as that says. */
+    CALLS
   }
 }

@@ -10,6 +10,7 @@ import network.mandala.ledger.archive.Position;
 import network.mandala.ledger.archive.Row;
 import network.mandala.ledger.audit.AuditReport.Check;
 import network.mandala.ledger.audit.AuditReport.Finding;
+import network.mandala.ledger.call.JdbiCallAudit;
 import network.mandala.ledger.receipt.JdbiReceipts;
 import network.mandala.ledger.receipt.Receipt;
 import org.jdbi.v3.core.Handle;
@@ -23,12 +24,14 @@ final class JdbiProjectAudit {
   private final String projectId;
   private final Position from;
   private final Replay replay;
+  private final JdbiCallAudit calls;
 
   private JdbiProjectAudit(Handle tx, String projectId, Position from, List<PublicKey> nodeKeys) {
     this.tx = tx;
     this.projectId = projectId;
     this.from = from;
     replay = new Replay(projectId, from, nodeKeys);
+    calls = new JdbiCallAudit(tx, projectId, nodeKeys);
   }
 
   /**
@@ -52,6 +55,11 @@ final class JdbiProjectAudit {
             .orElse(archived.get());
     var audit = new JdbiProjectAudit(tx, projectId, from, nodeKeys);
     audit.liveRows(from.sequence() == archived.get().sequence() ? Charges.ALL : Charges.NEW);
+    // Only an audit that has read all live entries anyway.
+    if (from.entryId() == archived.get().entryId()
+        && audit.replay.position().entryId() != from.entryId()) {
+      audit.callTotals();
+    }
     return audit.result();
   }
 
@@ -60,6 +68,8 @@ final class JdbiProjectAudit {
     if (JdbiArchiveAudit.replay(tx, projectId, nodeKeys, audit.replay)
         && !projectId.equals(ArchiveIndex.NO_PROJECT)) {
       audit.liveRows(Charges.ALL);
+      audit.callTotals();
+      audit.calls.archives().forEach(problem -> audit.replay.find(Check.CALLS, problem));
     }
     return audit.result();
   }
@@ -81,6 +91,9 @@ final class JdbiProjectAudit {
     entries(start.entryId());
     balances(account);
     holds(account);
+    if (replay.position().entryId() != start.entryId()) {
+      calls.earnings(start.entryId()).forEach(problem -> replay.find(Check.CALLS, problem));
+    }
     try {
       receipts(start.sequence(), account);
     } catch (IllegalArgumentException e) {
@@ -90,6 +103,10 @@ final class JdbiProjectAudit {
     carries();
     charges(start, charges);
     postings(account);
+  }
+
+  private void callTotals() {
+    calls.totals().forEach(problem -> replay.find(Check.CALLS, problem));
   }
 
   private void entries(long afterId) {

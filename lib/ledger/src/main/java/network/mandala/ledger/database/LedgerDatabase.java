@@ -210,6 +210,8 @@ public final class LedgerDatabase implements AutoCloseable {
     properties.setProperty("connectionTimeZone", "UTC");
     properties.setProperty("forceConnectionTimeZoneToSession", "true");
     properties.setProperty("rewriteBatchedStatements", "true");
+    // A paid call sends each half of a transaction in one round trip.
+    properties.setProperty("allowMultiQueries", "true");
     properties.setProperty("cacheServerConfiguration", "true");
     // Without it the driver asks before every statement that writes whether it may.
     properties.setProperty("useLocalSessionState", "true");

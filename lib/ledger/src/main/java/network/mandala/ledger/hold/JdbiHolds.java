@@ -150,13 +150,18 @@ public final class JdbiHolds implements Holds {
 
   @Override
   public int expire(Instant now) {
+    return expire(now, "");
+  }
+
+  /** As {@link #expire(Instant)}, for the holds whose keys begin like this. */
+  public int expire(Instant now, String keyPrefix) {
     int expired = 0;
-    var due = due(now);
+    var due = due(now, keyPrefix);
     while (!due.isEmpty()) {
       for (long holdId : due) {
         expired += expire(holdId) ? 1 : 0;
       }
-      due = due(now);
+      due = due(now, keyPrefix);
     }
     return expired;
   }
@@ -179,13 +184,14 @@ public final class JdbiHolds implements Holds {
         .findOne();
   }
 
-  private List<Long> due(Instant now) {
+  private List<Long> due(Instant now, String keyPrefix) {
     return database.read(
         handle ->
             handle
                 .createQuery(
-                    "select id from hold where state = 'OPEN' and expires_at <= :now order by"
-                        + " expires_at limit :limit")
+                    "select id from hold where state = 'OPEN' and expires_at <= :now and"
+                        + " idempotency_key like :keys order by expires_at limit :limit")
+                .bind("keys", keyPrefix + "%")
                 .bind("now", now)
                 .bind("limit", EXPIRE_AT_ONCE)
                 .mapTo(Long.class)

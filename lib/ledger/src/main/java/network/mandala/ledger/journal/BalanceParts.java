@@ -7,7 +7,7 @@ import network.mandala.ledger.account.Amounts;
  * of grants, payments and usage turns a grant into money.
  *
  * @param paid may leave the project
- * @param granted welcome credit, vouchers and adjustments
+ * @param granted welcome credit, vouchers, adjustments and earnings
  * @param unconfirmed credited for payments that may still be reversed
  */
 record BalanceParts(long paid, long granted, long unconfirmed) {
@@ -16,9 +16,17 @@ record BalanceParts(long paid, long granted, long unconfirmed) {
    * @param reversible credited for payments in no block yet, and for deposits that are not final
    */
   static BalanceParts of(Amounts account, long vouchers, long reversible) {
+    return of(account, vouchers, reversible, 0);
+  }
+
+  /**
+   * @param earned by the project's agents. It is among the adjustments, and must not make up for
+   *     what the provider took
+   */
+  static BalanceParts of(Amounts account, long vouchers, long reversible, long earned) {
     long balance = Math.max(0, account.tenantFunds());
     long unconfirmed = Math.min(balance, reversible);
-    long withoutGrants = balance - Math.max(0, vouchers - account.adjustments());
+    long withoutGrants = balance - Math.max(earned, vouchers - account.adjustments());
     long received = -account.nodeWallet() - vouchers;
     long paid = Math.max(0, Math.min(withoutGrants, received) - reversible);
     return new BalanceParts(paid, balance - unconfirmed - paid, unconfirmed);

@@ -12,7 +12,7 @@ public enum EntryKind {
   WELCOME,
   /** Money was reserved. */
   HOLD,
-  /** Held money was spent; what was not needed went back. */
+  /** Held money was spent; what was not needed went back. Also what an agent earned by that. */
   CAPTURE,
   /** Held money went back. */
   RELEASE,

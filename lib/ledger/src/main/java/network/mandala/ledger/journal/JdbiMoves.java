@@ -4,6 +4,7 @@ import java.util.List;
 import network.mandala.ledger.account.Amounts;
 import network.mandala.ledger.account.JdbiAccountRows;
 import network.mandala.ledger.account.LockedAccount;
+import network.mandala.ledger.archive.JdbiArchives;
 import network.mandala.ledger.project.UnknownProject;
 import org.jdbi.v3.core.Handle;
 
@@ -97,7 +98,20 @@ public final class JdbiMoves {
             .bind("project", account.projectId())
             .mapTo(Long.class)
             .one();
-    return BalanceParts.of(account.balances(), vouchers, reversible);
+    return BalanceParts.of(
+        account.balances(), vouchers, reversible, earned(tx, account.projectId()));
+  }
+
+  /** All that a project's agents have ever earned, in satoshis. */
+  static long earned(Handle tx, String projectId) {
+    var sql =
+        "select satoshis - share from agent_call_day where project_id = :project and side ="
+            + " 'EARNED'";
+    return JdbiArchives.ifMigrated(
+            () -> tx.createQuery(sql).bind("project", projectId).mapTo(Long.class).list())
+        .stream()
+        .mapToLong(Long::longValue)
+        .sum();
   }
 
   private static Party party(Handle tx, String projectId) {

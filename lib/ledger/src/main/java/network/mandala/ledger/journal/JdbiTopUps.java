@@ -36,14 +36,14 @@ public final class JdbiTopUps {
   }
 
   /**
-   * Takes what the installation pays to the key of the project, if there is as much; empty if there
-   * is not.
+   * Takes what the installation pays to the key of the project, if there is as much besides its
+   * earnings; empty if there is not.
    */
   public static Optional<Entry> fund(
       Handle tx, String projectId, Satoshis amount, String key, String reason, String actor) {
     requirePositive("a funding", amount);
     var account = JdbiAccountRows.lock(tx, projectId);
-    if (account.balances().of(TENANT_FUNDS).compareTo(amount) < 0) {
+    if (account.balances().tenantFunds() - JdbiMoves.earned(tx, projectId) < amount.value()) {
       return Optional.empty();
     }
     var posting =

@@ -17,6 +17,7 @@ public final class JdbiReplayCache {
   private final LedgerDatabase database;
   private final String table;
   private final String values;
+  private final String column;
 
   /**
    * The URL of another service, as a client recorded it.
@@ -29,6 +30,7 @@ public final class JdbiReplayCache {
   public JdbiReplayCache(LedgerDatabase database, ReplayTable table) {
     this.database = database;
     this.table = table.table;
+    this.column = table.name;
     this.values = " into %s (expires_at, %s) values (?, ?)".formatted(table.table, table.name);
   }
 
@@ -48,6 +50,17 @@ public final class JdbiReplayCache {
                     .bind(1, request)
                     .execute()
                 == 1);
+  }
+
+  /** Whether the request is remembered. Stores nothing. */
+  public boolean contains(byte[] request) {
+    return database.read(
+        handle ->
+            handle
+                .createQuery("select count(*) > 0 from " + table + " where " + column + " = ?")
+                .bind(0, request)
+                .mapTo(boolean.class)
+                .one());
   }
 
   /** Forgets all that cannot be repeated any more, some at a time. */

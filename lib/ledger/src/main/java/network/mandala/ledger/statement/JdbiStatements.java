@@ -88,6 +88,7 @@ public final class JdbiStatements implements Statements {
         opening.merge(row.text("project_id"), movement.added() - movement.removed(), Long::sum);
       }
     }
+    nameCalls(tx, projects, times, moved, kinds);
     var months =
         tx.createQuery(
                 "select project_id, name, display_name, network from project where "
@@ -116,6 +117,42 @@ public final class JdbiStatements implements Statements {
         kinds,
         JdbiReport.rows(tx, projects, arguments, from, to),
         models(tx, projects, times));
+  }
+
+  /**
+   * Takes paid calls out of CAPTURE by their own totals, because archived entries have no keys. Of
+   * a price, only the share is charged: the rest went to another project.
+   */
+  private static void nameCalls(
+      Handle tx,
+      String projects,
+      Map<String, Object> times,
+      Map<String, Movement> moved,
+      Map<String, Movement> kinds) {
+    var sql =
+        "select project_id, side, sum(calls) as calls, sum(satoshis) as satoshis, sum(share) as"
+            + " share from agent_call_day where %s and day >= :from and day < :to group by"
+            + " project_id, side";
+    for (var row :
+        JdbiArchives.ifMigrated(
+            () ->
+                tx.createQuery(sql.formatted(projects))
+                    .bindMap(times)
+                    .map(JdbiArchives::row)
+                    .list())) {
+      long calls = row.number("calls");
+      long price = row.number("satoshis");
+      long earned = price - row.number("share");
+      if (row.text("side").equals("PAID")) {
+        kinds.merge("CAPTURE", new Movement(-calls, 0, -price, -price, 0), Movement::plus);
+        kinds.merge("CALL", new Movement(calls, 0, price, price - earned, 0), Movement::plus);
+        moved.merge(row.text("project_id"), new Movement(0, 0, 0, -earned, 0), Movement::plus);
+      } else {
+        kinds.merge("CAPTURE", new Movement(-calls, -earned, 0, 0, -earned), Movement::plus);
+        kinds.merge("EARNING", new Movement(calls, earned, 0, 0, earned), Movement::plus);
+      }
+    }
+    kinds.remove("CAPTURE", Movement.NONE);
   }
 
   private static List<ModelCalls> models(Handle tx, String projects, Map<String, Object> times) {

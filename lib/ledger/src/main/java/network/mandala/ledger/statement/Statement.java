@@ -9,8 +9,8 @@ import network.mandala.ledger.report.ReportRow;
  * A month, in UTC.
  *
  * @param projects by name
- * @param kinds the entries of all of them, by the name of their kind, or as TRANSFER, REFUND or
- *     VOUCHER
+ * @param kinds the entries of all of them, by the name of their kind, or as TRANSFER, REFUND,
+ *     VOUCHER, CALL or EARNING
  * @param usage of the windows that start in the month
  * @param models the calls of the month, by model
  */

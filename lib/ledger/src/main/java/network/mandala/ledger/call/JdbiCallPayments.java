@@ -1,0 +1,115 @@
+package network.mandala.ledger.call;
+
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Optional;
+import network.mandala.crds.project.Network;
+import network.mandala.identity.PrivateKey;
+import network.mandala.ledger.archive.JdbiArchives;
+import network.mandala.ledger.archive.Row;
+import network.mandala.ledger.database.LedgerDatabase;
+import network.mandala.ledger.hold.HoldSettled;
+import network.mandala.ledger.hold.HoldState;
+import network.mandala.ledger.hold.JdbiHolds;
+
+/** {@link CallPayments} in MySQL. */
+public final class JdbiCallPayments implements CallPayments {
+  private final LedgerDatabase database;
+  private final JdbiHolds holds;
+  private final JdbiCallCapture captures;
+
+  /**
+   * @param shareBasisPoints the provider's share of each price
+   */
+  public JdbiCallPayments(LedgerDatabase database, PrivateKey nodeKey, int shareBasisPoints) {
+    this.database = database;
+    holds = new JdbiHolds(database);
+    captures = new JdbiCallCapture(nodeKey, new ProviderShare(shareBasisPoints, 0).basisPoints());
+  }
+
+  @Override
+  public Network networkOf(String project) {
+    return database
+        .read(
+            handle ->
+                handle
+                    .createQuery(
+                        """
+                        select network from project p where name = :name and closed_at is null
+                          and not exists (select 1 from project_block b where b.project_id = p.project_id)
+                        order by registered_at desc limit 1
+                        """)
+                    .bind("name", project)
+                    .mapTo(String.class)
+                    .findOne())
+        .map(network -> Network.valueOf(network.toUpperCase(Locale.ROOT)))
+        .orElseThrow(() -> CallRefused.payeeUnavailable(project));
+  }
+
+  @Override
+  public void hold(NewCall call) {
+    JdbiScript.run(
+        database,
+        tx -> {
+          JdbiCallHold.hold(tx, call);
+          return null;
+        });
+  }
+
+  @Override
+  public Optional<CallReceipt> capture(String callId) {
+    return findHold(callId)
+        .map(
+            hold ->
+                JdbiScript.run(database, tx -> captures.capture(tx, callId, hold))
+                    .orElseGet(() -> earlierReceipt(hold.number("id"))));
+  }
+
+  private Optional<Row> findHold(String callId) {
+    return database.read(
+        handle ->
+            handle
+                .createQuery(
+                    """
+                    select h.id, h.project_id, h.amount, h.key_id, h.payee_id, h.agent, h.path,
+                      payer.name as payer, payee.name as payee
+                    from hold h join project payer on payer.project_id = h.project_id
+                      join project payee on payee.project_id = h.payee_id
+                    where h.idempotency_key = :key
+                    """)
+                .bind("key", JdbiCallHold.keyOf(callId))
+                .map(JdbiArchives::row)
+                .findOne());
+  }
+
+  private CallReceipt earlierReceipt(long holdId) {
+    return database
+        .read(
+            handle ->
+                handle
+                    .createQuery("select * from agent_call where hold_id = :hold")
+                    .bind("hold", holdId)
+                    .map(JdbiCalls::call)
+                    .findOne())
+        .orElseThrow(() -> new HoldSettled(holds.byId(holdId).orElseThrow(), "spent"))
+        .receipt();
+  }
+
+  @Override
+  public Optional<String> release(String callId) {
+    try {
+      return holds
+          .byKey(JdbiCallHold.keyOf(callId))
+          .filter(hold -> hold.state() == HoldState.OPEN)
+          .map(hold -> holds.release(hold.id()).projectId());
+    } catch (HoldSettled captured) {
+      // The first settlement stands.
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public int expire(Instant now) {
+    return holds.expire(now, JdbiCallHold.keyOf(""));
+  }
+}

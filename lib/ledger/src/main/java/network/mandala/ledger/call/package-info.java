@@ -1,0 +1,2 @@
+/** Paid calls of agents: their holds, earnings and signed receipts. */
+package network.mandala.ledger.call;
