@@ -19,5 +19,13 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.code-intelligence</groupId>
+      <artifactId>jazzer-junit</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-fuzz</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -760,6 +760,9 @@ spec:
                       minimum: 0
                       type: integer
                   type: object
+                  x-kubernetes-validations:
+                    - message: price.paths lists a path twice; /a and /a/ are the same
+                      rule: "!has(self.paths) || self.paths.all(p, self.paths.exists_one(q, q.path == p.path || q.path == p.path + '/'))"
                 release:
                   description: "ID from status.releases to roll back to. Unset: the newest."
                   maxLength: 63
@@ -1173,8 +1176,20 @@ spec:
                   rule: '!has(self.schedule) || (self.scaling.max == 1 && (!has(self.scaling.replicas) || self.scaling.replicas <= 1))'
                 - message: "storage can be used by one pod only: set schedule.overlap to Forbid or Replace, or remove storage"
                   rule: '!has(self.schedule) || !has(self.storage) || self.schedule.overlap != ''Allow'''
-                - message: "a private agent gets no requests from outside: remove domains, frontend and scaling.sleep, or remove visibility"
-                  rule: '!has(self.visibility) || self.visibility != ''Private'' || ((!has(self.domains) || size(self.domains) == 0) && !has(self.frontend) && !has(self.scaling.sleep))'
+                - message: "visibility Private contradicts access: remove visibility, or set access to private"
+                  rule: '!has(self.access) || self.access == ''private'' || !has(self.visibility) || self.visibility != ''Private'''
+                - message: "a private agent gets no requests from outside: remove domains and frontend, or set access to public or members"
+                  rule: "!(has(self.access) ? self.access == 'private' : has(self.visibility) && self.visibility == 'Private') || ((!has(self.domains) || size(self.domains) == 0) && !has(self.frontend))"
+                - message: "a price is for others, and members call for free: set access to public, or remove price"
+                  rule: "!has(self.price) || (has(self.access) ? self.access == 'public' : !has(self.visibility) || self.visibility != 'Private')"
+                - message: "a price needs an agent that answers requests, with a port and without a schedule"
+                  rule: '!has(self.price) || (size(self.ports) > 0 && !has(self.schedule))'
+                - message: "openPaths are exceptions from access members or from a price: set one of these, or remove openPaths"
+                  rule: '!has(self.openPaths) || size(self.openPaths) == 0 || has(self.price) || (has(self.access) && self.access == ''members'')'
+                - message: openPaths lists a path twice; /a and /a/ are the same
+                  rule: "!has(self.openPaths) || self.openPaths.all(p, self.openPaths.exists_one(q, q == p || q == p + '/'))"
+                - message: "a path is in both openPaths and price.paths: remove it from one of them"
+                  rule: "!has(self.openPaths) || !has(self.price) || !has(self.price.paths) || !self.openPaths.exists(p, self.price.paths.exists(q, q.path == p || q.path == p + '/' || p == q.path + '/'))"
               description: Desired state.
             status:
               properties:
@@ -1419,6 +1434,34 @@ spec:
                   x-kubernetes-list-map-keys:
                     - host
                   x-kubernetes-list-type: map
+                earnings:
+                  description: "Earned against spent, with spec.price. Renewed every five minutes."
+                  properties:
+                    calls:
+                      description: Paid calls.
+                      minimum: 0
+                      type: integer
+                    earnedSatoshis:
+                      description: After the provider's share.
+                      minimum: 0
+                      type: integer
+                    hostingMillisatoshis:
+                      description: "An estimate from its pods and volumes while it had a price, without traffic."
+                      minimum: 0
+                      type: integer
+                    month:
+                      description: "YYYY-MM, in UTC."
+                      maxLength: 7
+                      type: string
+                    spentSatoshis:
+                      description: "Its model calls, and its hosting."
+                      minimum: 0
+                      type: integer
+                    updatedAt:
+                      description: Time of these figures (RFC 3339).
+                      maxLength: 40
+                      type: string
+                  type: object
                 estimate:
                   description: Cost at current prices. Unset without billing.
                   properties:

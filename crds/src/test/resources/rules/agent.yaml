@@ -321,3 +321,46 @@
   refused: "databases.redis.size is in bytes"
 - case: the units of several tutorials
   spec: {source: {image: "app:1"}, resources: {cpu: "0.25", cpuLimit: 1000m, memory: 134217728, memoryLimit: 0.5G}, storage: {size: 1000000000}}
+- case: members with open paths
+  spec: {source: {image: a}, access: members, openPaths: [/webhooks, /webhooks-2, /]}
+- case: a price by path, with an open path below one
+  spec: {source: {image: a}, price: {satoshis: 10, paths: [{path: /a, satoshis: 0}, {path: /b, satoshis: 5}]}, openPaths: [/b/docs]}
+- case: a private agent may sleep
+  spec: {source: {image: a}, access: private, scaling: {sleep: {}}}
+- case: a private agent may sleep, by visibility
+  spec: {source: {image: a}, visibility: Private, scaling: {sleep: {}}}
+- case: access narrows visibility Public
+  spec: {source: {image: a}, visibility: Public, access: members}
+- case: access does not widen visibility Private
+  spec: {source: {image: a}, visibility: Private, access: public}
+  refused: "visibility Private contradicts access"
+- case: a private agent with a domain
+  spec: {source: {image: a}, access: private, domains: [example.org]}
+  refused: "a private agent gets no requests from outside"
+- case: a private agent with a frontend, by visibility
+  spec: {source: {image: a}, visibility: Private, frontend: {image: b}}
+  refused: "a private agent gets no requests from outside"
+- case: a price for members
+  spec: {source: {image: a}, access: members, price: {satoshis: 1}}
+  refused: "set access to public, or remove price"
+- case: a price for a private agent, by visibility
+  spec: {source: {image: a}, visibility: Private, price: {satoshis: 1}}
+  refused: "set access to public, or remove price"
+- case: a price without a port
+  spec: {source: {image: a}, ports: [], price: {satoshis: 1}}
+  refused: "a price needs an agent that answers requests"
+- case: open paths of a public agent
+  spec: {source: {image: a}, openPaths: [/a]}
+  refused: "openPaths are exceptions"
+- case: an open path twice
+  spec: {source: {image: a}, access: members, openPaths: [/a/, /a]}
+  refused: "openPaths lists a path twice"
+- case: a priced path twice
+  spec: {source: {image: a}, price: {paths: [{path: /a, satoshis: 1}, {path: /a, satoshis: 2}]}}
+  refused: "price.paths lists a path twice"
+- case: a path that is open and priced
+  spec: {source: {image: a}, openPaths: [/a/], price: {paths: [{path: /a, satoshis: 1}]}}
+  refused: "a path is in both"
+- case: an open path with a dot segment
+  spec: {source: {image: a}, access: members, openPaths: [/a/../b]}
+  refused: "spec.openPaths[0]"

@@ -63,6 +63,23 @@ public final class AgentActivity {
    */
   public static final String ACCESS = "mandala.network/access";
 
+  /**
+   * Annotation: when the agent stopped needing the access proxy (RFC 3339), while routes follow.
+   */
+  public static final String ACCESS_ENDED = "mandala.network/access-ended";
+
+  /**
+   * Label of a Service whose first port leads to {@link #INTERNAL_PORT}: that port's number in the
+   * pods. Its EndpointSlices inherit the label, and lack the port.
+   */
+  public static final String POD_PORT = "mandala.network/pod-port";
+
+  /** The activator's port for the routes of agents with members or a price. */
+  public static final int ACCESS_PORT = 8085;
+
+  /** The activator's port for calls within a project. */
+  public static final int INTERNAL_PORT = 8086;
+
   /** The name of {@link #SERVICE_PORT}. */
   public static final String SERVICE_PORT_NAME = "http";
 

@@ -188,6 +188,11 @@ public enum AgentReason implements ConditionReason {
       Actor.PROVIDER,
       "The Gateway is missing or rejects the HTTPRoute.",
       "Check ingress.gateway, and the listeners' hostname and allowedRoutes."),
+  ACCESS_UNAVAILABLE(
+      "AccessUnavailable",
+      Actor.PROVIDER,
+      "The agent has members or a price, and the installation cannot check its callers.",
+      "Enable the activator and the bridge."),
   RELEASE_NOT_FOUND(
       "ReleaseNotFound",
       Actor.TENANT,

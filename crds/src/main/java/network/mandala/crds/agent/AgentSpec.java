@@ -122,9 +122,34 @@ import network.mandala.crds.reference.SecretKey;
             + "remove storage")
 @ValidationRule(
     value =
-        "!has(self.visibility) || self.visibility != 'Private' || ((!has(self.domains) || size(self.domains) == 0) && !has(self.frontend) && !has(self.scaling.sleep))",
+        "!has(self.access) || self.access == 'private' || !has(self.visibility) || self.visibility != 'Private'",
+    message = "visibility Private contradicts access: remove visibility, or set access to private")
+@ValidationRule(
+    value =
+        "!(has(self.access) ? self.access == 'private' : has(self.visibility) && self.visibility == 'Private') || ((!has(self.domains) || size(self.domains) == 0) && !has(self.frontend))",
     message =
-        "a private agent gets no requests from outside: remove domains, frontend and scaling.sleep, or remove visibility")
+        "a private agent gets no requests from outside: remove domains and frontend, or set access to public or members")
+@ValidationRule(
+    value =
+        "!has(self.price) || (has(self.access) ? self.access == 'public' : !has(self.visibility) || self.visibility != 'Private')",
+    message =
+        "a price is for others, and members call for free: set access to public, or remove price")
+@ValidationRule(
+    value = "!has(self.price) || (size(self.ports) > 0 && !has(self.schedule))",
+    message = "a price needs an agent that answers requests, with a port and without a schedule")
+@ValidationRule(
+    value =
+        "!has(self.openPaths) || size(self.openPaths) == 0 || has(self.price) || (has(self.access) && self.access == 'members')",
+    message =
+        "openPaths are exceptions from access members or from a price: set one of these, or remove openPaths")
+@ValidationRule(
+    value =
+        "!has(self.openPaths) || self.openPaths.all(p, self.openPaths.exists_one(q, q == p || q == p + '/'))",
+    message = "openPaths lists a path twice; /a and /a/ are the same")
+@ValidationRule(
+    value =
+        "!has(self.openPaths) || !has(self.price) || !has(self.price.paths) || !self.openPaths.exists(p, self.price.paths.exists(q, q.path == p || q.path == p + '/' || p == q.path + '/'))",
+    message = "a path is in both openPaths and price.paths: remove it from one of them")
 public record AgentSpec(
     @Required
         @JsonPropertyDescription("An image, an artifact or a Git repository. Changes restart pods.")

@@ -34,7 +34,9 @@ public record AgentStatus(
     @JsonPropertyDescription("Scheduled runs.") ScheduleStatus schedule,
     @JsonPropertyDescription("Standard conditions; Ready summarizes them.")
         List<Condition> conditions,
-    @JsonPropertyDescription("Last fetch of source.git.") GitStatus git) {
+    @JsonPropertyDescription("Last fetch of source.git.") GitStatus git,
+    @JsonPropertyDescription("Earned against spent, with spec.price. Renewed every five minutes.")
+        Earnings earnings) {
   public AgentStatus {
     releases = releases == null ? List.of() : List.copyOf(releases);
     databases = databases == null ? List.of() : List.copyOf(databases);
@@ -120,6 +122,46 @@ public record AgentStatus(
         domains,
         schedule,
         conditions,
+        null);
+  }
+
+  /** Without earnings. */
+  public AgentStatus(
+      Long observedGeneration,
+      String url,
+      String frontendUrl,
+      String image,
+      String source,
+      BuildStatus build,
+      String release,
+      List<Release> releases,
+      Integer replicas,
+      Integer readyReplicas,
+      String selector,
+      Estimate estimate,
+      List<DatabaseStatus> databases,
+      List<DomainStatus> domains,
+      ScheduleStatus schedule,
+      List<Condition> conditions,
+      GitStatus git) {
+    this(
+        observedGeneration,
+        url,
+        frontendUrl,
+        image,
+        source,
+        build,
+        release,
+        releases,
+        replicas,
+        readyReplicas,
+        selector,
+        estimate,
+        databases,
+        domains,
+        schedule,
+        conditions,
+        git,
         null);
   }
 }

@@ -6,11 +6,16 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
+import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 
 /** What others pay for a call of an agent. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
+@ValidationRule(
+    value =
+        "!has(self.paths) || self.paths.all(p, self.paths.exists_one(q, q.path == p.path || q.path == p.path + '/'))",
+    message = "price.paths lists a path twice; /a and /a/ are the same")
 public record CallPrice(
     @Min(0)
         @Max(CallPrice.MAX_SATOSHIS)
@@ -18,7 +23,7 @@ public record CallPrice(
         Long satoshis,
     @Size(max = 20) @JsonPropertyDescription("Prices by path. The longest match applies.")
         List<PathPrice> paths) {
-  public static final long MAX_SATOSHIS = 100_000_000;
+  public static final long MAX_SATOSHIS = PathPrice.MAX_SATOSHIS;
 
   public CallPrice {
     paths = paths == null ? List.of() : List.copyOf(paths);

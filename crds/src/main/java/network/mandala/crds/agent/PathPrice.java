@@ -19,5 +19,7 @@ public record PathPrice(
         @Size(min = 1, max = 200)
         @JsonPropertyDescription("Covers the path and everything below it.")
         String path,
-    @Required @Min(0) @Max(CallPrice.MAX_SATOSHIS) @JsonPropertyDescription("For each call.")
-        Long satoshis) {}
+    @Required @Min(0) @Max(PathPrice.MAX_SATOSHIS) @JsonPropertyDescription("For each call.")
+        Long satoshis) {
+  static final long MAX_SATOSHIS = 100_000_000;
+}

@@ -28,5 +28,11 @@ public final class PodLabels {
   /** The release command. */
   public static final String COMPONENT_RELEASE = "release";
 
+  /** On the pods that run a fork's code. */
+  public static final String FORK = "mandala.network/fork";
+
+  /** On pods that may reach nothing. */
+  public static final String SANDBOX = "mandala.network/sandbox";
+
   private PodLabels() {}
 }

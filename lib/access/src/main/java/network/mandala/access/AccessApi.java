@@ -32,6 +32,9 @@ public final class AccessApi {
   /** {@link SettleSigned} to {@link Settled}. */
   public static final String SETTLE_SIGNED = "/signed/settle";
 
+  /** {@link Credit} to {@link Credited}. */
+  public static final String CREDIT = "/signed/credit";
+
   /** Where the console sends a browser, at the agent's host, with the parameter {@code code}. */
   public static final String SIGN_IN_PATH = "/.mandala/sign-in";
 
@@ -136,6 +139,17 @@ public final class AccessApi {
    * price of 0, only a member passes where {@code membersOnly} is set, and nothing is held.
    */
   public record HoldBySignature(Call call, boolean membersOnly, SignedRequest request) {}
+
+  /**
+   * The BRC-105 payment of a request that was refused. It needs no signature: its prefix and its
+   * output name the key whose credit it becomes. Repeatable.
+   */
+  public record Credit(String identityKey, String payment) {}
+
+  /**
+   * @param added false: the payment is known, pending or not valid
+   */
+  public record Credited(boolean added) {}
 
   /**
    * Settles the call, if anything was held, and signs the answer, which may be the proxy's own
