@@ -20,6 +20,10 @@
     </dependency>
     <dependency>
       <groupId>network.mandala</groupId>
+      <artifactId>mandala-access</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
       <artifactId>mandala-domain-verification</artifactId>
     </dependency>
     <dependency>

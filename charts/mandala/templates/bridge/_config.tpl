@@ -21,6 +21,8 @@
 url: {{ include "mandala.bridge.url" . | quote }}
 providerKeys: {{ toJson (.Values.bridge.providerKeys | default list) }}
 refusedKeys: {{ toJson (.Values.bridge.refusedKeys | default list) }}
+calls:
+  shareBasisPoints: {{ int (dig "shareBasisPoints" 1000 (.Values.bridge.calls | default dict)) }}
 domain: {{ include "mandala.domain" . | quote }}
 domains:
   dns:
@@ -46,6 +48,8 @@ console:
   {{- with (.Values.console).overrideFolder }}
   overrideFolder: {{ quote . }}
   {{- end }}
+access:
+  tokenFile: /etc/mandala-access/token
 inference:
   sharedProjects: {{ toJson (.Values.inference.sharedProjects | default list) }}
   {{- if .Values.gateway.enabled }}

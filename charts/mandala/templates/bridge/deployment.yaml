@@ -65,6 +65,7 @@ spec:
             - {{ include "mandala.logLevel" . }}
           ports:
             - {name: http, containerPort: 7777}
+            - {name: access, containerPort: 8087}
             - {name: health, containerPort: 8081}
           {{- include "mandala.probes" (dict "port" "health") | nindent 10 }}
           resources: {{- toYaml .Values.bridge.resources | nindent 12 }}
@@ -74,6 +75,7 @@ spec:
             {{- include "mandala.ledger.volumeMounts" . | nindent 12 }}
             - {name: node-key, mountPath: /etc/mandala-node-key, readOnly: true}
             - {name: session, mountPath: /etc/mandala-bridge-session, readOnly: true}
+            - {name: access, mountPath: /etc/mandala-access, readOnly: true}
             {{- if .Values.bridge.payments.tokensSecret }}
             - {name: payments, mountPath: /etc/mandala-bridge-payments, readOnly: true}
             {{- end }}
@@ -95,6 +97,8 @@ spec:
           secret: {secretName: {{ include "mandala.ledger.nodeKey" . }}, defaultMode: 0440}
         - name: session
           secret: {secretName: {{ include "mandala.bridge.sessionSecret" . }}, items: [{key: keys, path: keys}], defaultMode: 0440}
+        - name: access
+          secret: {secretName: {{ include "mandala.access.secret" . }}, items: [{key: token, path: token}], defaultMode: 0440}
         {{- if (.Values.bridge.lightning).url }}
         - name: lnd
           secret:
@@ -180,7 +184,7 @@ spec:
 {{- end }}
 {{- if .Values.networkPolicy.enabled }}
 ---
-# Ingress is open to all. Egress is open, because many networks cannot select the API server.
+# The API is open to all. Egress is open, because many networks cannot select the API server.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -192,6 +196,10 @@ spec:
   policyTypes: [Ingress]
   ingress:
     - ports: [{port: http}]
+    - ports: [{port: access}]
+      from:
+        - podSelector:
+            matchLabels: {{- include "mandala.selector" (list . "activator") | nindent 14 }}
     - ports: [{port: health}]
       from: {{- include "mandala.metricsFrom" . | nindent 8 }}
 {{- end }}

@@ -1,6 +1,8 @@
 url: "https://node.example.com"
 providerKeys: []
 refusedKeys: []
+calls:
+  shareBasisPoints: 1000
 domain: "localhost"
 domains:
   dns:
@@ -19,6 +21,8 @@ console:
   url: "http://console.localhost:8080"
   folder: /opt/mandala/console
   overrideFolder: "/tmp/console"
+access:
+  tokenFile: /etc/mandala-access/token
 inference:
   sharedProjects: ["models"]
   gatewayUrl: http://mandala-gateway.mandala-system.svc:8088/v1

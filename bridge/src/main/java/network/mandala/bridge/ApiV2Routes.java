@@ -99,7 +99,7 @@ final class ApiV2Routes {
     }
     return routes
         .form(API + "/", Problem::form)
-        .tokens(API + "/", services.tokenVerifier::verify)
+        .tokens(API + "/", services.tokenVerifier::verifyForApi)
         .signed(
             "POST",
             PROJECT + "/uploads",

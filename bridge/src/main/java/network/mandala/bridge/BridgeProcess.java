@@ -11,6 +11,9 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import network.mandala.bridge.access.Members;
+import network.mandala.bridge.access.ProxySecret;
 import network.mandala.bridge.auth.Authenticator;
 import network.mandala.bridge.auth.Handshake;
 import network.mandala.bridge.config.BridgeConfig;
@@ -62,6 +65,10 @@ public final class BridgeProcess implements Running {
 
   private final BridgeConfig config;
   private final BridgeSecrets secrets;
+
+  /** Null: there is no listener for the access proxy. */
+  private final ProxySecret proxySecret;
+
   private final KubernetesClient client;
   private final Clock clock;
   private final SecureRandom random = new SecureRandom();
@@ -81,7 +88,8 @@ public final class BridgeProcess implements Running {
       Routes routes,
       GroupCommit<?, ?> replays,
       PeriodicTasks tasks,
-      HttpServer server) {}
+      HttpServer server,
+      HttpServer accessServer) {}
 
   /**
    * Wires the process and starts its health server. Closing it closes the client.
@@ -93,6 +101,8 @@ public final class BridgeProcess implements Running {
       throws IOException {
     this.config = config;
     this.secrets = secrets;
+    var tokenFile = config.access().tokenFile();
+    proxySecret = tokenFile == null ? null : ProxySecret.load(tokenFile);
     this.client = client;
     this.clock = clock;
     var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -133,7 +143,7 @@ public final class BridgeProcess implements Running {
     var replayCache = new JdbiReplayCache(database, ReplayTable.BRIDGE);
     var replays = GroupCommit.start("replays", replayCache::areFirst, metrics::remembered);
     var sessions = new Sessions(secrets.sessions(), config.sessionLength(), clock, random);
-    var console = new ConsoleRoutes(config, services, database);
+    var console = new ConsoleRoutes(config, services, database, replayCache);
     var routes = console.addTo(routes(services, payments));
     var pipeline =
         new RequestPipeline(
@@ -148,7 +158,17 @@ public final class BridgeProcess implements Running {
             new Limits(config.limits()),
             services.audit,
             metrics);
-    var tasks = startTasks(services, payments, replayCache);
+    var members =
+        new Members(
+            services.projects,
+            services.tokenVerifier,
+            services.refusedKeys,
+            console.agentSignIns());
+    var access = AccessRoutes.create(members, console.agentSignIns());
+    var calls = new CallRoutes(config, secrets, services, config.callShareBasisPoints());
+    calls.addTo(access, routes, members, payments.topUps());
+    var tasks =
+        startTasks(services, payments, replayCache).every(SPENDS, "calls", calls::expireHolds);
     var server = HttpServer.start(config.http(), console.around(pipeline));
     serving =
         new Serving(
@@ -156,7 +176,10 @@ public final class BridgeProcess implements Running {
             routes,
             replays,
             tasks.every(HOUSEKEEPING, "sessions", console::forgetExpired),
-            server);
+            server,
+            proxySecret == null
+                ? null
+                : access.listen(config.http(), config.access().port(), proxySecret));
     return serving;
   }
 
@@ -235,6 +258,11 @@ public final class BridgeProcess implements Running {
     return serving.server().port();
   }
 
+  /** The port of the access proxy, once it has started with {@code access.tokenFile}. */
+  public int accessPort() {
+    return serving.accessServer().port();
+  }
+
   /** Turns unready, drains, and finishes accepted requests. */
   @Override
   public void close() {
@@ -245,7 +273,13 @@ public final class BridgeProcess implements Running {
     synchronized (this) {
       if (serving != null) {
         serving.services().commands.close();
-        serving.server().close();
+        // Together, because each drains for a while.
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+          if (serving.accessServer() != null) {
+            threads.execute(serving.accessServer()::close);
+          }
+          serving.server().close();
+        }
         serving.replays().close();
         serving.tasks().close();
         serving.services().close();

@@ -1,5 +1,6 @@
 package network.mandala.bridge;
 
+import network.mandala.bridge.access.AgentSignIns;
 import network.mandala.bridge.config.BridgeConfig;
 import network.mandala.bridge.console.BrowserSessions;
 import network.mandala.bridge.console.ConsoleAddress;
@@ -10,11 +11,14 @@ import network.mandala.bridge.console.JdbiSignInLinks;
 import network.mandala.bridge.console.Passkeys;
 import network.mandala.bridge.route.RequestPipeline;
 import network.mandala.bridge.route.Routes;
+import network.mandala.bridge.v2.AgentSignInResource;
 import network.mandala.bridge.v2.PasskeyResource;
 import network.mandala.bridge.v2.Problem;
 import network.mandala.bridge.v2.RecentSignIn;
 import network.mandala.bridge.v2.SessionResource;
+import network.mandala.bridge.v2.V2Access;
 import network.mandala.ledger.database.LedgerDatabase;
+import network.mandala.ledger.replay.JdbiReplayCache;
 
 /** Wires the console: its host, and the routes by which browsers sign in. */
 final class ConsoleRoutes {
@@ -22,10 +26,15 @@ final class ConsoleRoutes {
   private final ConsoleAddress address;
   private final BrowserSessions sessions;
   private final JdbiSignInLinks links;
+  private final AgentSignIns agentSignIns;
   private final Services services;
   private final LedgerDatabase database;
 
-  ConsoleRoutes(BridgeConfig config, Services services, LedgerDatabase database) {
+  ConsoleRoutes(
+      BridgeConfig config,
+      Services services,
+      LedgerDatabase database,
+      JdbiReplayCache replayCache) {
     this.services = services;
     this.database = database;
     settings = config.console();
@@ -33,6 +42,12 @@ final class ConsoleRoutes {
         new ConsoleAddress(settings.url(), config.facts().domain(), services.projects::isCached);
     sessions = new BrowserSessions(database, settings.rate(), services.clock);
     links = new JdbiSignInLinks(database, services.clock);
+    agentSignIns =
+        new AgentSignIns(address, sessions, services.tokens, replayCache, services.clock);
+  }
+
+  AgentSignIns agentSignIns() {
+    return agentSignIns;
   }
 
   Routes addTo(Routes routes) {
@@ -40,6 +55,8 @@ final class ConsoleRoutes {
     var passkeys =
         new PasskeyResource(
             address, new Passkeys(database, services.tokens, address, services.clock), session);
+    var access = new V2Access(services.projects, services.providerKeys);
+    var agents = new AgentSignInResource(services.projects, agentSignIns);
     return routes
         .sessions(sessions::verify, new RecentSignIn(services.clock))
         .signed("POST", "/v2/sign-in/links", session::createLink)
@@ -47,6 +64,10 @@ final class ConsoleRoutes {
         .open("POST", "/v2/sign-in/link", session::redeemLink)
         .open("POST", "/v2/sign-in/challenges", passkeys::challengeToSignIn)
         .open("POST", "/v2/sign-in/passkey", passkeys::authenticate)
+        .signed(
+            "POST",
+            "/v2/projects/:id/agents/:agent/sign-in",
+            access.like("agent.get", agents::create))
         .signed("GET", "/v2/session", session::get)
         .signed("DELETE", "/v2/session", session::signOut)
         .signed("POST", "/v2/sessions", session::create)

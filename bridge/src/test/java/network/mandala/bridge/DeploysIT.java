@@ -147,6 +147,47 @@ class DeploysIT {
   }
 
   @Test
+  void aTemplateWithModelsStartsForMembersAndKeepsWhatItIsGivenLater() {
+    assertThat(tenant.call("deploy.plan", CHAT).at("/agents/0/access/access").asText())
+        .isEqualTo("members");
+    assertThat(tenant.call("deploy.apply", CHAT).at("/0/agent/spec/access").asText())
+        .isEqualTo("members");
+
+    tenant.call(
+        "agent.access", "{'agent': 'bot', 'choice': {'access': 'public', 'priceSatoshis': 10}}");
+    var spec =
+        tenant
+            .call("deploy.apply", CHAT.replace("}}", "}, 'variables': {'A': '1'}}"))
+            .at("/0/agent/spec");
+
+    assertThat(spec.at("/price/satoshis").asLong()).isEqualTo(10);
+    assertThat(tenant.call("agent.earnings", "{'agent': 'bot'}").path("calls").asInt(-1)).isZero();
+    assertThat(tenant.call("call.list", "{'side': 'earned'}").path("calls")).hasToString("[]");
+  }
+
+  @Test
+  void accessIsForEveryServiceWithAUrlAlsoOneThatIsAddedLater() throws Exception {
+    var compose =
+        """
+        services:
+          web: {image: "registry.test/web:1", ports: ["80:3000"]}
+          search: {image: "registry.test/search:1", expose: [7700]}
+        """;
+    tenant.call(
+        "deploy.apply",
+        upload(new Tarball().file("compose.yaml", compose))
+            .replace("}}}", "}}, 'options': {'access': {'access': 'members'}}}"));
+
+    var more = compose + "  admin: {image: \"registry.test/admin:1\", ports: [\"81:3000\"]}\n";
+    tenant.call("deploy.apply", upload(new Tarball().file("compose.yaml", more)));
+
+    assertThat(
+            api.client().resources(Agent.class).inNamespace(tenant.namespace()).list().getItems())
+        .map(agent -> agent.getMetadata().getName() + " " + agent.getSpec().effectiveAccess())
+        .containsExactlyInAnyOrder("app MEMBERS", "app-admin MEMBERS", "app-search PRIVATE");
+  }
+
+  @Test
   void anUploadLosesWhatIsIgnoredAndEveryDotenvFile(@TempDir Path folder) throws Exception {
     var request =
         upload(

@@ -8,17 +8,23 @@ import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import network.mandala.bridge.provider.ProviderReports;
 import network.mandala.bridge.testing.ApiTenant;
 import network.mandala.bridge.testing.RunningBridge;
+import network.mandala.crds.project.Network;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.identity.PrivateKey;
 import network.mandala.identity.bsv.WalletKey;
+import network.mandala.ledger.call.JdbiKeyAccounts;
+import network.mandala.ledger.call.KeyAccount;
 import network.mandala.ledger.debit.DebitWindow;
 import network.mandala.ledger.money.Millisatoshis;
+import network.mandala.ledger.money.Satoshis;
 import network.mandala.ledger.report.JdbiEarnings;
 import network.mandala.ledger.testing.MySqlServer;
 import network.mandala.ledger.usage.Meter;
@@ -164,6 +170,28 @@ class ProviderRoutesIT {
                 .since(Instant.now().plus(Duration.ofDays(1)))
                 .value())
         .isZero();
+  }
+
+  @Test
+  void theOverviewCountsTheCreditOfAWalletAsABalanceAndNotAsAProject() {
+    var ledger = mysql.ledger();
+    var before = new ProviderReports(api.client(), ledger, Clock.systemUTC()).overview();
+    var account = new KeyAccount(WalletKey.parse("76".repeat(32)).publicKey(), Network.MAIN);
+    ledger
+        .database()
+        .inTransaction(
+            tx -> {
+              JdbiKeyAccounts.open(tx, account);
+              return account;
+            });
+    ledger
+        .journal()
+        .credit(account.id(), Satoshis.of(70), "paid:" + account.id(), "paid", "tenant");
+
+    var after = new ProviderReports(api.client(), ledger, Clock.systemUTC()).overview();
+
+    assertThat(after.balancesSatoshis()).isEqualTo(before.balancesSatoshis() + 70);
+    assertThat(after.projects()).isEqualTo(before.projects());
   }
 
   private static Container container(String name, String cpu) {

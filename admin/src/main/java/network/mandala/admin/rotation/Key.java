@@ -13,6 +13,7 @@ enum Key {
       "mandala-network-key",
       "You become a new peer, without reputation, and tenants must accept it"),
   SESSIONS("mandala-bridge-session", "Clients begin new sessions automatically"),
+  ACCESS("mandala-access", "Agents with members or a price can answer 503 during the restarts"),
   DATABASE(
       "mandala-ledger", "Requests that need the ledger can fail until their process has restarted"),
   REGISTRY(
@@ -32,7 +33,7 @@ enum Key {
   boolean isIdentity() {
     return switch (this) {
       case INSTALLATION, JOB_RECEIPTS, GATEWAY, NETWORK -> true;
-      case SESSIONS, DATABASE, REGISTRY, REGISTRY_UPLOADS -> false;
+      case SESSIONS, ACCESS, DATABASE, REGISTRY, REGISTRY_UPLOADS -> false;
     };
   }
 

@@ -44,7 +44,7 @@ record KeyView(String key, String secret, String state, String rotatedAt, String
     return switch (key) {
       case INSTALLATION -> PrivateKey.parse(text).publicKey().hex();
       case JOB_RECEIPTS -> Ed25519PrivateKey.parse(text).publicKey().hex();
-      case GATEWAY, NETWORK, SESSIONS, DATABASE, REGISTRY, REGISTRY_UPLOADS -> null;
+      case GATEWAY, NETWORK, SESSIONS, ACCESS, DATABASE, REGISTRY, REGISTRY_UPLOADS -> null;
     };
   }
 }

@@ -27,7 +27,7 @@ record RunningWork(KubernetesClient client) {
                       ::formatted);
       case NETWORK ->
           Optional.of("your peer ID and reputation belong to this key, and cannot move to another");
-      case INSTALLATION, GATEWAY, SESSIONS, DATABASE -> Optional.empty();
+      case INSTALLATION, GATEWAY, SESSIONS, ACCESS, DATABASE -> Optional.empty();
     };
   }
 

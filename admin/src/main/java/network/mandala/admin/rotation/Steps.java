@@ -42,6 +42,9 @@ record Steps(
               Step.of("switching to the new key", KeyEdits::swapSessionKeys),
               Step.of("removing the old key", KeyEdits::dropOldSessionKeys)
                   .precededBy(new PaymentRequests(client, namespace, console)::awaitExpiry));
+      case ACCESS ->
+          List.of(
+              Step.of("switching to the new key", data -> KeyEdits.with(data, "token", newKey())));
       // The Secret comes first, because the chart's MySQL takes its password from there at each
       // start.
       case DATABASE ->

@@ -45,6 +45,11 @@ public final class Authenticator {
    * @throws Refusal 401, to be sent without a signature
    */
   public Caller identify(IncomingRequest request) {
+    return identify(request, sessions);
+  }
+
+  /** As {@link #identify(IncomingRequest)}, among other sessions than its own. */
+  public Caller identify(IncomingRequest request, Sessions among) {
     for (var name : request.repeated()) {
       if (name.startsWith(AuthHeaders.PREFIX) || SignedHeaders.coversInRequest(name)) {
         throw AuthRefusals.failed(
@@ -72,7 +77,7 @@ public final class Authenticator {
               Sessions.MOST_PEER_NONCE);
       var signature = signature(required(request, AuthHeaders.SIGNATURE));
       var name = required(request, AuthHeaders.YOUR_NONCE);
-      var session = sessions.find(name, peer).orElseThrow(() -> AuthRefusals.noSession(name));
+      var session = among.find(name, peer).orElseThrow(() -> AuthRefusals.noSession(name));
       var party = known.orElseGet(() -> peers.add(peer));
       return new Caller(session, party, requestId, nonce, signature);
     } catch (InvalidNonce e) {

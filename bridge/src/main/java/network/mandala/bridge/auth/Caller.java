@@ -1,7 +1,11 @@
 package network.mandala.bridge.auth;
 
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.HexFormat;
 import network.mandala.bridge.session.Session;
 import network.mandala.identity.PublicKey;
+import network.mandala.identity.Sha256;
 import network.mandala.identity.bsv.Counterparty;
 import network.mandala.identity.bsv.Nonce;
 
@@ -26,6 +30,17 @@ public final class Caller {
 
   public PublicKey identity() {
     return session.peer();
+  }
+
+  public Instant sessionEnd() {
+    return session.expiresAt();
+  }
+
+  /** Names this request, and with it the only reply that its sender accepts. 32 bytes. */
+  public byte[] requestHash() {
+    var id = HexFormat.of().formatHex(requestId.bytes());
+    var all = session.nonce().text() + " " + nonce.text() + " " + id;
+    return Sha256.of(all.getBytes(StandardCharsets.US_ASCII));
   }
 
   Session session() {

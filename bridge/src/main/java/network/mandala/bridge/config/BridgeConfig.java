@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import network.mandala.bridge.access.AccessSettings;
 import network.mandala.bridge.console.ConsoleSettings;
 import network.mandala.bridge.exec.ExecSettings;
 import network.mandala.bridge.info.OfferSettings;
@@ -54,6 +55,8 @@ public record BridgeConfig(
     SignUpSettings signUp,
     PublicFacts facts,
     ConsoleSettings console,
+    AccessSettings access,
+    int callShareBasisPoints,
     OfferSettings offer,
     ModelSettings models,
     Dns dns,
@@ -135,6 +138,8 @@ public record BridgeConfig(
         SignUpSettings.read(in),
         PublicFacts.read(in),
         ConsoleSettings.read(in, rate(in, "session", 200, 1000, "console calls per identity")),
+        AccessSettings.read(in),
+        in.intBetween("calls.shareBasisPoints", 0, 10_000, 1000, "provider's share of paid calls"),
         OfferSettings.read(in),
         ModelSettings.read(in),
         new Dns(

@@ -16,8 +16,12 @@ public record BrowserSession(
   /** Unless it is used again before. */
   public Instant expiresAt() {
     var idle = lastUsedAt.plus(IDLE);
-    var end = signedInAt.plus(LIFE);
-    return idle.isBefore(end) ? idle : end;
+    return idle.isBefore(latestEnd()) ? idle : latestEnd();
+  }
+
+  /** However often it is used. */
+  public Instant latestEnd() {
+    return signedInAt.plus(LIFE);
   }
 
   boolean isValidAt(Instant now) {

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import network.mandala.bridge.limit.LimitSettings;
 import network.mandala.bridge.limit.Limits;
 import network.mandala.bridge.limit.Rate;
@@ -60,11 +61,25 @@ public final class BrowserSessions {
             .orElseThrow(BrowserSessions::ended);
     var identity = PublicKey.parse(session.identityKey());
     limits.call(identity);
-    if (!now.isBefore(session.lastUsedAt().plus(USE_PRECISION))) {
-      store.setLastUse(session.id(), now);
-      session = session.usedAt(now);
+    return new SessionCaller(
+        session.id(), identity, session.signedInAt(), recordUse(session, now).expiresAt());
+  }
+
+  /** For an agent's cookie, which stands for a session. Counts as a use; empty if it has ended. */
+  public Optional<BrowserSession> use(long id, Instant signedInAt) {
+    var now = now();
+    return store
+        .find(id)
+        .filter(found -> found.signedInAt().equals(signedInAt) && found.isValidAt(now))
+        .map(found -> recordUse(found, now));
+  }
+
+  private BrowserSession recordUse(BrowserSession session, Instant now) {
+    if (now.isBefore(session.lastUsedAt().plus(USE_PRECISION))) {
+      return session;
     }
-    return new SessionCaller(session.id(), identity, session.signedInAt(), session.expiresAt());
+    store.setLastUse(session.id(), now);
+    return session.usedAt(now);
   }
 
   /** The most recently used first. */

@@ -41,6 +41,16 @@ record JdbiSessions(LedgerDatabase database) {
                 .findOne());
   }
 
+  Optional<BrowserSession> find(long id) {
+    return database.read(
+        handle ->
+            handle
+                .createQuery("select * from console_session where id = :id")
+                .bind("id", id)
+                .map((row, _) -> session(row))
+                .findOne());
+  }
+
   /** The most recently used first. */
   List<BrowserSession> of(String identityKey) {
     return database.read(

@@ -9,10 +9,9 @@ import java.util.Optional;
 import network.mandala.bridge.chain.BroadcastStatus;
 import network.mandala.bridge.chain.TxId;
 import network.mandala.crds.project.Network;
+import network.mandala.ledger.call.KeyAccount;
 import network.mandala.ledger.database.LedgerDatabase;
 import network.mandala.ledger.database.RowClaims;
-import network.mandala.ledger.journal.JdbiTopUps;
-import network.mandala.ledger.money.Satoshis;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.StatementContext;
 
@@ -26,8 +25,6 @@ final class JdbiPayments {
 
   private static final RowClaims CLAIMS = RowClaims.leasing("bridge_payment", LEASE);
 
-  private static final String ACTOR = "mandala-bridge";
-  private static final String REASON = "Admin payment";
   private static final String SELECT =
       """
       select p.id, p.txid, p.prefix, p.network, p.project_id, p.satoshis, p.state, p.why,
@@ -84,7 +81,7 @@ final class JdbiPayments {
           if (!(received instanceof Received.Mine mine)) {
             return received;
           }
-          var entry = credit(tx, mine.payment(), "");
+          var entry = JdbiPaymentEntries.credit(tx, mine.payment(), "");
           tx.createUpdate(
                   """
                   update bridge_payment
@@ -119,19 +116,28 @@ final class JdbiPayments {
           var next = Settlement.of(payment, report);
           switch (next.money()) {
             case NOTHING -> {}
-            case CREDIT -> setEntry(tx, id, "credit_entry", credit(tx, payment, ""));
-            case REVERSE -> setEntry(tx, id, "reversal_entry", reverse(tx, id, next.why()));
+            case CREDIT ->
+                setEntry(tx, id, "credit_entry", JdbiPaymentEntries.credit(tx, payment, ""));
+            case REVERSE ->
+                setEntry(
+                    tx, id, "reversal_entry", JdbiPaymentEntries.reverse(tx, id, cut(next.why())));
             case CREDIT_AGAIN ->
-                setEntry(tx, id, "second_credit_entry", credit(tx, payment, ":mined"));
+                setEntry(
+                    tx,
+                    id,
+                    "second_credit_entry",
+                    JdbiPaymentEntries.credit(tx, payment, ":mined"));
           }
           tx.createUpdate(
                   """
                   update bridge_payment
                   set state = :state, why = :why, leased_until = null, attempts = attempts + 1,
                     due_at = utc_timestamp(6) + interval :again second,
-                    settled_at = if(:again is null, utc_timestamp(6), null)
+                    settled_at = if(:again is null, utc_timestamp(6), null),
+                    beef = if(:worthless, null, beef)
                   where id = :id
                   """)
+              .bind("worthless", isWorthless(payment, next))
               .bind("state", next.state())
               .bind("why", cut(next.why()))
               .bind("again", next.nextCheck().map(Duration::toSeconds).orElse(null))
@@ -139,6 +145,13 @@ final class JdbiPayments {
               .execute();
           return get(tx, id);
         });
+  }
+
+  /** Anybody can send a payment for calls, so its proofs are not kept once it is given up. */
+  private static boolean isWorthless(Payment payment, Settlement next) {
+    return KeyAccount.isId(payment.projectId())
+        && next.state() == PaymentState.REJECTED
+        && next.nextCheck().isEmpty();
   }
 
   /** Schedules another check. */
@@ -221,26 +234,6 @@ final class JdbiPayments {
             .execute();
     var now = get(tx, known.id());
     return changed == 1 ? new Received.Mine(now) : new Received.Known(now);
-  }
-
-  private static long credit(Handle tx, Payment payment, String again) {
-    return JdbiTopUps.credit(
-            tx,
-            payment.projectId(),
-            Satoshis.of(payment.satoshis()),
-            "payment:" + payment.transaction() + ":" + Payment.OUTPUT + again,
-            REASON,
-            ACTOR)
-        .id();
-  }
-
-  private static long reverse(Handle tx, long id, String why) {
-    long credit =
-        tx.createQuery("select credit_entry from bridge_payment where id = :id")
-            .bind("id", id)
-            .mapTo(Long.class)
-            .one();
-    return JdbiTopUps.reverse(tx, credit, "The payment was undone: " + cut(why), ACTOR).id();
   }
 
   private static void setEntry(Handle tx, long id, String column, long entry) {

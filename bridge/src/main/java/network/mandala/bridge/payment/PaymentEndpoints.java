@@ -101,7 +101,8 @@ public final class PaymentEndpoints {
     return Reply.ok(reply);
   }
 
-  private static Reply required(long satoshis, String prefix) {
+  /** The 402 that makes a published client pay. */
+  public static Reply required(long satoshis, String prefix) {
     return Reply.json(
             402,
             Map.of(

@@ -10,6 +10,7 @@ import network.mandala.bridge.chain.WalletKeys;
 import network.mandala.bridge.log.JdbiProjectLogs;
 import network.mandala.bridge.metric.MoneyMetrics;
 import network.mandala.bridge.session.SessionKeys;
+import network.mandala.ledger.call.KeyAccount;
 import network.mandala.ledger.database.LedgerDatabase;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -70,17 +71,22 @@ public final class Payments {
           after.satoshis(),
           after.projectId(),
           after.why());
-      logs.add(
-          after.projectId(),
-          Optional.empty(),
+      tell(
+          after,
           "Payment %s of %d sat was reversed: %s"
               .formatted(after.transaction(), after.satoshis(), after.why()));
     } else if (!before.funded() && after.funded()) {
       metrics.credited(network, after.satoshis());
-      logs.add(
-          after.projectId(),
-          Optional.empty(),
+      tell(
+          after,
           "Payment %s of %d sat was credited".formatted(after.transaction(), after.satoshis()));
+    }
+  }
+
+  /** A key that pays calls has no log. */
+  private void tell(Payment payment, String message) {
+    if (!KeyAccount.isId(payment.projectId())) {
+      logs.add(payment.projectId(), Optional.empty(), message);
     }
   }
 }

@@ -12,6 +12,7 @@ import network.mandala.crds.project.Network;
 import network.mandala.identity.PublicKey;
 import network.mandala.identity.bsv.PaymentKeys;
 import network.mandala.identity.bsv.WalletKey;
+import network.mandala.ledger.call.KeyAccount;
 
 /**
  * Accepts payments. An interrupted one resumes on retry or through {@link DuePayments}, and yields
@@ -72,6 +73,25 @@ public final class TopUps {
     } catch (PaymentRefused e) {
       metrics.answered(e.reason());
       throw e;
+    }
+  }
+
+  /** Whether this header has a valid prefix that {@link #ask} gave for these arguments. */
+  public boolean wasAsked(PublicKey caller, String projectId, long satoshis, String header) {
+    try {
+      var prefix = PaymentHeader.parse(header).prefix();
+      return prefixes.check(prefix, caller, projectId, satoshis) == PaymentNonces.Verdict.VALID;
+    } catch (PaymentRefused malformed) {
+      return false;
+    }
+  }
+
+  /** Whether the transaction of this header is stored, in whatever state. */
+  public boolean isKnown(String header) {
+    try {
+      return payments.find(PaymentHeader.parse(header).beef().subject().id()).isPresent();
+    } catch (PaymentRefused malformed) {
+      return false;
     }
   }
 
@@ -193,6 +213,10 @@ public final class TopUps {
 
   /** Waits for a check that is already running, or runs one. */
   private TopUp follow(Payment known) {
+    if (KeyAccount.isId(known.projectId())) {
+      // Anybody can repeat a payment for calls, and each wait would take a connection of the proxy.
+      return result(known);
+    }
     var now = known;
     long end = System.nanoTime() + MAX_WAIT.toNanos();
     while (isOpen(now)) {

@@ -13,10 +13,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import network.mandala.bridge.info.Memoized;
 import network.mandala.crds.project.Project;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.account.Funds;
+import network.mandala.ledger.call.KeyAccount;
 import network.mandala.ledger.project.DoctorProjects;
 import network.mandala.ledger.report.JdbiEarnings;
 
@@ -45,7 +47,10 @@ public final class ProviderReports {
 
   /** Those in trouble first. */
   public List<ProjectSummary> projects() {
-    var funds = funds();
+    return projects(funds());
+  }
+
+  private List<ProjectSummary> projects(Map<String, Funds> funds) {
     return client.resources(Project.class).list().getItems().stream()
         .filter(project -> !project.getMetadata().getName().equals(Project.CANARY))
         .filter(project -> !project.getMetadata().getName().startsWith(DoctorProjects.PREFIX))
@@ -66,9 +71,15 @@ public final class ProviderReports {
   private Overview loadOverview() {
     var today = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC).atStartOfDay(ZoneOffset.UTC);
     var earnings = new JdbiEarnings(ledger.database());
-    var projects = projects();
+    var funds = funds();
+    var projects = projects(funds);
     var balances =
-        projects.stream().map(ProjectSummary::balanceSatoshis).filter(Objects::nonNull).toList();
+        Stream.concat(
+                projects.stream().map(ProjectSummary::balanceSatoshis).filter(Objects::nonNull),
+                funds.values().stream()
+                    .filter(account -> KeyAccount.isId(account.projectId()))
+                    .map(account -> account.balance().value()))
+            .toList();
     return new Overview(
         nodes(),
         earnings.since(today.toInstant()).value(),

@@ -22,6 +22,18 @@ public record TokenVerifier(
     KubernetesClient client,
     Clock clock,
     RefusedKeys refusedKeys) {
+  /** Also refuses, with 403, a token that only opens agents. */
+  public TokenCaller verifyForApi(String text) {
+    var caller = verify(text);
+    if (!caller.role().includes(TenantRole.VIEWER)) {
+      throw Refusal.of(
+          403,
+          "The token has the role caller, which only opens agents: use a key, or a token with"
+              + " another role");
+    }
+    return caller;
+  }
+
   /** Refuses a token with 401. */
   public TokenCaller verify(String text) {
     var token =

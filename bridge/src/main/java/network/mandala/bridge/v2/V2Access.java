@@ -108,7 +108,7 @@ public record V2Access(ProjectStore projects, Set<String> providerKeys) {
     return switch (least) {
       case OWNER -> "an owner";
       case ADMIN, DEPLOYER -> "an owner or admin";
-      case VIEWER -> "an owner, admin or viewer";
+      case VIEWER, CALLER -> "an owner, admin or viewer";
     };
   }
 }

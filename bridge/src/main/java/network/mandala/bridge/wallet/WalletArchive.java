@@ -14,6 +14,7 @@ import network.mandala.bridge.wallet.JdbiArchive.SpendRow;
 import network.mandala.bucket.Bucket;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.http.Json;
+import network.mandala.ledger.call.KeyAccount;
 import network.mandala.ledger.database.LedgerDatabase;
 import network.mandala.ledger.deposit.JdbiDeposits;
 import network.mandala.ledger.project.Contacts;
@@ -87,7 +88,8 @@ final class WalletArchive {
           id);
       return;
     }
-    if (projects.byId(id).isEmpty()) {
+    // A key's account is opened by its credit.
+    if (!KeyAccount.isId(id) && projects.byId(id).isEmpty()) {
       projects.register(
           new LedgerProject(
               id,

@@ -18,6 +18,7 @@ import network.mandala.bucket.Bucket;
 import network.mandala.bucket.SeaweedFs;
 import network.mandala.crds.project.Network;
 import network.mandala.ledger.Ledger;
+import network.mandala.ledger.call.KeyAccount;
 import network.mandala.ledger.money.Satoshis;
 import network.mandala.ledger.project.Contacts;
 import network.mandala.ledger.project.LedgerProject;
@@ -67,6 +68,20 @@ class WalletArchiveIT {
     assertThat(restored.accounts().balance("project").value()).isEqualTo(9000);
     assertSwept(deposit);
     assertThat(restored.audit(List.of()).run().findings()).isEmpty();
+  }
+
+  @Test
+  void aPaymentForCallsBecomesCreditOfItsKeyAgainAndNoProject() throws IOException {
+    var account = new KeyAccount(PlayWallet.PAYER.publicKey(), Network.MAIN);
+    var deposit = before.deposit(9000);
+    lost.database()
+        .read(sql -> sql.execute("update bridge_payment set project_id = ?", account.id()));
+
+    recover(deposit);
+
+    assertThat(restored.accounts().balance(account.id()).value()).isEqualTo(9000);
+    assertThat(restored.projects().open()).isEmpty();
+    assertSwept(deposit);
   }
 
   @Test

@@ -1,0 +1,94 @@
+package network.mandala.bridge.access;
+
+import java.time.Duration;
+import java.util.Optional;
+import network.mandala.access.AccessApi.Identified;
+import network.mandala.access.AccessApi.Identify;
+import network.mandala.access.AccessApi.Target;
+import network.mandala.bridge.project.ProjectAccess;
+import network.mandala.bridge.project.ProjectStore;
+import network.mandala.bridge.project.RefusedKeys;
+import network.mandala.bridge.tenant.TokenVerifier;
+import network.mandala.crds.project.Project;
+import network.mandala.runtime.http.Refusal;
+import network.mandala.runtime.http.Reply;
+import network.mandala.tenant.api.BearerToken;
+
+/** Says who is a member of an agent's project. Nothing is cached but the projects. */
+public final class Members {
+  /** Anybody can send made-up tokens, which must not take all connections to the ledger. */
+  private static final int LOOKUPS_AT_ONCE = 4;
+
+  private final ProjectStore projects;
+  private final TokenVerifier tokens;
+  private final RefusedKeys refusedKeys;
+  private final AgentSignIns signIns;
+  private final Capacity lookups = new Capacity(LOOKUPS_AT_ONCE, Duration.ofSeconds(5));
+
+  public Members(
+      ProjectStore projects, TokenVerifier tokens, RefusedKeys refusedKeys, AgentSignIns signIns) {
+    this.projects = projects;
+    this.tokens = tokens;
+    this.refusedKeys = refusedKeys;
+    this.signIns = signIns;
+  }
+
+  /**
+   * Whether the key has any role in the project, and the provider serves it.
+   *
+   * @param identityKey in lowercase hexadecimal
+   */
+  public boolean isMember(String project, String identityKey) {
+    return !refusedKeys.keys().contains(identityKey)
+        && projects.findNamed(project).filter(found -> hasRole(found, identityKey)).isPresent();
+  }
+
+  public Identified identify(Identify message) {
+    return lookups.using(
+        1,
+        () -> {
+          try {
+            return new Identified(
+                message.token() != null
+                    ? byToken(message.target(), message.token())
+                    : byCookie(message.target(), message.cookie()),
+                null);
+          } catch (Refusal refusal) {
+            return new Identified(null, Answers.of(refusal.reply()));
+          }
+        });
+  }
+
+  private String byToken(Target target, String token) {
+    // Before it is looked up, so that an agent's host tells nothing about other projects' tokens.
+    if (BearerToken.parse(token).filter(t -> !t.project().equals(target.project())).isPresent()) {
+      throw Refusal.of(
+          403,
+          "The token is for another project. An admin of this agent's project makes one with"
+              + " 'mandala token create --role caller'");
+    }
+    return tokens.verify(token).actor();
+  }
+
+  private String byCookie(Target target, String cookie) {
+    var key =
+        Optional.ofNullable(cookie)
+            .flatMap(value -> signIns.identityOf(target, value))
+            .filter(identity -> isMember(target.project(), identity))
+            .orElseThrow(Members::signedOut);
+    projects.findNamed(target.project()).ifPresent(ProjectAccess::requireNotBlocked);
+    return "key:" + key;
+  }
+
+  private static boolean hasRole(Project project, String identityKey) {
+    return project.getSpec().admins().stream()
+        .anyMatch(member -> member.identityKey().equals(identityKey));
+  }
+
+  /** Also for a former member, whom the console then tells more. */
+  private static Refusal signedOut() {
+    return new Refusal(
+        Reply.error(401, "The sign-in has ended: load the page again to sign in")
+            .with("www-authenticate", "Bearer"));
+  }
+}

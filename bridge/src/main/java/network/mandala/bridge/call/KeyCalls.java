@@ -1,0 +1,142 @@
+package network.mandala.bridge.call;
+
+import java.time.Clock;
+import java.util.Map;
+import java.util.Optional;
+import network.mandala.access.AccessApi.Call;
+import network.mandala.access.AccessApi.Held;
+import network.mandala.access.AccessApi.HoldByKey;
+import network.mandala.access.AccessApi.Settle;
+import network.mandala.access.AccessApi.Settled;
+import network.mandala.bridge.access.Answers;
+import network.mandala.ledger.apikey.ApiKey;
+import network.mandala.ledger.apikey.ApiKeySecret;
+import network.mandala.ledger.apikey.ApiKeys;
+import network.mandala.ledger.apikey.BudgetSpent;
+import network.mandala.ledger.apikey.VerifiedKeys;
+import network.mandala.ledger.hold.InsufficientFunds;
+import network.mandala.runtime.http.Refusal;
+
+/** Calls that an API key pays from its project's balance. */
+public final class KeyCalls {
+  private static final int SECONDS = 60;
+
+  private final ApiKeys keys;
+  private final VerifiedKeys verified;
+  private final CallHolds holds;
+  private final Clock clock;
+
+  public KeyCalls(ApiKeys keys, CallHolds holds, Clock clock) {
+    this.keys = keys;
+    this.verified = new VerifiedKeys(keys, clock);
+    this.holds = holds;
+    this.clock = clock;
+  }
+
+  public Held hold(HoldByKey message) {
+    var call = message.call();
+    try {
+      var key = usableKey(message.key());
+      requireAllowed(key, call);
+      count(key);
+      if (call.priceSatoshis() > 0) {
+        hold(call, key);
+      }
+      return new Held("project:" + key.project(), call.priceSatoshis(), null);
+    } catch (Refusal refusal) {
+      return new Held(null, 0, Answers.of(refusal.reply()));
+    }
+  }
+
+  public Settled settle(Settle message) {
+    try {
+      var receipt = holds.settle(message);
+      return new Settled(
+          receipt.map(one -> Map.of(CallHolds.RECEIPT, one.header())).orElse(Map.of()), null);
+    } catch (Refusal refusal) {
+      return new Settled(Map.of(), Answers.of(refusal.reply()));
+    }
+  }
+
+  private ApiKey usableKey(String text) {
+    var key =
+        Optional.ofNullable(text)
+            .flatMap(ApiKeySecret::parse)
+            .flatMap(secret -> holds.bounded(() -> verified.find(secret)))
+            .orElseThrow(() -> wrongKey("This provider has no such API key"));
+    return switch (key.state(clock.instant())) {
+      case USABLE -> key;
+      case EXPIRED -> throw wrongKey("This API key expired at " + key.expiresAt());
+      case REVOKED -> throw wrongKey("This API key was revoked");
+      case BLOCKED ->
+          throw CallRefusals.of(
+              403, "ERR_PROJECT_BLOCKED", "The provider has blocked the key's project");
+    };
+  }
+
+  private static void requireAllowed(ApiKey key, Call call) {
+    var limits = key.limits();
+    var target = call.target();
+    if (!limits.paysCalls()) {
+      throw CallRefusals.of(
+          403,
+          "ERR_KEY_FOR_MODELS",
+          "This API key is for models, and pays no agent. Make one with 'mandala key create"
+              + " --max-price SATOSHIS'");
+    }
+    if (!limits.allowsAgent(target.project(), target.agent())) {
+      throw CallRefusals.of(
+          403,
+          "ERR_AGENT_NOT_ALLOWED",
+          "This API key pays only the agents that it names, and not %s/%s"
+              .formatted(target.project(), target.agent()));
+    }
+    if (call.priceSatoshis() > limits.maxPrice().value()) {
+      throw CallRefusals.paymentRequired(
+          "ERR_PRICE_TOO_HIGH",
+          "The call costs %d satoshis, and this API key pays at most %d"
+              .formatted(call.priceSatoshis(), limits.maxPrice().value()),
+          call.priceSatoshis());
+    }
+  }
+
+  private void count(ApiKey key) {
+    var now = clock.instant();
+    if (!holds.bounded(() -> keys.countCall(key, now))) {
+      throw CallRefusals.with(
+          CallRefusals.of(
+              429,
+              "ERR_RATE_LIMITED",
+              "This API key makes at most %d calls a minute".formatted(key.limits().perMinute())),
+          "retry-after",
+          Long.toString(SECONDS - Math.floorMod(now.getEpochSecond(), SECONDS)));
+    }
+  }
+
+  private void hold(Call call, ApiKey key) {
+    try {
+      holds.hold(call, key.projectId(), key);
+    } catch (BudgetSpent e) {
+      throw unpaid("ERR_BUDGET_SPENT", e.getMessage(), call);
+    } catch (InsufficientFunds e) {
+      throw e.isSpendingLimit()
+          ? unpaid("ERR_SPENDING_LIMIT", e.getMessage(), call)
+          : unpaid(
+              "ERR_INSUFFICIENT_FUNDS",
+              "the balance of project " + key.project() + " is too low: top it up",
+              call);
+    }
+  }
+
+  private static Refusal unpaid(String code, String why, Call call) {
+    return CallRefusals.paymentRequired(
+        code,
+        "The call costs %d satoshis, but %s".formatted(call.priceSatoshis(), why),
+        call.priceSatoshis());
+  }
+
+  private static Refusal wrongKey(String error) {
+    return CallRefusals.with(
+        CallRefusals.of(401, "ERR_INVALID_API_KEY", error), "www-authenticate", "Bearer");
+  }
+}

@@ -1,0 +1,121 @@
+package network.mandala.bridge.call;
+
+import java.util.Optional;
+import java.util.function.Predicate;
+import network.mandala.access.AccessApi.Call;
+import network.mandala.bridge.payment.PaymentEndpoints;
+import network.mandala.bridge.payment.PaymentRefused;
+import network.mandala.bridge.payment.TopUp;
+import network.mandala.bridge.payment.TopUps;
+import network.mandala.crds.project.Network;
+import network.mandala.identity.PublicKey;
+import network.mandala.ledger.call.KeyAccount;
+import network.mandala.ledger.hold.InsufficientFunds;
+import network.mandala.ledger.project.LedgerProject;
+import network.mandala.ledger.project.Projects;
+import network.mandala.ledger.project.UnknownProject;
+import network.mandala.runtime.http.Refusal;
+
+/**
+ * BRC-105. A wallet has spent its coins before the bridge sees them, so a payment is never bound to
+ * a call or a price: it becomes credit of the identity key, and calls are paid from that.
+ *
+ * @param testPayers whose testnet coins count
+ */
+public record WalletPayments(
+    TopUps topUps, Projects projects, Predicate<PublicKey> testPayers, CallHolds holds) {
+  static final String HEADER = "x-bsv-payment";
+
+  /** What a prefix is issued for, so that it stays valid when the price changes. */
+  private static final long ANY_AMOUNT = 1;
+
+  /**
+   * Credits a request's payment. The same one again adds nothing.
+   *
+   * @throws Refusal never a 402, which would make the wallet pay again
+   */
+  void credit(Call call, PublicKey payer, String header) {
+    // Also if the project was blocked or deleted after its 402.
+    var network =
+        projects
+            .byName(call.target().project())
+            .map(LedgerProject::network)
+            .orElseGet(() -> holds.networkOf(call));
+    credit(new KeyAccount(payer, network), header);
+  }
+
+  /**
+   * Credits a payment on the network that its prefix was issued for, even if its agent is gone.
+   *
+   * @return false if it is known, or nobody was asked for it
+   * @throws Refusal if it is pending or not valid
+   */
+  boolean creditIfNew(PublicKey payer, String header) {
+    for (var network : Network.values()) {
+      var account = new KeyAccount(payer, network);
+      if (topUps.wasAsked(payer, account.id(), ANY_AMOUNT, header) && !topUps.isKnown(header)) {
+        credit(account, header);
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void credit(KeyAccount account, String header) {
+    requireOffered(account);
+    try {
+      if (topUps.pay(account.identity(), account.id(), account.network(), ANY_AMOUNT, header)
+          instanceof TopUp.Waiting) {
+        throw CallRefusals.with(
+            CallRefusals.of(
+                503,
+                "PAYMENT_PENDING",
+                "The payment is kept, and becomes credit of your key when the network has seen it."
+                    + " Call again then"),
+            "retry-after",
+            "10");
+      }
+    } catch (PaymentRefused e) {
+      throw CallRefusals.of(400, e.code(), e.getMessage());
+    }
+  }
+
+  /**
+   * Holds the price from the key's credit.
+   *
+   * @throws Refusal 402 for what is missing, which includes the debt of a reversed payment
+   */
+  void hold(Call call, PublicKey payer) {
+    var account = new KeyAccount(payer, holds.networkOf(call));
+    long missing;
+    try {
+      holds.hold(call, account.id(), null);
+      return;
+    } catch (UnknownProject neverPaid) {
+      missing = call.priceSatoshis();
+    } catch (InsufficientFunds e) {
+      missing = e.missing().value();
+    }
+    requireOffered(account);
+    throw new Refusal(
+        PaymentEndpoints.required(missing, topUps.ask(payer, account.id(), ANY_AMOUNT))
+            .with("mandala-price-satoshis", Long.toString(call.priceSatoshis())));
+  }
+
+  private void requireOffered(KeyAccount account) {
+    var why = topUps.blocker(account.network());
+    if (why.isEmpty()
+        && account.network() == Network.TEST
+        && !testPayers.test(account.identity())) {
+      why =
+          Optional.of(
+              "This agent is on testnet, and the provider accepts no testnet coins from your key.");
+    }
+    if (why.isPresent()) {
+      throw CallRefusals.of(
+          501,
+          "ERR_PAYMENT_NOT_OFFERED",
+          why.get() + " Pay from a project's balance, with 'mandala key create --max-price'.");
+    }
+  }
+}
