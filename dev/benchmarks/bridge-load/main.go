@@ -4,7 +4,7 @@
 //	bridge-load -address HOST:PORT -requests FOLDER -warmup 5s -measure 20s
 //
 // The folder has a file for each connection: requests as they go over the wire, each after its length in four bytes
-// with the highest first. It ends early when a connection has no more.
+// with the highest first. It ends early when a connection has no more, unless -repeat starts its file again.
 package main
 
 import (
@@ -46,6 +46,7 @@ func main() {
 	folder := flag.String("requests", "", "folder with a file for each connection")
 	warmup := flag.Duration("warmup", 5*time.Second, "not measured")
 	measure := flag.Duration("measure", 20*time.Second, "measured")
+	repeat := flag.Bool("repeat", false, "send the requests of a file again and again")
 	flag.Parse()
 	files, err := filepath.Glob(filepath.Join(*folder, "*.requests"))
 	check(err)
@@ -61,7 +62,7 @@ func main() {
 	var all sync.WaitGroup
 	for i := range files {
 		all.Go(func() {
-			connections[i] = run(*address, contents[i], from, to)
+			connections[i] = run(*address, contents[i], *repeat, from, to)
 			ended[i] = time.Now()
 		})
 	}
@@ -69,11 +70,15 @@ func main() {
 	check(json.NewEncoder(os.Stdout).Encode(sum(connections, from, to, slices.MinFunc(ended, time.Time.Compare))))
 }
 
-func run(address string, requests []byte, from, to time.Time) connection {
+func run(address string, all []byte, repeat bool, from, to time.Time) connection {
+	requests := all
 	done := connection{others: map[string]int{}}
 	var wire net.Conn
 	in := bufio.NewReaderSize(nil, 64<<10)
 	for {
+		if len(requests) == 0 && repeat {
+			requests = all
+		}
 		if len(requests) == 0 {
 			done.ranOut = true
 			return done

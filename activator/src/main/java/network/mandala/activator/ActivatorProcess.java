@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeoutException;
+import network.mandala.activator.access.AccessProxy;
 import network.mandala.activator.edge.Edge;
 import network.mandala.proxy.ConnectionListener;
 import network.mandala.proxy.ConnectionShares;
@@ -19,7 +20,9 @@ import network.mandala.runtime.telemetry.OtlpExport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Wires the proxy for sleeping agents and, if it is enabled, the edge for spores. */
+/**
+ * Wires the proxy for sleeping agents, the access proxy and, if it is enabled, the edge for spores.
+ */
 final class ActivatorProcess implements Running {
   private static final Logger log = LoggerFactory.getLogger(ActivatorProcess.class);
   private static final Duration CACHE_SYNC_TIMEOUT = Duration.ofSeconds(60);
@@ -33,6 +36,7 @@ final class ActivatorProcess implements Running {
   private final Activity activity;
   private final HealthServer health;
   private volatile ConnectionListener listener;
+  private volatile AccessProxy access;
   private volatile Edge edge;
 
   ActivatorProcess(Settings settings, OtlpExport export, KubernetesClient client)
@@ -66,6 +70,14 @@ final class ActivatorProcess implements Running {
               exchange::serve,
               "mandala.activator.connections",
               metrics);
+      var protectedAgents =
+          new ProtectedAgents(
+              agents::find, new InternalCalls(agents)::resolve, agents, activity, queue);
+      access = new AccessProxy(settings.access(), protectedAgents, metrics, Clock.systemUTC());
+      log.info(
+          "Serving protected agents on port {}, calls within projects on {}",
+          access.port(),
+          access.internalPort());
       if (settings.hasEdge()) {
         edge = Edge.open(client, settings.edge(), metrics, export, CACHE_SYNC_TIMEOUT);
         log.info("Serving spores on port {}", edge.port());
@@ -82,17 +94,20 @@ final class ActivatorProcess implements Running {
 
   private Optional<String> notReady() {
     boolean edgeReady = !settings.hasEdge() || (edge != null && edge.isReady());
-    return listener != null && agents.isSynced() && edgeReady
+    return listener != null && access != null && agents.isSynced() && edgeReady
         ? Optional.empty()
         : Optional.of("waiting for caches to sync");
   }
 
   @Override
   public void close() {
-    // Both drain at once, so shutdown takes one drain period.
+    // All drain at once, so shutdown takes one drain period.
     try (var draining = Executors.newVirtualThreadPerTaskExecutor()) {
       if (edge != null) {
         draining.execute(edge::close);
+      }
+      if (access != null) {
+        draining.execute(access::close);
       }
       if (listener != null) {
         draining.execute(listener::close);

@@ -7,6 +7,8 @@ import java.net.SocketTimeoutException;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import network.mandala.activator.endpoint.PodChoice;
+import network.mandala.activator.endpoint.Session;
 import network.mandala.proxy.ConnectionShares;
 import network.mandala.proxy.ErrorResponse;
 import network.mandala.proxy.HttpHead;
@@ -17,6 +19,7 @@ import network.mandala.proxy.Relay;
  * its answer.
  */
 final class Exchange {
+  static final String BLOCKED = "This project is blocked by its provider.";
 
   private final Function<String, Optional<ScaledToZeroAgent>> directory;
   private final Activity activity;
@@ -30,6 +33,7 @@ final class Exchange {
     TURNED_AWAY,
     UNPAID,
     BLOCKED,
+    PROTECTED,
     OVER_SHARE,
     UNKNOWN_HOST,
     MALFORMED,
@@ -78,7 +82,7 @@ final class Exchange {
       return answer(downstream, "404 Not Found", "no agent serves this host", Outcome.UNKNOWN_HOST);
     }
     if (agent.get().blocked()) {
-      ErrorResponse.of("403 Forbidden", "This project is blocked by its provider.")
+      ErrorResponse.of("403 Forbidden", BLOCKED)
           .with("Cache-Control", "no-store")
           .send(downstream, request);
       return Outcome.BLOCKED;
@@ -86,6 +90,13 @@ final class Exchange {
     if (agent.get().unpaid() != null) {
       ErrorResponse.send(downstream, PaymentPage.answer(request, agent.get().unpaid()));
       return Outcome.UNPAID;
+    }
+    if (agent.get().access() != null) {
+      // Only the access proxy serves it, and its route is about to lead there.
+      ErrorResponse.of("503 Service Unavailable", "the agent's access is changing")
+          .with("Retry-After", "1")
+          .send(downstream, request);
+      return Outcome.PROTECTED;
     }
     var share = shares.take(agent.get().namespace());
     if (share.isEmpty()) {
@@ -101,9 +112,10 @@ final class Exchange {
 
   private Outcome pass(ScaledToZeroAgent agent, HttpHead request, Relay relay)
       throws InterruptedException {
+    var choice = agent.sessionAffinity() ? Session.of(request) : new PodChoice.Any(request);
     boolean answered = false;
     try {
-      var answer = ask(agent, PodChoice.of(agent, request), relay);
+      var answer = ask(agent, choice, relay);
       answered = true;
       relay.answer(answer);
       return Outcome.PASSED;

@@ -5,26 +5,44 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import network.mandala.access.AccessPolicy;
 import network.mandala.crds.agent.AgentActivity;
 
 /**
- * An agent that scales to zero, has session affinity or is unfunded, read from its Lease.
+ * An agent that scales to zero, has session affinity, is protected or is unfunded, read from its
+ * Lease.
  *
  * @param lease name of that Lease
  * @param idle after how long without a request it sleeps
  * @param unpaid why its requests are answered with 402; null: they are let through
  * @param blocked whether the provider has blocked its project
+ * @param access null: anybody may call it, for free. Routes lag behind the Lease, so the access and
+ *     the internal port get requests for such an agent for some seconds after it was opened. They
+ *     pass them on, and close the connection.
  */
-record ScaledToZeroAgent(
+public record ScaledToZeroAgent(
     String namespace,
     String name,
     String lease,
     Duration idle,
     Unpaid unpaid,
     boolean sessionAffinity,
-    boolean blocked) {
+    boolean blocked,
+    AccessPolicy access) {
 
   private static final Duration SHORTEST_IDLE = Duration.ofSeconds(10);
+
+  /** Public and free. */
+  ScaledToZeroAgent(
+      String namespace,
+      String name,
+      String lease,
+      Duration idle,
+      Unpaid unpaid,
+      boolean sessionAffinity,
+      boolean blocked) {
+    this(namespace, name, lease, idle, unpaid, sessionAffinity, blocked, null);
+  }
 
   /** Of a project that is not blocked. */
   ScaledToZeroAgent(
@@ -39,15 +57,24 @@ record ScaledToZeroAgent(
 
   static ScaledToZeroAgent of(Lease lease) {
     var metadata = lease.getMetadata();
-    var seconds = lease.getSpec() == null ? null : lease.getSpec().getLeaseDurationSeconds();
     return new ScaledToZeroAgent(
         metadata.getNamespace(),
         metadata.getLabels().getOrDefault(AgentActivity.AGENT, metadata.getName()),
         metadata.getName(),
-        seconds == null ? SHORTEST_IDLE : Duration.ofSeconds(seconds),
+        idle(lease),
         Unpaid.of(lease),
         annotation(lease, AgentActivity.SESSION_AFFINITY).isPresent(),
-        annotation(lease, AgentActivity.BLOCKED).isPresent());
+        annotation(lease, AgentActivity.BLOCKED).isPresent(),
+        annotation(lease, AgentActivity.ACCESS).map(AccessPolicy::parse).orElse(null));
+  }
+
+  static boolean hasAccess(Lease lease) {
+    return annotation(lease, AgentActivity.ACCESS).isPresent();
+  }
+
+  private static Duration idle(Lease lease) {
+    var seconds = lease.getSpec() == null ? null : lease.getSpec().getLeaseDurationSeconds();
+    return seconds == null ? SHORTEST_IDLE : Duration.ofSeconds(seconds);
   }
 
   /** The hosts that lead to the agent of a Lease. */
@@ -68,7 +95,7 @@ record ScaledToZeroAgent(
     var asked = reported(lease);
     var created = lease.getMetadata().getCreationTimestamp();
     var since = asked.equals(Instant.EPOCH) && created != null ? Instant.parse(created) : asked;
-    return Optional.of(since.plus(of(lease).idle()));
+    return Optional.of(since.plus(idle(lease)));
   }
 
   private static Optional<String> annotation(Lease lease, String name) {

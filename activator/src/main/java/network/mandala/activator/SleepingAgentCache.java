@@ -22,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import network.mandala.activator.caller.Callers;
 import network.mandala.activator.endpoint.Endpoints;
 import network.mandala.crds.agent.AgentActivity;
 import network.mandala.proxy.Endpoint;
@@ -30,7 +31,7 @@ import network.mandala.proxy.Endpoint;
  * Watches the agents behind the activator and their pods, and records their activity in Leases.
  * Thread-safe.
  */
-final class SleepingAgentCache implements AutoCloseable, Activity.Reports, Upstream {
+public final class SleepingAgentCache implements AutoCloseable, Activity.Reports, Upstream {
 
   private static final String BY_HOST = "host";
   private static final String BY_SERVICE = "service";
@@ -48,14 +49,23 @@ final class SleepingAgentCache implements AutoCloseable, Activity.Reports, Upstr
   private final SharedIndexInformer<EndpointSlice> slices;
   private final Clock clock;
   private final SleepWindow window = new SleepWindow();
+  private final Callers callers;
+
+  /** By host, and by namespace/name. */
   private final Map<String, Former> former = new ConcurrentHashMap<>();
 
-  /** The agent of a host whose Lease was deleted. */
+  /** By the UID of the Lease. */
+  private final Map<String, Parsed> parsed = new ConcurrentHashMap<>();
+
+  private record Parsed(String version, ScaledToZeroAgent agent) {}
+
+  /** An agent whose Lease was deleted. */
   private record Former(ScaledToZeroAgent agent, Instant until) {}
 
   SleepingAgentCache(KubernetesClient client, Clock clock) {
     this.clock = clock;
     this.client = client;
+    this.callers = new Callers(client, clock);
     this.leases =
         client
             .leases()
@@ -96,6 +106,8 @@ final class SleepingAgentCache implements AutoCloseable, Activity.Reports, Upstr
       var now = clock.instant();
       var entry = new Former(ScaledToZeroAgent.of(deleted), now.plus(ROUTE_LAG));
       ScaledToZeroAgent.hosts(deleted).forEach(host -> former.put(host, entry));
+      former.put(entry.agent().namespace() + "/" + entry.agent().lease(), entry);
+      parsed.remove(deleted.getMetadata().getUid());
       former.values().removeIf(it -> now.isAfter(it.until()));
       window.forget(deleted);
     }
@@ -114,6 +126,9 @@ final class SleepingAgentCache implements AutoCloseable, Activity.Reports, Upstr
     } catch (ExecutionException e) {
       throw new IllegalStateException("cannot watch Leases and EndpointSlices", e);
     }
+    if (leases.getStore().list().stream().anyMatch(ScaledToZeroAgent::hasAccess)) {
+      callers.awaitSynced(atMost.dividedBy(2));
+    }
   }
 
   /** Stays true while the API server is down, because the cache is still useful. */
@@ -124,26 +139,49 @@ final class SleepingAgentCache implements AutoCloseable, Activity.Reports, Upstr
   /**
    * @param host in lowercase, without a port
    */
-  Optional<ScaledToZeroAgent> find(String host) {
+  public Optional<ScaledToZeroAgent> find(String host) {
     List<Lease> found = leases.getIndexer().byIndex(BY_HOST, host);
-    return found.stream()
-        .findFirst()
-        .map(ScaledToZeroAgent::of)
-        .or(
-            () ->
-                Optional.ofNullable(former.get(host))
-                    .filter(it -> clock.instant().isBefore(it.until()))
-                    .map(Former::agent));
+    return found.isEmpty()
+        ? findFormer(host).filter(_ -> !host.contains("/"))
+        : Optional.of(parse(found.getFirst()));
+  }
+
+  /** Also finds private agents, which have no host. */
+  Optional<ScaledToZeroAgent> find(String namespace, String name) {
+    var key = namespace + "/" + name;
+    return Optional.ofNullable(leases.getIndexer().getByKey(key))
+        .map(this::parse)
+        .or(() -> findFormer(key));
+  }
+
+  private Optional<ScaledToZeroAgent> findFormer(String key) {
+    return Optional.ofNullable(former.get(key))
+        .filter(it -> clock.instant().isBefore(it.until()))
+        .map(Former::agent);
+  }
+
+  private ScaledToZeroAgent parse(Lease lease) {
+    var metadata = lease.getMetadata();
+    var known = parsed.get(metadata.getUid());
+    if (known == null || !known.version().equals(metadata.getResourceVersion())) {
+      known = new Parsed(metadata.getResourceVersion(), ScaledToZeroAgent.of(lease));
+      parsed.put(metadata.getUid(), known);
+    }
+    return known.agent();
+  }
+
+  Callers callers() {
+    return callers;
   }
 
   /**
    * Avoids the Service, which falls back to terminating pods. It is used only while its slices lack
-   * the label, just after the route has changed.
+   * the label, just after the route has changed, and never while it may lead back here.
    */
   @Override
   public List<Endpoint> readyPods(ScaledToZeroAgent agent) {
     var known = slices.getIndexer().byIndex(BY_SERVICE, agent.namespace() + "/" + agent.name());
-    return known.isEmpty()
+    return known.isEmpty() && (agent.access() == null || leaseOf(agent) == null)
         ? List.of(new Endpoint(agent.service(), AgentActivity.SERVICE_PORT))
         : Endpoints.ready(known);
   }
@@ -194,5 +232,6 @@ final class SleepingAgentCache implements AutoCloseable, Activity.Reports, Upstr
   public void close() {
     leases.close();
     slices.close();
+    callers.close();
   }
 }

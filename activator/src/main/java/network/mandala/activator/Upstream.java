@@ -4,7 +4,7 @@ import java.util.List;
 import network.mandala.proxy.Endpoint;
 
 /** Looks up the pods of agents. */
-interface Upstream {
+public interface Upstream {
 
   /** Pods that are ready and not terminating. */
   List<Endpoint> readyPods(ScaledToZeroAgent agent);

@@ -18,6 +18,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import network.mandala.access.AccessPolicy;
+import network.mandala.crds.agent.Access;
 import network.mandala.proxy.ConnectionListener;
 import network.mandala.proxy.ConnectionShares;
 import network.mandala.proxy.Endpoint;
@@ -45,6 +47,16 @@ class ProxyTest {
           Duration.ofSeconds(10),
           new Unpaid("demo", "https://pay.example/?p=demo&x=1", "Ask <Ada>."),
           false);
+  private static final ScaledToZeroAgent MEMBERS =
+      new ScaledToZeroAgent(
+          "ns",
+          "chat",
+          "chat",
+          Duration.ofSeconds(10),
+          null,
+          false,
+          false,
+          new AccessPolicy("demo", Access.MEMBERS, List.of("/"), null));
   private static final String REQUEST = "GET / HTTP/1.1\r\nHost: hello.example\r\n\r\n";
   private static final Executor BACKGROUND = task -> Thread.ofVirtual().start(task);
 
@@ -78,6 +90,14 @@ class ProxyTest {
     assertThat(ask(REQUEST))
         .isEqualTo("HTTP/1.1 200 OK\r\nContent-Length: 5\r\nConnection: close\r\n\r\nhello");
     await().until(() -> asked.contains("hello"));
+  }
+
+  @Test
+  void aProtectedAgentIsNotServedOnThisPort() throws IOException {
+    start("HTTP/1.1 200 OK\r\n\r\n");
+
+    assertThat(ask("GET / HTTP/1.1\r\nHost: members.example\r\n\r\n")).startsWith("HTTP/1.1 503");
+    assertThat(asked).isEmpty();
   }
 
   @Test
@@ -340,6 +360,7 @@ class ProxyTest {
                                       UNPAID.unpaid(),
                                       false,
                                       true));
+                          case "members.example" -> Optional.of(MEMBERS);
                           case "quiz.example" -> Optional.of(STICKY);
                           default -> Optional.empty();
                         },

@@ -21,7 +21,11 @@ class SettingsTest {
                 4000,
                 Duration.ofSeconds(30),
                 -1,
-                Duration.ofSeconds(60)));
+                Duration.ofSeconds(60),
+                8085,
+                8086,
+                null,
+                null));
   }
 
   @Test
@@ -30,5 +34,9 @@ class SettingsTest {
         .hasMessage("MANDALA_ACTIVATOR_HOLD_SECONDS: must be 1..3600, was 0");
     assertThatThrownBy(() -> Settings.of(Map.of("MANDALA_ACTIVATOR_PORT", "http")))
         .hasMessageContaining("MANDALA_ACTIVATOR_PORT");
+    assertThatThrownBy(() -> Settings.of(Map.of("MANDALA_ACTIVATOR_BRIDGE_URL", "bridge:8087")))
+        .hasMessage("MANDALA_ACTIVATOR_BRIDGE_URL: must be http://HOST:PORT, was bridge:8087");
+    assertThatThrownBy(() -> Settings.of(Map.of("MANDALA_ACTIVATOR_BRIDGE_URL", "http://b:8087")))
+        .hasMessageStartingWith("MANDALA_ACTIVATOR_BRIDGE_TOKEN_FILE: must be set");
   }
 }

@@ -64,8 +64,14 @@ public final class Endpoints {
         .flatMap(endpoint -> all(endpoint.getAddresses()).limit(1));
   }
 
-  /** The only one, or the one for requests: a slice has its ports in any order. */
+  /**
+   * That of the label, the only one, or the one for requests: a slice has its ports in any order.
+   */
   private static Optional<Integer> port(EndpointSlice slice) {
+    var labels = slice.getMetadata() == null ? null : slice.getMetadata().getLabels();
+    if (labels != null && labels.containsKey(AgentActivity.POD_PORT)) {
+      return Optional.of(Integer.valueOf(labels.get(AgentActivity.POD_PORT)));
+    }
     return all(slice.getPorts())
         .filter(
             port ->

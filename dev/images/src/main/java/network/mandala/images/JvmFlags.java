@@ -56,6 +56,13 @@ public final class JvmFlags {
   public static final List<String> WAITING = with(OPTIMIZING_LATE, "-XX:MaxNewSize=8m");
 
   /**
+   * For the activator, which mostly waits, but passes on every request of a protected agent. A late
+   * optimizing compiler would leave the first quarter of a million to slower code.
+   */
+  public static final List<String> PROXYING =
+      with(EVERY, "-XX:MaxNewSize=8m", "-XX:ReservedCodeCacheSize=64m");
+
+  /**
    * For processes that answer thousands of requests in a second. Young objects get half as much
    * room as old ones: that of some hundred requests on one server, and more in a large
    * installation.

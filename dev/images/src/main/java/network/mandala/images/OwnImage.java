@@ -18,7 +18,7 @@ import network.mandala.images.training.UsageTraining;
 enum OwnImage {
   OPERATOR("network.mandala.operator.Main", JvmFlags.RECONCILING, OperatorTraining::new),
   BUILDER("network.mandala.builder.Main", JvmFlags.WAITING, BuilderTraining::new),
-  ACTIVATOR("network.mandala.activator.Main", JvmFlags.WAITING, ActivatorTraining::new),
+  ACTIVATOR("network.mandala.activator.Main", JvmFlags.PROXYING, ActivatorTraining::new),
   BILLING("network.mandala.billing.Main", JvmFlags.WAITING, LedgerlessTraining::billing),
   BRIDGE("network.mandala.bridge.Main", JvmFlags.SERVING, LedgerlessTraining::bridge),
   GATEWAY("network.mandala.gateway.Main", JvmFlags.SERVING, LedgerlessTraining::gateway),

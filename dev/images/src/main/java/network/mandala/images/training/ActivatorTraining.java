@@ -1,8 +1,10 @@
 package network.mandala.images.training;
 
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,16 +13,25 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** A start, and a request for an agent that never answers. */
+/** A start, a request for an agent that never answers, and calls of an agent with a price. */
 public final class ActivatorTraining implements Training {
 
   private static final String LEASE =
       "/apis/coordination.k8s.io/v1/namespaces/mandala-project-training/leases/hello";
+  private static final String POLICY =
+      """
+      {"project": "training", "access": "public", "openPaths": ["/hooks"], "price": {"satoshis": 1}}
+      """;
   private static final Duration LONGEST = Duration.ofMinutes(2);
 
   private final StandInCluster cluster;
   private final Path authority;
   private final int port;
+  private final int accessPort;
+  private final Path token;
+
+  /** Both the bridge and the pod of the agent with a price. */
+  private final HttpServer server;
 
   /**
    * @param folder an empty one, for what the activator's pod would have
@@ -38,7 +49,31 @@ public final class ActivatorTraining implements Training {
                       "annotations": {"mandala.network/hosts": "hello.training.example"}},
          "spec": {"leaseDurationSeconds": 10}}
         """);
+    server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    server.createContext("/", ActivatorTraining::answer);
+    server.start();
+    cluster.apply(
+        LEASE.replace("hello", "shop"),
+        """
+        {"apiVersion": "coordination.k8s.io/v1", "kind": "Lease",
+         "metadata": {"labels": {"mandala.network/activity": "true", "mandala.network/agent": "shop"},
+                      "annotations": {"mandala.network/hosts": "shop.training.example",
+                                      "mandala.network/stays-awake": "true",
+                                      "mandala.network/access": "%s"}},
+         "spec": {"leaseDurationSeconds": 10}}
+        """
+            .formatted(POLICY.strip().replace("\"", "\\\"")));
+    cluster.apply(
+        "/apis/discovery.k8s.io/v1/namespaces/mandala-project-training/endpointslices/shop",
+        """
+        {"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "addressType": "IPv4",
+         "metadata": {"labels": {"kubernetes.io/service-name": "shop"}},
+         "endpoints": [{"addresses": ["127.0.0.1"]}], "ports": [{"name": "http", "port": %d}]}
+        """
+            .formatted(server.getAddress().getPort()));
+    token = Files.writeString(folder.resolve("token"), "training");
     port = Waiting.freePort();
+    accessPort = Waiting.freePort();
   }
 
   @Override
@@ -52,6 +87,11 @@ public final class ActivatorTraining implements Training {
     environment.put("MANDALA_ACTIVATOR_PORT", String.valueOf(port));
     environment.put("MANDALA_ACTIVATOR_HEALTH_PORT", "0");
     environment.put("MANDALA_ACTIVATOR_HOLD_SECONDS", "1");
+    environment.put("MANDALA_ACTIVATOR_ACCESS_PORT", String.valueOf(accessPort));
+    environment.put("MANDALA_ACTIVATOR_INTERNAL_PORT", "0");
+    environment.put(
+        "MANDALA_ACTIVATOR_BRIDGE_URL", "http://127.0.0.1:" + server.getAddress().getPort());
+    environment.put("MANDALA_ACTIVATOR_BRIDGE_TOKEN_FILE", token.toString());
     return environment;
   }
 
@@ -61,29 +101,48 @@ public final class ActivatorTraining implements Training {
         "activator",
         process,
         LONGEST,
-        "report",
+        "report and paid call",
         () -> {
-          ask();
-          return cluster.hasSeenWrite(LEASE);
+          ask(port, "Host: hello.training.example");
+          var shop = "Host: shop.training.example";
+          return cluster.hasSeenWrite(LEASE)
+              && ask(accessPort, shop).startsWith("HTTP/1.1 402")
+              && ask(accessPort, shop + "\r\nAuthorization: Bearer mt_a").startsWith("HTTP/1.1 200")
+              && ask(accessPort, shop + "\r\nAuthorization: Bearer mk_a")
+                  .startsWith("HTTP/1.1 200");
         });
   }
 
-  private void ask() {
+  /** One reply that fits each question to the bridge. */
+  private static void answer(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      exchange.getRequestBody().readAllBytes();
+      var body =
+          "{\"caller\": \"token:1\", \"heldSatoshis\": 1, \"headers\": {}}"
+              .getBytes(StandardCharsets.US_ASCII);
+      exchange.sendResponseHeaders(200, body.length);
+      exchange.getResponseBody().write(body);
+    }
+  }
+
+  /** Empty if it has not started yet. */
+  private static String ask(int port, String headers) {
     try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
       socket
           .getOutputStream()
           .write(
-              "GET / HTTP/1.1\r\nHost: hello.training.example\r\n\r\n"
+              ("GET / HTTP/1.1\r\n" + headers + "\r\nConnection: close\r\n\r\n")
                   .getBytes(StandardCharsets.US_ASCII));
-      InputStream in = socket.getInputStream();
-      in.readAllBytes();
+      socket.setSoTimeout((int) LONGEST.toMillis());
+      return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
     } catch (IOException e) {
-      // It has not started yet.
+      return "";
     }
   }
 
   @Override
   public void close() throws IOException {
+    server.stop(0);
     cluster.close();
   }
 }

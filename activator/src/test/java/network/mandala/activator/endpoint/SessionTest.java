@@ -1,4 +1,4 @@
-package network.mandala.activator;
+package network.mandala.activator.endpoint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

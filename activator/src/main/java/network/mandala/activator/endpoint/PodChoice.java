@@ -1,4 +1,4 @@
-package network.mandala.activator;
+package network.mandala.activator.endpoint;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -7,11 +7,7 @@ import network.mandala.proxy.Endpoint;
 import network.mandala.proxy.HttpHead;
 
 /** Which pod of an agent gets a request. */
-interface PodChoice {
-
-  static PodChoice of(ScaledToZeroAgent agent, HttpHead request) {
-    return agent.sessionAffinity() ? Session.of(request) : new Any(request);
-  }
+public interface PodChoice {
 
   /** The request to send to the pod. */
   HttpHead request();

@@ -1,4 +1,4 @@
-package network.mandala.activator;
+package network.mandala.activator.endpoint;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -18,7 +18,7 @@ import network.mandala.proxy.HttpHead;
  * @param tag of the pod that the request names; empty: it names none
  * @param address of the client; empty: the ingress controller did not tell it
  */
-record Session(HttpHead request, String tag, String address) implements PodChoice {
+public record Session(HttpHead request, String tag, String address) implements PodChoice {
 
   private static final String COOKIE = "mandala-pod";
   private static final String MCP = "mcp-session-id";
@@ -27,7 +27,7 @@ record Session(HttpHead request, String tag, String address) implements PodChoic
   private static final Pattern IN_COOKIE = Pattern.compile("(?:^|;) *" + COOKIE + "=" + TAG);
   private static final Pattern IN_MCP = Pattern.compile("pod-" + TAG + "\\.(.+)");
 
-  static Session of(HttpHead request) {
+  public static Session of(HttpHead request) {
     var address = request.value("x-forwarded-for").orElse("").split(",", 2)[0].strip();
     var mcp = IN_MCP.matcher(request.value(MCP).orElse(""));
     if (mcp.matches()) {

@@ -1,0 +1,177 @@
+package network.mandala.activator.access;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.net.InetAddress;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import network.mandala.access.AccessApi.Call;
+import network.mandala.access.AccessApi.Identify;
+import network.mandala.access.AccessApi.Target;
+import network.mandala.access.AccessDecision;
+import network.mandala.activator.access.AgentDirectory.InternalCall;
+import network.mandala.crds.agent.PathPrice;
+import network.mandala.proxy.ConnectionShares;
+import network.mandala.proxy.HttpHead.Field;
+
+/** Takes a request from its head to its answer. What is not served fails with a {@link Refusal}. */
+final class AccessExchange {
+  private final AgentDirectory directory;
+  private final long holdSeconds;
+  private final AgentCall.Shared shared;
+  private final Members members;
+  private final SignIns signIns;
+  private final PaidCalls paid;
+  private final SignedCalls signed;
+  private final RefusedPayments refusedPayments;
+
+  /** By source address, since a lookup waits for a pod that is not known yet. */
+  private final ConnectionShares lookups;
+
+  AccessExchange(Vertx vertx, AccessSettings settings, AgentDirectory directory, Clock clock) {
+    this.directory = directory;
+    holdSeconds = settings.holdSeconds();
+    shared =
+        new AgentCall.Shared(
+            vertx,
+            new Pods(vertx, settings.mostRequests()),
+            new ConnectionShares(settings.mostRequests()),
+            settings.longestPaidAnswer());
+    lookups = new ConnectionShares(settings.mostRequests());
+    var bridge = new Bridge(vertx, settings, clock);
+    var limits = new CheckLimits(clock);
+    members = new Members(bridge, limits, clock);
+    signIns = new SignIns(bridge, limits);
+    paid = new PaidCalls(bridge, limits, shared);
+    signed = new SignedCalls(bridge, limits, shared);
+    refusedPayments = new RefusedPayments(bridge, clock);
+  }
+
+  /** A request that the ingress controller passes on. */
+  Future<Outcome> fromOutside(IncomingCall call) {
+    return Future.succeededFuture(call)
+        .compose(this::route)
+        .recover(
+            failure -> refusedPayments.credit(call).compose(_ -> Future.failedFuture(failure)));
+  }
+
+  private Future<Outcome> route(IncomingCall call) {
+    var agent = directory.find(call.host()).orElseThrow(Refusal::unknownHost);
+    requireRunning(call, agent);
+    var policy = agent.policy();
+    if (policy.isEmpty()) {
+      return forward(call, agent, Grant.ANONYMOUS, UnaryOperator.identity());
+    }
+    var target = new Target(policy.get().project(), agent.name(), call.host());
+    return act(AccessDecision.decide(policy.get(), call.head()), call, agent, target);
+  }
+
+  /** A request of a tenant's pod, which calls the agents of its project for free. */
+  Future<Outcome> fromPod(IncomingCall call) {
+    return resolve(call)
+        .compose(
+            found -> {
+              var internal = found.orElseThrow(Refusal::unknownHost);
+              requireRunning(call, internal.agent());
+              if (internal.agent().policy().isEmpty()) {
+                // Its Service leads to its pods again, but only for new connections.
+                call.closeAfterAnswer();
+              }
+              var grant = Grant.free(internal.caller());
+              return forward(call, internal.agent(), grant, UnaryOperator.identity());
+            });
+  }
+
+  private Future<Outcome> act(
+      AccessDecision decision, IncomingCall call, CalledAgent agent, Target target) {
+    return switch (decision) {
+      case AccessDecision.Open() -> forward(call, agent, Grant.ANONYMOUS, UnaryOperator.identity());
+      case AccessDecision.Malformed(var problem) ->
+          throw Refusal.of(Outcome.MALFORMED, 400, problem);
+      case AccessDecision.Closed() -> throw Refusal.unknownHost();
+      case AccessDecision.Unauthenticated() -> throw Refusal.unauthenticated();
+      case AccessDecision.PaymentRequired(var price) ->
+          throw Refusal.paymentRequired(price, call.head());
+      case AccessDecision.Preflight() -> {
+        call.send(AnswerHeaders.preflight(call.head()), List.of());
+        yield Future.succeededFuture(Outcome.ANSWERED);
+      }
+      case AccessDecision.Handshake() -> signed.handshake(call, target);
+      case AccessDecision.BeginSignIn(var returnTo) -> signIns.begin(call, target, returnTo);
+      case AccessDecision.FinishSignIn(var code) -> signIns.finish(call, target, code);
+      case AccessDecision.CheckToken(var token) ->
+          members
+              .identify(new Identify(target, token, null), call)
+              .compose(caller -> forward(call, agent, Grant.free(caller), forBearer(call)));
+      case AccessDecision.CheckCookie(var cookie, var otherwise) ->
+          members
+              .identify(new Identify(target, null, cookie), call)
+              .compose(
+                  caller -> forward(call, agent, Grant.free(caller), AnswerHeaders::forOneCaller),
+                  failure ->
+                      hasEnded(failure, otherwise)
+                          ? act(otherwise, call, agent, target)
+                          : Future.failedFuture(failure));
+      case AccessDecision.PayByKey(var key, var price) ->
+          paid.serve(call, agent, priced(target, price), key);
+      case AccessDecision.CheckSignature(var price, var membersOnly) ->
+          signed.serve(call, agent, priced(target, price), membersOnly);
+    };
+  }
+
+  /** Whether a refused cookie counts as none. A new sign-in would not help a former member. */
+  private static boolean hasEnded(Throwable failure, AccessDecision otherwise) {
+    return failure instanceof Refusal refusal
+        && refusal.outcome() == Outcome.UNAUTHENTICATED
+        && (refusal.answer().status() == 401
+            || otherwise instanceof AccessDecision.PaymentRequired);
+  }
+
+  private static UnaryOperator<List<Field>> forBearer(IncomingCall call) {
+    return fields -> AnswerHeaders.readableByPages(AnswerHeaders.forOneCaller(fields), call.head());
+  }
+
+  private Call priced(Target target, PathPrice price) {
+    return new Call(Secrets.random(), target, price.path(), price.satoshis(), holdSeconds);
+  }
+
+  private Future<Outcome> forward(
+      IncomingCall call, CalledAgent agent, Grant grant, UnaryOperator<List<Field>> headers) {
+    var forwarded = new AgentCall(shared, call, agent, grant);
+    return forwarded
+        .ask()
+        .compose(reply -> forwarded.relay(headers.apply(reply.fields())))
+        .andThen(_ -> forwarded.close());
+  }
+
+  private static void requireRunning(IncomingCall call, CalledAgent agent) {
+    var page = agent.suspension(call.head().header("accept"));
+    if (page.isPresent()) {
+      throw new Refusal(page.get().status() == 402 ? Outcome.UNPAID : Outcome.BLOCKED, page.get());
+    }
+  }
+
+  private Future<Optional<InternalCall>> resolve(IncomingCall call) {
+    var address = call.peerAddress();
+    var source = InetAddress.ofLiteral(address);
+    var host = call.head().authority();
+    var share = lookups.take(address).orElseThrow(Refusal::overShare);
+    var context = Vertx.currentContext();
+    var found = Promise.<Optional<InternalCall>>promise();
+    Thread.startVirtualThread(
+        () -> {
+          try {
+            var internal = directory.resolve(source, host);
+            context.runOnContext(_ -> found.complete(internal));
+          } catch (RuntimeException e) {
+            context.runOnContext(_ -> found.fail(e));
+          } finally {
+            share.close();
+          }
+        });
+    return found.future();
+  }
+}

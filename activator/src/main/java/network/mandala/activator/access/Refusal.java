@@ -1,0 +1,106 @@
+package network.mandala.activator.access;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import network.mandala.access.AccessApi;
+import network.mandala.access.AccessApi.Answer;
+import network.mandala.access.AccessHeaders;
+import network.mandala.access.AccessRequest;
+import network.mandala.crds.agent.PathPrice;
+import network.mandala.http.Json;
+
+/** Ends a request with an answer that is not the agent's. */
+final class Refusal extends RuntimeException {
+  private final Outcome outcome;
+  private final transient Answer answer;
+
+  Refusal(Outcome outcome, Answer answer) {
+    super(outcome.name(), null, false, false);
+    this.outcome = outcome;
+    this.answer = answer;
+  }
+
+  static Refusal of(Outcome outcome, int status, String text) {
+    var headers = new HashMap<>(Map.of("content-type", "text/plain; charset=utf-8"));
+    if (status == 429 || status == 503) {
+      headers.put("retry-after", "10");
+    }
+    return new Refusal(
+        outcome, new Answer(status, headers, (text + "\n").getBytes(StandardCharsets.UTF_8)));
+  }
+
+  static Refusal ofBridge(Answer answer) {
+    var outcome =
+        switch (answer.status()) {
+          case 401, 403 -> Outcome.UNAUTHENTICATED;
+          case 402 -> Outcome.PAYMENT_REQUIRED;
+          case 429 -> Outcome.THROTTLED;
+          default -> answer.status() < 500 ? Outcome.MALFORMED : Outcome.UNCHECKED;
+        };
+    return new Refusal(outcome, answer);
+  }
+
+  static Refusal unknownHost() {
+    return of(Outcome.UNKNOWN_HOST, 404, "no agent serves this host");
+  }
+
+  static Refusal overShare() {
+    return of(Outcome.OVER_SHARE, 503, "this project has too many open requests");
+  }
+
+  static Refusal left() {
+    return of(Outcome.LEFT, 408, "the request did not arrive whole");
+  }
+
+  static Refusal unauthenticated() {
+    return of(
+        Outcome.UNAUTHENTICATED,
+        401,
+        "Only members of its project may call this agent. Send 'Authorization: Bearer mt_...' with"
+            + " a token from 'mandala token create --role caller', or open it in a browser.");
+  }
+
+  /** RFC 9457, or text for a browser. */
+  static Refusal paymentRequired(PathPrice price, AccessRequest request) {
+    var detail =
+        ("This call costs %d satoshis. Pay from your project's balance with 'Authorization: Bearer"
+                + " mk_...' and a key from 'mandala key create --max-price %d', or from a wallet"
+                + " with a BRC-105 client such as AuthFetch. Members of the agent's project call"
+                + " for free, with a token or after opening %s here.")
+            .formatted(price.satoshis(), price.satoshis(), AccessApi.SIGN_IN_PATH);
+    var problem = new LinkedHashMap<String, Object>();
+    problem.put("type", "about:blank");
+    problem.put("title", "Payment Required");
+    problem.put("status", 402);
+    problem.put("detail", detail);
+    problem.put("priceSatoshis", price.satoshis());
+    problem.put("path", price.path());
+    boolean browser = request.isNavigation();
+    var headers =
+        Map.of(
+            "content-type",
+            browser ? "text/plain; charset=utf-8" : "application/problem+json",
+            AccessHeaders.PRICE_SATOSHIS,
+            price.satoshis().toString());
+    var body = (browser ? detail : Json.text(problem)) + "\n";
+    return new Refusal(
+        Outcome.PAYMENT_REQUIRED, new Answer(402, headers, body.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  /** Any other failure is one between the proxy and the pod. */
+  static Refusal from(Throwable failure) {
+    return failure instanceof Refusal refusal
+        ? refusal
+        : of(Outcome.FAILED, 502, "the agent did not answer");
+  }
+
+  Outcome outcome() {
+    return outcome;
+  }
+
+  Answer answer() {
+    return answer;
+  }
+}

@@ -1,0 +1,90 @@
+package network.mandala.activator.access;
+
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import network.mandala.access.AccessApi;
+import network.mandala.access.AccessApi.Answer;
+import network.mandala.access.AccessApi.BeginSignIn;
+import network.mandala.access.AccessApi.FinishSignIn;
+import network.mandala.access.AccessApi.SignInAddress;
+import network.mandala.access.AccessApi.SignedIn;
+import network.mandala.access.AccessApi.Target;
+import network.mandala.access.SignInCookies;
+import network.mandala.access.SignInCookies.Begun;
+import network.mandala.proxy.HttpHead.Field;
+
+/** Sends a browser to the console, and gives it a cookie when it returns. */
+final class SignIns {
+  private final Bridge bridge;
+  private final CheckLimits limits;
+
+  SignIns(Bridge bridge, CheckLimits limits) {
+    this.bridge = bridge;
+    this.limits = limits;
+  }
+
+  /** A second tab keeps the state of the first, which would otherwise fail. */
+  Future<Outcome> begin(IncomingCall call, Target target, String returnTo) {
+    var state = SignInCookies.begun(call.head()).map(Begun::state).orElseGet(Secrets::random);
+    var message = new BeginSignIn(target, state);
+    return limits
+        .anonymous(
+            target.project(),
+            call.clientAddress(),
+            () -> bridge.ask(AccessApi.BEGIN_SIGN_IN, message, SignInAddress.class))
+        .map(
+            console -> {
+              if (console.url() == null) {
+                throw Refusal.of(
+                    Outcome.UNAUTHENTICATED,
+                    401,
+                    "This provider has no console to sign in at. Send 'Authorization: Bearer"
+                        + " mt_...' with a token from 'mandala token create --role caller'.");
+              }
+              var cookie = SignInCookies.setBegun(call.head(), new Begun(state, returnTo));
+              return redirect(call, console.url(), cookie);
+            });
+  }
+
+  Future<Outcome> finish(IncomingCall call, Target target, String code) {
+    var request = call.head();
+    var begun = SignInCookies.begun(request);
+    if (begun.isEmpty()) {
+      // With a cookie, another tab has finished first.
+      return SignInCookies.session(request).isPresent()
+          ? Future.succeededFuture(redirect(call, "/"))
+          : Future.failedFuture(
+              Refusal.of(
+                  Outcome.UNAUTHENTICATED,
+                  400,
+                  "This sign-in began in another browser or over ten minutes ago, or cookies are"
+                      + " blocked. Open the agent's address again."));
+    }
+    var message = new FinishSignIn(target, code, begun.get().state());
+    return limits
+        .anonymous(
+            target.project(),
+            call.clientAddress(),
+            () -> bridge.askOnce(AccessApi.FINISH_SIGN_IN, message, SignedIn.class))
+        .map(
+            signedIn -> {
+              if (signedIn.refusal() != null) {
+                throw Refusal.ofBridge(signedIn.refusal());
+              }
+              return redirect(
+                  call,
+                  begun.get().returnTo(),
+                  SignInCookies.setSession(request, signedIn.cookie(), signedIn.lifetimeSeconds()),
+                  SignInCookies.clearBegun(request));
+            });
+  }
+
+  private static Outcome redirect(IncomingCall call, String location, String... cookies) {
+    List<Field> more = Stream.of(cookies).map(cookie -> new Field("Set-Cookie", cookie)).toList();
+    var headers = Map.of("location", location, "referrer-policy", "no-referrer");
+    call.send(new Answer(302, headers, null), more);
+    return Outcome.ANSWERED;
+  }
+}

@@ -1,0 +1,112 @@
+package network.mandala.activator.caller;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
+import java.net.InetAddress;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import network.mandala.crds.agent.AgentActivity;
+import network.mandala.crds.agent.PodLabels;
+
+/**
+ * The pods of tenants and the Services of agents, by address. They are watched from the first use
+ * on, so an installation without such calls pays nothing. Thread-safe.
+ */
+public final class Callers implements AutoCloseable {
+  private static final long PAGE = 200;
+  private static final Duration BETWEEN_TRIES = Duration.ofMillis(50);
+
+  private final AddressStore<Pod, Caller> pods =
+      new AddressStore<>(Pod::new, Caller::addresses, Caller::of);
+  private final AddressStore<Service, String> services =
+      new AddressStore<>(Service::new, Callers::addresses, Cache::metaNamespaceKeyFunc);
+  private final List<SharedIndexInformer<?>> informers;
+  private final AtomicBoolean started = new AtomicBoolean();
+  private final Clock clock;
+
+  public Callers(KubernetesClient client, Clock clock) {
+    this.clock = clock;
+    informers =
+        List.of(
+            client
+                .pods()
+                .inAnyNamespace()
+                .withLabel("mandala.network/project")
+                .withLabel(PodLabels.COMPONENT)
+                .withLimit(PAGE)
+                .runnableInformer(0)
+                .itemStore(pods),
+            client
+                .services()
+                .inAnyNamespace()
+                .withLabel(AgentActivity.LABEL, AgentActivity.YES)
+                .withLimit(PAGE)
+                .runnableInformer(0)
+                .itemStore(services));
+    informers.forEach(it -> it.removeNamespaceIndex().exceptionHandler((_, _) -> true));
+  }
+
+  /** Returns after that time even if the caches have not synced. */
+  public void awaitSynced(Duration atMost) throws InterruptedException {
+    await(this::isSynced, atMost);
+  }
+
+  /** Waits for an unknown address, since a pod can call before its node has reported it. */
+  public Optional<Caller> find(InetAddress address, Duration atMost) throws InterruptedException {
+    var known = holder(address);
+    if (known.isEmpty()) {
+      await(() -> holder(address).isPresent(), atMost);
+      known = holder(address);
+    }
+    return known.filter(caller -> caller.name() != null);
+  }
+
+  /** The name of the Service of this namespace that has the address; empty for any other text. */
+  public Optional<String> findService(String namespace, String address) {
+    try {
+      return services.at(InetAddress.ofLiteral(address)).stream()
+          .filter(key -> key.startsWith(namespace + "/"))
+          .map(key -> key.substring(namespace.length() + 1))
+          .findFirst();
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
+  private Optional<Caller> holder(InetAddress address) {
+    return isSynced() ? Caller.holder(pods.at(address), clock.instant()) : Optional.empty();
+  }
+
+  private boolean isSynced() {
+    return informers.getFirst().hasSynced() && informers.getLast().hasSynced();
+  }
+
+  private void await(BooleanSupplier condition, Duration atMost) throws InterruptedException {
+    if (started.compareAndSet(false, true)) {
+      for (var informer : informers) {
+        // An informer logs its failures, and tries again.
+        var _ = informer.start();
+      }
+    }
+    long end = System.nanoTime() + atMost.toNanos();
+    while (!condition.getAsBoolean() && System.nanoTime() < end) {
+      Thread.sleep(BETWEEN_TRIES);
+    }
+  }
+
+  private static List<String> addresses(Service service) {
+    return service.getSpec().getClusterIPs().stream().filter(it -> !it.equals("None")).toList();
+  }
+
+  @Override
+  public void close() {
+    informers.forEach(SharedIndexInformer::close);
+  }
+}

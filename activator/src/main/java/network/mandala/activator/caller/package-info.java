@@ -1,0 +1,2 @@
+/** Which pod of which project has an address. */
+package network.mandala.activator.caller;

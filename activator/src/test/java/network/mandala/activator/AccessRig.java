@@ -1,0 +1,182 @@
+package network.mandala.activator;
+
+import static org.awaitility.Awaitility.await;
+
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.http.HttpServerRequest;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import network.mandala.access.AccessPolicy;
+import network.mandala.activator.access.AccessProxy;
+import network.mandala.activator.access.AccessSettings;
+import network.mandala.crds.agent.Access;
+import network.mandala.crds.agent.CallPrice;
+import network.mandala.proxy.Endpoint;
+
+/** The access proxy between a stand-in bridge and a pod of the agent at chat.example. */
+final class AccessRig implements AutoCloseable, Upstream {
+  static final AccessPolicy MEMBERS =
+      new AccessPolicy("demo", Access.MEMBERS, List.of("/hooks"), null);
+  static final String TOKEN = "Authorization: Bearer mt_good";
+  static final String KEY = "Authorization: Bearer mk_good";
+
+  final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
+  final StandInBridge bridge = new StandInBridge(vertx);
+  final Map<String, ScaledToZeroAgent> agents = new ConcurrentHashMap<>();
+
+  /** The names of the agents whose activity was reported. */
+  final List<String> woken = new CopyOnWriteArrayList<>();
+
+  /** What reached a pod. */
+  final BlockingQueue<HttpServerRequest> arrived = new LinkedBlockingQueue<>();
+
+  volatile Handler<HttpServerRequest> program = request -> request.response().end("ok");
+  volatile List<Endpoint> pods = List.of(startPod());
+  volatile Instant now = Instant.parse("2026-01-01T00:00:00Z");
+  volatile Duration longestWait = Duration.ofSeconds(60);
+  volatile Duration longestPaidAnswer = Duration.ofSeconds(60);
+  volatile int mostRequests = 1_000;
+  ColdStartQueue waiting;
+
+  private final SimpleMeterRegistry metrics = new SimpleMeterRegistry();
+  private final Activity activity =
+      new Activity((agent, _) -> woken.add(agent.name()), Clock.systemUTC());
+  private AccessProxy proxy;
+  private Path tokenFile;
+
+  AccessRig(AccessPolicy policy) {
+    set(policy);
+  }
+
+  static AccessPolicy priced(long satoshis) {
+    return new AccessPolicy(
+        "demo", Access.PUBLIC, List.of("/hooks"), new CallPrice(satoshis, List.of()));
+  }
+
+  static ScaledToZeroAgent agent(String name, AccessPolicy policy) {
+    return new ScaledToZeroAgent("ns", name, name, Duration.ofHours(1), null, false, false, policy);
+  }
+
+  static void until(Callable<Boolean> condition) {
+    await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(10)).until(condition);
+  }
+
+  void set(AccessPolicy policy) {
+    agents.put("chat.example", agent("chat", policy));
+  }
+
+  Endpoint startPod() {
+    var server =
+        vertx
+            .createHttpServer()
+            .requestHandler(
+                request -> {
+                  program.handle(request);
+                  arrived.add(request);
+                })
+            .listen(0, "127.0.0.1")
+            .await();
+    return new Endpoint("127.0.0.1", server.actualPort());
+  }
+
+  /** Started at its first use, so that a test can change its limits before. */
+  synchronized AccessProxy proxy() throws IOException, InterruptedException {
+    if (proxy == null) {
+      tokenFile = Files.writeString(Files.createTempFile("token", ""), StandInBridge.SECRET + "\n");
+      waiting = new ColdStartQueue(this, longestWait, 100);
+      var directory =
+          new ProtectedAgents(
+              host -> Optional.ofNullable(agents.get(host)),
+              (source, host) ->
+                  Optional.ofNullable(agents.get(host + ".example"))
+                      .filter(_ -> source.isLoopbackAddress())
+                      .map(agent -> new InternalCalls.Call(agent, "agent:worker", 80)),
+              this,
+              activity,
+              waiting);
+      var settings =
+          new AccessSettings(
+              "127.0.0.1",
+              0,
+              0,
+              URI.create("http://127.0.0.1:" + bridge.port()),
+              tokenFile,
+              mostRequests,
+              longestWait,
+              longestPaidAnswer,
+              Duration.ofSeconds(30));
+      InstantSource time = () -> now;
+      proxy = new AccessProxy(settings, directory, metrics, time.withZone(ZoneOffset.UTC));
+    }
+    return proxy;
+  }
+
+  WireClient connect() throws IOException, InterruptedException {
+    return new WireClient(proxy().port());
+  }
+
+  WireClient.Response ask(String start, String... headers)
+      throws IOException, InterruptedException {
+    try (var client = connect()) {
+      return client.send(start, headers).response();
+    }
+  }
+
+  HttpServerRequest nextArrived() throws InterruptedException {
+    return Optional.ofNullable(arrived.poll(60, TimeUnit.SECONDS)).orElseThrow();
+  }
+
+  int openRequests() {
+    return (int) metrics.get("mandala.activator.access.connections").gauge().value();
+  }
+
+  int counted(String result) {
+    return (int) metrics.counter("mandala.activator.requests", "result", result).count();
+  }
+
+  @Override
+  public List<Endpoint> readyPods(ScaledToZeroAgent agent) {
+    return pods;
+  }
+
+  @Override
+  public boolean mayBeFallingAsleep(ScaledToZeroAgent agent) {
+    return false;
+  }
+
+  /** Fails if a request never gave back what it held. */
+  @Override
+  public void close() throws IOException {
+    vertx.close().await();
+    try {
+      if (proxy != null) {
+        until(() -> openRequests() == 0);
+      }
+    } finally {
+      if (proxy != null) {
+        proxy.close();
+        Files.delete(tokenFile);
+      }
+      activity.close();
+    }
+  }
+}

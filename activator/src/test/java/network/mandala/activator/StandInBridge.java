@@ -1,0 +1,174 @@
+package network.mandala.activator;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerRequest;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import network.mandala.access.AccessApi;
+import network.mandala.access.AccessApi.Answer;
+import network.mandala.access.AccessApi.Call;
+import network.mandala.access.AccessApi.Held;
+import network.mandala.access.AccessApi.Identified;
+import network.mandala.access.AccessApi.Settle;
+import network.mandala.access.AccessApi.Settled;
+import network.mandala.http.Json;
+
+/** The bridge's side of {@link AccessApi}, with one member, one paying key and one balance. */
+final class StandInBridge {
+  static final String SECRET = "shared";
+
+  final AtomicLong balance = new AtomicLong(1_000);
+  final AtomicLong earned = new AtomicLong();
+  final Map<String, Long> holds = new ConcurrentHashMap<>();
+  final Set<String> members = ConcurrentHashMap.newKeySet();
+
+  /** Paths that answer 503. */
+  final Set<String> failing = ConcurrentHashMap.newKeySet();
+
+  /** Paths that never answer. */
+  final Set<String> silent = ConcurrentHashMap.newKeySet();
+
+  /** How many settlements take effect without their reply arriving. */
+  final AtomicInteger repliesToLose = new AtomicInteger();
+
+  /** Replies wait for it. */
+  volatile Future<Void> gate = Future.succeededFuture();
+
+  private final ConcurrentLinkedQueue<Object> messages = new ConcurrentLinkedQueue<>();
+  private final Set<String> captured = ConcurrentHashMap.newKeySet();
+  private final Set<String> nonces = ConcurrentHashMap.newKeySet();
+  private final HttpServer server;
+
+  StandInBridge(Vertx vertx) {
+    members.addAll(List.of("mt_good", "signed-in"));
+    server =
+        vertx
+            .createHttpServer()
+            .requestHandler(request -> request.body().onSuccess(body -> serve(request, body)))
+            .listen(0, "127.0.0.1")
+            .await();
+  }
+
+  int port() {
+    return server.actualPort();
+  }
+
+  <T> List<T> received(Class<T> type) {
+    return messages.stream().filter(type::isInstance).map(type::cast).toList();
+  }
+
+  private void serve(HttpServerRequest request, Buffer body) {
+    if (!("Bearer " + SECRET).equals(request.getHeader("authorization"))
+        || failing.contains(request.path())) {
+      request.response().setStatusCode(503).end();
+      return;
+    }
+    var reply = reply(request.path(), body);
+    if (reply instanceof Settled && repliesToLose.getAndDecrement() > 0) {
+      request.connection().close();
+    } else if (!silent.contains(request.path())) {
+      gate.onComplete(_ -> request.response().end(Buffer.buffer(Json.bytes(reply))));
+    }
+  }
+
+  private Object reply(String path, Buffer body) {
+    return switch (path) {
+      case AccessApi.IDENTIFY -> {
+        var asked = read(body, AccessApi.Identify.class);
+        yield members.contains(asked.token() == null ? asked.cookie() : asked.token())
+            ? new Identified(asked.token() == null ? "key:02ab" : "token:7", null)
+            : new Identified(null, answer(401, "unknown"));
+      }
+      case AccessApi.BEGIN_SIGN_IN ->
+          new AccessApi.SignInAddress(
+              "https://console.example/open?state="
+                  + read(body, AccessApi.BeginSignIn.class).state());
+      case AccessApi.FINISH_SIGN_IN -> {
+        var asked = read(body, AccessApi.FinishSignIn.class);
+        yield asked.code().equals("for-" + asked.state())
+            ? new AccessApi.SignedIn("signed-in", 3600, null)
+            : new AccessApi.SignedIn(null, 0, answer(401, "another browser"));
+      }
+      case AccessApi.HOLD -> {
+        var asked = read(body, AccessApi.HoldByKey.class);
+        yield switch (asked.key()) {
+          case "mk_good" -> hold(asked.call(), "project:other");
+          case "mk_own" -> new Held("project:demo", 0, null);
+          default -> new Held(null, 0, answer(401, "unknown"));
+        };
+      }
+      case AccessApi.SETTLE -> settle(read(body, Settle.class));
+      case AccessApi.HANDSHAKE ->
+          answer(200, "hello " + read(body, AccessApi.Handshake.class).clientAddress());
+      case AccessApi.HOLD_SIGNED -> {
+        var asked = read(body, AccessApi.HoldBySignature.class);
+        yield nonces.add(asked.request().headers().get("x-bsv-auth-nonce"))
+            ? hold(asked.call(), "key:03cd")
+            : new Held(null, 0, answer(401, "replayed"));
+      }
+      case AccessApi.SETTLE_SIGNED -> {
+        var asked = read(body, AccessApi.SettleSigned.class);
+        settle(asked.settle());
+        var signature = asked.answer().status() + "-" + asked.answer().body().length;
+        yield new Settled(Map.of("x-bsv-auth-signature", signature), null);
+      }
+      case AccessApi.CREDIT -> {
+        read(body, AccessApi.Credit.class);
+        yield new AccessApi.Credited(true);
+      }
+      default -> throw new IllegalArgumentException(path);
+    };
+  }
+
+  private Held hold(Call call, String caller) {
+    if (balance.get() < call.priceSatoshis()) {
+      return new Held(null, 0, answer(402, "no balance"));
+    }
+    if (holds.putIfAbsent(call.id(), call.priceSatoshis()) == null) {
+      balance.addAndGet(-call.priceSatoshis());
+    }
+    return new Held(caller, call.priceSatoshis(), null);
+  }
+
+  private Settled settle(Settle settle) {
+    var held = holds.get(settle.callId());
+    if (held != null) {
+      (settle.capture() ? earned : balance).addAndGet(held);
+      holds.remove(settle.callId());
+    }
+    if (!settle.capture()) {
+      return new Settled(Map.of(), null);
+    }
+    if (held != null) {
+      captured.add(settle.callId());
+    }
+    return captured.contains(settle.callId())
+        ? new Settled(Map.of("mandala-receipt", "of-bridge"), null)
+        : new Settled(null, answer(504, "the hold has expired"));
+  }
+
+  private <T> T read(Buffer body, Class<T> type) {
+    try {
+      var message = Json.PLAIN.readValue(body.getBytes(), type);
+      messages.add(message);
+      return message;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static Answer answer(int status, String text) {
+    return new Answer(status, Map.of(), text.getBytes(StandardCharsets.UTF_8));
+  }
+}

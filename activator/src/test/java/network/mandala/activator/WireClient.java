@@ -1,0 +1,113 @@
+package network.mandala.activator;
+
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import network.mandala.proxy.HttpHead;
+
+/** One connection that sends exactly the bytes that it is given. */
+final class WireClient implements AutoCloseable {
+  final Socket socket;
+  final InputStream in;
+
+  record Response(HttpHead head, byte[] body) {
+    int status() {
+      return Integer.parseInt(head.start().substring(9, 12));
+    }
+
+    String text() {
+      return new String(body, StandardCharsets.UTF_8);
+    }
+
+    List<String> header(String name) {
+      return head.fields().stream().filter(it -> it.is(name)).map(HttpHead.Field::value).toList();
+    }
+  }
+
+  WireClient(int port) throws IOException {
+    socket = new Socket(InetAddress.getLoopbackAddress(), port);
+    socket.setSoTimeout(60_000);
+    in = new BufferedInputStream(socket.getInputStream());
+  }
+
+  /**
+   * @param start such as {@code GET /}
+   */
+  WireClient send(String start, String... headers) throws IOException {
+    var head = new StringBuilder(start + " HTTP/1.1\r\n");
+    if (List.of(headers).stream().noneMatch(header -> header.startsWith("Host:"))) {
+      head.append("Host: chat.example\r\n");
+    }
+    List.of(headers).forEach(header -> head.append(header).append("\r\n"));
+    return write(head + "\r\n");
+  }
+
+  WireClient write(String text) throws IOException {
+    return write(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  WireClient write(byte[] bytes) throws IOException {
+    socket.getOutputStream().write(bytes);
+    return this;
+  }
+
+  Response head() throws IOException {
+    var text = new StringBuilder();
+    for (var line = line(); !line.isEmpty(); line = line()) {
+      text.append(line).append("\r\n");
+    }
+    var bytes = (text + "\r\n").getBytes(StandardCharsets.ISO_8859_1);
+    return new Response(HttpHead.read(bytes, in).orElseThrow(), new byte[0]);
+  }
+
+  Response response() throws IOException {
+    var head = head().head();
+    if (!head.has("transfer-encoding")) {
+      return new Response(head, bytes(Integer.parseInt(head.value("content-length").orElse("0"))));
+    }
+    var body = new ByteArrayOutputStream();
+    for (var chunk = chunk(); chunk.length > 0; chunk = chunk()) {
+      body.write(chunk);
+    }
+    return new Response(head, body.toByteArray());
+  }
+
+  /** Fails if the last one is followed by trailers. */
+  byte[] chunk() throws IOException {
+    var chunk = bytes(Integer.parseInt(line(), 16));
+    if (!line().isEmpty()) {
+      throw new IOException("a chunk goes on after its length");
+    }
+    return chunk;
+  }
+
+  private byte[] bytes(int count) throws IOException {
+    var bytes = in.readNBytes(count);
+    if (bytes.length < count) {
+      throw new EOFException("%d of %d bytes".formatted(bytes.length, count));
+    }
+    return bytes;
+  }
+
+  private String line() throws IOException {
+    var line = new StringBuilder();
+    for (int c = in.read(); c != '\n'; c = in.read()) {
+      if (c < 0) {
+        throw new EOFException();
+      }
+      line.append((char) c);
+    }
+    return line.toString().strip();
+  }
+
+  @Override
+  public void close() throws IOException {
+    socket.close();
+  }
+}
