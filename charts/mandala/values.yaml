@@ -439,7 +439,7 @@ network:
 # Pod Security Standards version of project namespaces, or latest.
 podSecurityVersion: v1.31
 
-# Proxy that wakes sleeping agents. Without it, agents stay awake.
+# Proxy that wakes sleeping agents and checks callers. Without it, agents stay awake, and those with members or a price have no URL.
 activator:
   enabled: true
   replicas: 2
@@ -450,7 +450,7 @@ activator:
   # Per replica.
   mostConnections: 4000
   resources:
-    requests: {cpu: 100m, memory: 96Mi}
+    requests: {cpu: 100m, memory: 128Mi}
     limits: {memory: 320Mi}
   nodeSelector: {}
   tolerations: []
@@ -667,11 +667,17 @@ bridge:
   providerKeys: []
   # Identity keys whose requests and tokens are refused. Their projects run until you block them.
   refusedKeys: []
+  calls:
+    # Your share of each paid call of an agent, in hundredths of a percent.
+    shareBasisPoints: 1000
   replicas: 2
   session:
     # Session lifetime and replay window.
     length: 15m
     # Secret with `keys`: lines of 64 hex digits, newest first.
+    existingSecret: ""
+  access:
+    # Secret with `token`: 64 hex digits, which the access proxy sends to the bridge.
     existingSecret: ""
   http:
     # Excludes uploads.

@@ -130,6 +130,12 @@ bridge:
     annotations:
       summary: The wallet has outputs that it could not spend. Read the bridge's log.
 activator:
+  - alert: MandalaCallersUnchecked
+    expr: sum(rate(mandala_activator_requests_total{result="unchecked"}[5m])) > 0
+    for: 10m
+    labels: {severity: warning}
+    annotations:
+      summary: Agents with members or a price answer 503, because callers cannot be checked. Check the bridge and the ledger.
   - alert: MandalaSporeErrors
     expr: sum by (namespace, exported_namespace, app) (rate(mandala_edge_errors_total[5m])) > 0
     for: 15m

@@ -24,6 +24,10 @@ rules:
   - apiGroups: [discovery.k8s.io]
     resources: [endpointslices]
     verbs: [list, watch]
+  # Which pod makes a call within a project, and which Service a host alias means. It keeps only addresses and names.
+  - apiGroups: [""]
+    resources: [pods, services]
+    verbs: [list, watch]
   {{- if .Values.edge.enabled }}
   # Which paths there are.
   - apiGroups: [mandala.network]

@@ -53,6 +53,16 @@ spec:
         cidr: "169.254.20.10/32"
   - to:
     - podSelector: {}
+  - ports:
+    - port: 8086
+      protocol: "TCP"
+    to:
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: "mandala"
+      podSelector:
+        matchLabels:
+          app: "activator"
   ingress:
   - from:
     - namespaceSelector:
@@ -261,6 +271,16 @@ spec:
         cidr: "169.254.20.10/32"
   - to:
     - podSelector: {}
+  - ports:
+    - port: 8086
+      protocol: "TCP"
+    to:
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: "mandala"
+      podSelector:
+        matchLabels:
+          app: "activator"
   podSelector:
     matchLabels:
       mandala.network/bucket: "true"

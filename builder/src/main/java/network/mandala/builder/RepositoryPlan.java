@@ -107,11 +107,20 @@ record RepositoryPlan(SourceFiles files, JsonNode asked) {
           .forEach(
               link ->
                   spec.withObjectProperty("env")
-                      .put(link.variable(), "${{" + agent.apply(link.to()) + ".MANDALA_URL}}")
+                      .put(link.variable(), url(manifest, link.to(), agent.apply(link.to())))
                       .put(link.variable() + "_INTERNAL", "http://" + agent.apply(link.to())));
       given.choice().putIn(spec);
       add(result, agent.apply(service.name()), spec, names);
     }
+  }
+
+  private static String url(Manifest manifest, String service, String agent) {
+    boolean isPrivate =
+        manifest.services().stream()
+            .filter(linked -> linked.name().equals(service))
+            .<JsonNode>map(linked -> Json.PLAIN.valueToTree(linked.fieldsOfAgent(agent, "")))
+            .anyMatch(spec -> spec.path("access").asText().equals("private"));
+    return isPrivate ? "http://" + agent + "/" : "${{" + agent + ".MANDALA_URL}}";
   }
 
   private ObjectNode spec(Service service, String agent, String folder) {

@@ -69,4 +69,15 @@ class GitCheckoutTest {
     assertThat(agents.at("/1/spec/env/API").asText()).isEqualTo("${{shop-api.MANDALA_URL}}");
     assertThat(agents.at("/1/spec/build/directory").asText()).isEqualTo("app");
   }
+
+  @Test
+  void aLinkToAPrivateServiceIsItsAddressInTheProject() throws IOException {
+    Files.writeString(folder.resolve("index.js"), "");
+    Files.writeString(
+        folder.resolve("agent-manifest.json"),
+        "{'schema': 'mandala-agent', 'services': {'web': {'agent': {}}, 'api': {'agent': {}, 'access': 'private'}}, 'links': [{'from': 'web', 'to': 'api', 'envVar': 'API'}]}"
+            .replace('\'', '"'));
+    var plan = new RepositoryPlan(FolderFiles.in(folder), Json.object().put("name", "shop")).make();
+    assertThat(plan.at("/agents/1/spec/env/API").asText()).isEqualTo("http://shop-api/");
+  }
 }

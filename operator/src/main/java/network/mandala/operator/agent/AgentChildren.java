@@ -26,12 +26,13 @@ import network.mandala.crds.agent.AgentReason;
 import network.mandala.kubernetes.tenant.OneOff;
 import network.mandala.operator.agent.observed.LiveDeployment;
 import network.mandala.operator.agent.observed.Observed;
+import network.mandala.operator.agent.plan.AgentAccess;
 import network.mandala.operator.agent.plan.AgentDatabases;
 import network.mandala.operator.agent.plan.AgentFunds;
 import network.mandala.operator.agent.plan.AgentPlan;
 import network.mandala.operator.agent.plan.AgentReplicas;
 import network.mandala.operator.agent.plan.AgentRoutes;
-import network.mandala.operator.agent.plan.AgentSleep;
+import network.mandala.operator.agent.plan.AgentTraffic;
 import network.mandala.operator.agent.plan.BuildStep;
 import network.mandala.operator.agent.plan.OverfullVolumes;
 import network.mandala.operator.agent.plan.ReleaseGate;
@@ -165,16 +166,10 @@ public final class AgentChildren {
         content.isScheduled()
             ? AgentCronJob.desired(pod(observed, run.project(), run.target()))
             : deployment(observed, run.project(), run.target()));
-    if (content.hasPort()) {
-      desired.add(AgentRoutes.service(observed, run.target()));
-    }
-    if (content.hasPort() && observed.isPublic()) {
-      desired.addAll(
-          AgentSleep.holdsRequests(observed, run, now)
-              ? AgentRoutes.holdingActivator(observed)
-              : AgentRoutes.activator(observed));
-      desired.addAll(AgentRoutes.routes(observed));
-    }
+    // Callers of a protected agent must not depend on any other write.
+    desired.addAll(
+        AgentAccess.isProtected(observed.spec()) ? 0 : desired.size(),
+        AgentTraffic.desired(observed, run, now));
     if (content.hasFrontend()) {
       var spec = observed.spec().frontend();
       desired.add(

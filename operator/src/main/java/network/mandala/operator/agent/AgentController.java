@@ -89,6 +89,9 @@ public final class AgentController {
     tags.onAnswer(eventSources::wakeUsersOf);
     certificates.onChange(eventSources::wake, host -> !eventSources.agentsWith(host).isEmpty());
     var client = platform.client();
+    var activatorPods =
+        new ActivatorPods(client, config.activator().namespace(), eventSources::wakeAgent);
+    context.lifecycle().onShutdown(activatorPods::close);
     var observer =
         new AgentObserver(
             settings,
@@ -100,7 +103,8 @@ public final class AgentController {
             new GatewayReader(client, gateway, platform.clock()),
             ledgerClient,
             eventSources,
-            new SymptomReader(client));
+            new SymptomReader(client),
+            new AccessReader(activatorPods, ledgerClient));
     var claims = new ClaimWriter(client, config.keepRemovedData());
     var tasks = new PeriodicTasks();
     context.lifecycle().onShutdown(tasks::cancel);

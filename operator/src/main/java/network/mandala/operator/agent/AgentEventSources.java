@@ -204,6 +204,10 @@ final class AgentEventSources {
         .byIndex(BY_PARENT, beside(agent, agent.getMetadata().getName()));
   }
 
+  void wakeAgent(ResourceID agent) {
+    woken.propagateEvent(agent);
+  }
+
   /** Reconciles the other agents whose specs name this one. */
   void wakeDependentsOf(Agent agent) {
     context

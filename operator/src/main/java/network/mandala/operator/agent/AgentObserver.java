@@ -62,6 +62,7 @@ final class AgentObserver {
   private final LedgerClient ledgerClient;
   private final AgentEventSources sources;
   private final SymptomReader symptoms;
+  private final AccessReader access;
 
   AgentObserver(
       AgentSettings settings,
@@ -73,7 +74,9 @@ final class AgentObserver {
       GatewayReader gateway,
       LedgerClient ledgerClient,
       AgentEventSources sources,
-      SymptomReader symptoms) {
+      SymptomReader symptoms,
+      AccessReader access) {
+    this.access = access;
     this.settings = settings;
     this.proofs = proofs;
     this.certificates = certificates;
@@ -123,7 +126,8 @@ final class AgentObserver {
             ? both(agent, sources::podsIn)
             : List.of(),
         symptoms.load(pods, deployment, now),
-        siblings(agent, revisions));
+        siblings(agent, revisions),
+        access.load(agent, project, deployment, activity, now));
   }
 
   /** An older release may have other host aliases than the spec. */

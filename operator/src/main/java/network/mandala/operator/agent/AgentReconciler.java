@@ -79,6 +79,7 @@ final class AgentReconciler implements Reconciler<Agent>, Cleaner<Agent> {
     eventSources.childEvents().began(ResourceID.fromResource(agent));
     var now = platform.clock().instant();
     var observed = observer.observe(agent, context, now);
+    new AccessGuard(platform).close(observed, context);
     var git = new GitWriter(platform.client());
     var children = eventSources.childrenOf(agent);
     if (git.finishFetch(observed, children, context, now)) {
@@ -123,7 +124,7 @@ final class AgentReconciler implements Reconciler<Agent>, Cleaner<Agent> {
   public DeleteControl cleanup(Agent agent, Context<Agent> context) {
     eventSources.childEvents().began(ResourceID.fromResource(agent));
     tags.forget(agent);
-    boolean stopped = new QuickStop(platform.client()).advance(agent);
+    boolean stopped = new QuickStop(platform.client()).advance(agent, context);
     actions.stop(agent, context);
     eventSources.wakeFrontendsBeside(agent);
     if (!stopped) {

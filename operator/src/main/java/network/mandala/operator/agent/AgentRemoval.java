@@ -52,9 +52,8 @@ final class AgentRemoval {
                 it ->
                     it != null ? it : usage.without(agent, project.get().getMetadata().getName()));
     try {
-      for (var part : List.of("/source", FRONTEND, "")) {
-        registry.deleteUnused(repository + part, needed);
-      }
+      registry.deleteUnused(
+          List.of(repository + "/source", repository + FRONTEND, repository), needed);
       return true;
     } catch (IOException e) {
       boolean late =

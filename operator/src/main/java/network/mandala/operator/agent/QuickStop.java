@@ -2,7 +2,11 @@ package network.mandala.operator.agent;
 
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import java.util.List;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.operator.project.PodRemoval;
@@ -16,6 +20,8 @@ import network.mandala.operator.reconcile.Labels;
 final class QuickStop {
 
   private static final int DEFAULT_GRACE_SECONDS = 30;
+  private static final List<String> SERVERS =
+      List.of(Labels.COMPONENT_AGENT, Labels.COMPONENT_FRONTEND);
 
   private final KubernetesClient client;
 
@@ -32,28 +38,24 @@ final class QuickStop {
   }
 
   /** Returns whether it is done. A remaining owner may still create a pod. */
-  boolean advance(Agent agent) {
+  boolean advance(Agent agent, Context<Agent> context) {
     if (!suits(agent.getSpec())) {
       return true;
     }
     var namespace = agent.getMetadata().getNamespace();
-    var children =
-        "%s=%s,%s=%s"
-            .formatted(
-                Labels.MANAGED_BY, Labels.MANDALA, Labels.AGENT, agent.getMetadata().getName());
     var servers =
-        "%s,%s in (%s,%s)"
+        "%s=%s,%s=%s,%s in (%s)"
             .formatted(
-                children, Labels.COMPONENT, Labels.COMPONENT_AGENT, Labels.COMPONENT_FRONTEND);
-    var deployments =
-        client
-            .apps()
-            .deployments()
-            .inNamespace(namespace)
-            .withLabelSelector(children)
-            .list()
-            .getItems();
-    deployments.forEach(this::deleteOrphaning);
+                Labels.MANAGED_BY,
+                Labels.MANDALA,
+                Labels.AGENT,
+                agent.getMetadata().getName(),
+                Labels.COMPONENT,
+                String.join(",", SERVERS));
+    boolean done = true;
+    for (var deployment : context.getSecondaryResourcesAsStream(Deployment.class).toList()) {
+      done &= !deleteOrphaning(deployment);
+    }
     var sets =
         client
             .apps()
@@ -62,15 +64,32 @@ final class QuickStop {
             .withLabelSelector(servers)
             .list()
             .getItems();
-    sets.forEach(this::deleteOrphaning);
+    for (var set : sets) {
+      done &= !deleteOrphaning(set);
+    }
+    // The last look must not be at the cache: nothing else would delete an orphan that it lacks.
     PodRemoval.endAtOnce(
-        client, client.pods().inNamespace(namespace).withLabelSelector(servers).list().getItems());
-    return deployments.isEmpty() && sets.isEmpty();
+        client,
+        done
+            ? client.pods().inNamespace(namespace).withLabelSelector(servers).list().getItems()
+            : context
+                .getSecondaryResourcesAsStream(Pod.class)
+                .filter(QuickStop::isServer)
+                .toList());
+    return done;
   }
 
-  private void deleteOrphaning(HasMetadata owner) {
-    if (!owner.isMarkedForDeletion()) {
-      client.resource(owner).withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
-    }
+  private static boolean isServer(Pod pod) {
+    return SERVERS.contains(Labels.label(pod, Labels.COMPONENT));
+  }
+
+  /** Returns false if the owner was gone already, which a cache may not know. */
+  private boolean deleteOrphaning(HasMetadata owner) {
+    return owner.isMarkedForDeletion()
+        || !client
+            .resource(owner)
+            .withPropagationPolicy(DeletionPropagation.ORPHAN)
+            .delete()
+            .isEmpty();
   }
 }

@@ -21,6 +21,7 @@ import network.mandala.kubernetes.tenant.FirstDeposit;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.account.Funds;
 import network.mandala.ledger.apikey.ApiKeys;
+import network.mandala.ledger.call.Calls;
 import network.mandala.ledger.database.LedgerUnavailable;
 import network.mandala.ledger.hold.Holds;
 import network.mandala.ledger.money.Satoshis;
@@ -110,6 +111,11 @@ public final class LedgerClient implements AutoCloseable {
   /** Empty without a ledger. */
   public Optional<ApiKeys> apiKeys() {
     return ledger == null ? Optional.empty() : Optional.of(ledger.apiKeys());
+  }
+
+  /** Empty without a ledger, and while it is unavailable. */
+  public Optional<Calls> calls() {
+    return reachable ? Optional.of(ledger.calls()) : Optional.empty();
   }
 
   /** The current price list; empty until it is loaded. */

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import network.mandala.crds.agent.AgentActivity;
 import network.mandala.crds.project.Egress;
 import network.mandala.crds.project.Mail;
 import network.mandala.crds.project.Namespaces;
@@ -117,6 +118,13 @@ final class ProjectPolicies {
     var out = new ArrayList<NetworkPolicyEgressRule>();
     out.add(dns());
     out.add(to(List.of(), sameNamespace()));
+    if (config.activator().enabled()) {
+      // That port leads back to the agents of the caller's own project.
+      out.add(
+          to(
+              List.of(port("TCP", AgentActivity.INTERNAL_PORT)),
+              pods(config.activator().namespace(), config.activator().podLabels())));
+    }
     if (egress == Egress.INTERNET) {
       out.addAll(internet());
       out.addAll(publicAddresses());

@@ -28,6 +28,7 @@ import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.agent.DomainState;
 import network.mandala.crds.agent.DomainStatus;
+import network.mandala.crds.agent.PodLabels;
 import network.mandala.crds.project.PodSecurity;
 import network.mandala.crds.project.ProjectSpec;
 import network.mandala.ledger.price.PriceList;
@@ -35,6 +36,7 @@ import network.mandala.operator.agent.domain.DomainClaim;
 import network.mandala.operator.agent.observed.AgentSettings;
 import network.mandala.operator.agent.observed.DomainDecision;
 import network.mandala.operator.agent.observed.Observed;
+import network.mandala.operator.agent.observed.ObservedAccess;
 import network.mandala.operator.agent.observed.ObservedFrontend;
 import network.mandala.operator.agent.observed.ObservedGateway;
 import network.mandala.operator.agent.observed.Siblings;
@@ -104,6 +106,7 @@ public final class AnAgent {
   private List<Pod> neighbors = List.of();
   private Lease activity;
   private String activatorAddress = "";
+  private ObservedAccess access = ObservedAccess.NONE;
   private PriceList prices;
   private Symptoms symptoms;
 
@@ -283,6 +286,21 @@ public final class AnAgent {
     return this;
   }
 
+  public AnAgent with(ObservedAccess observed) {
+    access = observed;
+    return this;
+  }
+
+  public AnAgent with(Lease lease) {
+    activity = lease;
+    return this;
+  }
+
+  public AnAgent ofAFork() {
+    agent.getMetadata().getLabels().put(PodLabels.FORK, "true");
+    return this;
+  }
+
   public AnAgent priced(PriceList list) {
     prices = list;
     return this;
@@ -457,7 +475,8 @@ public final class AnAgent {
         prices,
         neighbors,
         symptoms,
-        siblings);
+        siblings,
+        access);
   }
 
   /** What the present spec makes of an image. */

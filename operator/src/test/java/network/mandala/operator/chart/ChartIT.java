@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import network.mandala.crds.agent.AgentActivity;
 import network.mandala.operator.config.OperatorConfig;
 import network.mandala.runtime.config.ConfigKey;
 import network.mandala.runtime.config.ConfigReader;
@@ -323,6 +324,23 @@ class ChartIT {
       watching.add("mandala-market");
     }
     assertThat(withToken).containsExactlyInAnyOrderElementsOf(watching);
+  }
+
+  @Test
+  void givesTheActivatorThePortsThatTheOperatorLeadsTo() throws Exception {
+    var pod =
+        find("Deployment", "mandala-activator", "--values", Helm.LOCAL).at("/spec/template/spec");
+    var service = find("Service", "mandala-activator", "--values", Helm.LOCAL);
+    var policy = find("NetworkPolicy", "mandala-activator", "--values", Helm.LOCAL);
+
+    var ports = List.of("" + AgentActivity.ACCESS_PORT, "" + AgentActivity.INTERNAL_PORT);
+    assertThat(pod.findValuesAsText("containerPort")).containsAll(ports);
+    assertThat(service.findValuesAsText("port")).containsAll(ports);
+    assertThat(pod.findValuesAsText("secretName")).containsExactly("mandala-access");
+    assertThat(policy.at("/spec/ingress").valueStream())
+        .filteredOn(rule -> rule.findValuesAsText("key").contains("mandala.network/fork"))
+        .map(rule -> rule.findValuesAsText("port"))
+        .containsExactly(List.of(ports.getLast()));
   }
 
   @Test

@@ -59,6 +59,7 @@ class OfflineRenderingIT {
     "mandala-registry-token, registry.token",
     "mandala-registry, registry.uploadKey",
     "mandala-bridge-session, bridge.session",
+    "mandala-access, bridge.access",
     "mandala-gateway-key, gateway.node",
     "mandala-network-key, network.key",
     "mandala-receipt-key, jobs.receiptKey"

@@ -78,8 +78,7 @@ public record GitWriter(KubernetesClient client) {
           children.stream()
               .filter(child -> nameOf(child).equals(preview.name()))
               .map(Json.PLAIN::<ObjectNode>valueToTree)
-              .anyMatch(
-                  child -> PlannedFields.OF_PARENT.apply(child, preview.spec()).equals(child));
+              .anyMatch(child -> PlannedAccess.inherit(child, preview.spec()).equals(child));
       if (!current) {
         refusal(
                 () -> {
@@ -132,13 +131,24 @@ public record GitWriter(KubernetesClient client) {
     // A repository cannot name the project's Secrets, and a fork cannot spend more than an ordinary
     // pod.
     var spec = service.path("spec").<ObjectNode>deepCopy().remove(List.of("secretEnv", "envFrom"));
+    var access =
+        new PlannedAccess(
+            PlannedFields.OF_REPOSITORY.rest(Json.PLAIN.valueToTree(parent)), isPreview(parent));
+    if (name.equals(nameOf(parent))) {
+      access.restrictMain(spec);
+    } else {
+      access.restrictService(spec);
+    }
     if (fetch.observed().isFork()) {
       spec.remove(List.of("models", "resources", "scaling"));
       spec.path("databases").forEach(database -> ((ObjectNode) database).removeAll());
     }
+    var existing = load(parent, name);
     if (name.equals(nameOf(parent))) {
-      return PlannedFields.OF_REPOSITORY.apply(load(parent, name).orElseThrow(), spec);
+      PlannedAccess.keep(PlannedFields.OF_REPOSITORY, existing.orElseThrow(), spec);
+      return PlannedFields.OF_REPOSITORY.apply(existing.orElseThrow(), spec);
     }
+    existing.ifPresent(agent -> PlannedAccess.keep(PlannedFields.OF_PARENT, agent, spec));
     for (var variable : service.path("takes")) {
       for (var section : List.of("env", "secretEnv")) {
         fetch
@@ -188,7 +198,7 @@ public record GitWriter(KubernetesClient client) {
     Stream.of(Labels.PREVIEW, Labels.FORK)
         .filter(label -> !Labels.label(parent, label).isEmpty())
         .forEach(label -> labels.put(label, Labels.label(parent, label)));
-    return PlannedFields.OF_PARENT.apply(agent, spec);
+    return PlannedAccess.inherit(agent, spec);
   }
 
   /** Untyped, so that the tenant's fields keep their spelling. */

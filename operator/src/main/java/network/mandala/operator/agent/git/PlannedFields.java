@@ -73,7 +73,26 @@ record PlannedFields(String annotation) {
         owned.add(path);
       }
     }
-    var written = withDefaults(spec);
+    return annotated(result, owned);
+  }
+
+  /** The Agent without those of the fields that were written as these. */
+  ObjectNode without(ObjectNode agent, List<String> paths) {
+    var owned = owned(agent);
+    if (paths.stream().noneMatch(owned::contains)) {
+      return agent;
+    }
+    var result = agent.deepCopy();
+    for (var path : paths) {
+      if (owned.remove(path)) {
+        set(result.withObjectProperty("spec"), path, DEFAULTS.get(path));
+      }
+    }
+    return annotated(result, owned);
+  }
+
+  private ObjectNode annotated(ObjectNode result, Set<String> owned) {
+    var written = withDefaults(result.path("spec"));
     result
         .withObject("/metadata/annotations")
         .put(

@@ -47,6 +47,11 @@ record Preview(String name, boolean fork, ObjectNode spec) {
     spec.remove(
         List.of(
             "domains", "scaling", "release", "restartedAt", "envFrom", "hostAliases", "dependsOn"));
+    // Also what the repository set: a pull request does not decide who may call its preview.
+    spec.setAll(
+        Json.PLAIN
+            .<ObjectNode>valueToTree(parent.getSpec())
+            .retain("access", "openPaths", "price"));
     spec.withObjectProperty("source")
         .retain("git")
         .withObjectProperty("git")

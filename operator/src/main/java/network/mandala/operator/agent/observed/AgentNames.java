@@ -74,4 +74,9 @@ public record AgentNames(String name, String namespace, String domain, OperatorC
   public String activatorService() {
     return name + "-door";
   }
+
+  /** The EndpointSlice that leads calls of the agent's own Service to the activator. */
+  public String internalSlice() {
+    return name + "-internal";
+  }
 }

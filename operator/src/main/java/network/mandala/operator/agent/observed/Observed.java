@@ -14,12 +14,12 @@ import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import network.mandala.crds.agent.Access;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.agent.DomainStatus;
-import network.mandala.crds.agent.Visibility;
 import network.mandala.identity.HexId;
 import network.mandala.kubernetes.agent.AgentClaim;
 import network.mandala.ledger.price.PriceList;
@@ -73,7 +73,8 @@ public record Observed(
     PriceList prices,
     List<Pod> neighbors,
     Symptoms symptoms,
-    Siblings siblings) {
+    Siblings siblings,
+    ObservedAccess access) {
 
   private static final int LONGEST_NAME = 200;
 
@@ -103,8 +104,9 @@ public record Observed(
     return isPublic() && spec().schedule() == null && !spec().ports().isEmpty();
   }
 
+  /** Whether it has a URL, though perhaps for members only. */
   public boolean isPublic() {
-    return spec().visibility() != Visibility.PRIVATE;
+    return spec().effectiveAccess() != Access.PRIVATE;
   }
 
   /** Whether it runs the code of a stranger's pull request. */

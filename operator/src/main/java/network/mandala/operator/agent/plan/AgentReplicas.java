@@ -64,6 +64,7 @@ public final class AgentReplicas {
   public static boolean maySleep(Observed observed) {
     return wantsSleep(observed)
         && !polls(observed.spec())
+        && (observed.isPublic() || !observed.isFork())
         && !observed.activatorAddress().isEmpty();
   }
 

@@ -3,6 +3,7 @@ package network.mandala.operator.agent.plan;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +26,7 @@ import network.mandala.operator.project.ProjectGate;
 
 /**
  * Decides how requests reach an agent: directly, or through the activator if the agent may sleep,
- * has session affinity or is unpaid.
+ * has session affinity, members or a price, or is unpaid.
  */
 public final class AgentRoutes {
 
@@ -47,6 +48,9 @@ public final class AgentRoutes {
 
   /** The agent's Ingress, or its HTTPRoutes. */
   public static List<? extends HasMetadata> routes(Observed observed) {
+    if (!AgentAccess.mayBeRouted(observed)) {
+      return List.of();
+    }
     return observed.usesGateway()
         ? httpRoutes(observed)
             .desired(observed.name(), serviceFor(observed), AgentHosts.routed(observed))
@@ -86,7 +90,9 @@ public final class AgentRoutes {
 
   /** True even with a fixed replica count, so that scaling never changes a route. */
   public static boolean wantsActivator(AgentSpec spec) {
-    return hasAffinity(spec) || (spec.scaling().sleep() != null && !AgentReplicas.polls(spec));
+    return hasAffinity(spec)
+        || AgentAccess.isProtected(spec)
+        || (spec.scaling().sleep() != null && !AgentReplicas.polls(spec));
   }
 
   public static boolean hasAffinity(AgentSpec spec) {
@@ -96,7 +102,9 @@ public final class AgentRoutes {
   /** Whether the activator passes requests on to its pods. */
   private static boolean leadsToPods(Observed observed) {
     return !observed.activatorAddress().isEmpty()
-        && (wantsActivator(observed.spec()) || isLeavingSleep(observed));
+        && (wantsActivator(observed.spec())
+            || isLeavingSleep(observed)
+            || AgentAccess.isLeavingProxy(observed));
   }
 
   /** Sleep was taken out of the spec while it slept: requests are held until a pod is ready. */
@@ -111,14 +119,28 @@ public final class AgentRoutes {
     return leadsToPods(observed) || AgentFunds.isUnpaid(observed);
   }
 
-  /** The activator's objects; empty if requests go directly to the pods. */
+  /** The activator's objects, the Lease first; empty if requests go directly to the pods. */
   public static List<HasMetadata> activator(Observed observed) {
+    if (!observed.isPublic()) {
+      return AgentAccess.usesProxy(observed) || AgentAccess.isLeavingProxy(observed)
+          ? List.of(lease(observed))
+          : List.of();
+    }
     return needsActivator(observed)
-        ? List.of(
-            ActivatorObjects.lease(observed.names(), idleSeconds(observed), annotations(observed)),
-            ActivatorObjects.service(observed.names()),
-            ActivatorObjects.slice(observed.names(), observed.activatorAddress()))
+        ? List.of(lease(observed), ActivatorObjects.service(observed.names()), slice(observed))
         : List.of();
+  }
+
+  private static Lease lease(Observed observed) {
+    return ActivatorObjects.lease(observed.names(), idleSeconds(observed), annotations(observed));
+  }
+
+  /** The port for public agents refuses one whose Lease still has a policy. */
+  private static EndpointSlice slice(Observed observed) {
+    return AgentAccess.usesProxy(observed) || !AgentAccess.livePolicy(observed).isEmpty()
+        ? ActivatorObjects.slice(
+            observed.names(), observed.activatorAddress(), AgentActivity.ACCESS_PORT)
+        : ActivatorObjects.slice(observed.names(), observed.activatorAddress());
   }
 
   /** The activator's objects, marked so that it holds requests. */
@@ -164,7 +186,12 @@ public final class AgentRoutes {
     if (!unpaid && !AgentReplicas.maySleep(observed)) {
       annotations.put(AgentActivity.STAYS_AWAKE, AgentActivity.YES);
     }
-    annotations.put(AgentActivity.HOSTS, String.join(" ", hosts));
+    if (AgentAccess.usesProxy(observed)) {
+      annotations.put(AgentActivity.ACCESS, AgentAccess.desiredPolicy(observed));
+    }
+    if (observed.isPublic()) {
+      annotations.put(AgentActivity.HOSTS, String.join(" ", hosts));
+    }
     return annotations;
   }
 }

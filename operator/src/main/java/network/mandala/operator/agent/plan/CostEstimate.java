@@ -54,7 +54,7 @@ public final class CostEstimate {
         && open.funds().stage() != ProjectFunds.Stage.UNMETERED;
   }
 
-  private static PricingContext pricingContext(Observed observed) {
+  static PricingContext pricingContext(Observed observed) {
     var tee = observed.settings().teeRuntimeClassName();
     return new PricingContext(
         AgentReplicas.maySleep(observed),

@@ -39,7 +39,11 @@ public final class RequeueDelay {
     }
     observed.domains().forEach(domain -> delays.add(domain.recheck()));
     ofBuild(plan.build()).ifPresent(delays::add);
+    AgentEarnings.untilDue(observed, now).ifPresent(delays::add);
     if (plan instanceof AgentPlan.Run run) {
+      if (fault == null) {
+        AgentTraffic.untilNextStep(observed, run).ifPresent(delays::add);
+      }
       if (Rollout.of(observed, run.target()) != Rollout.COMPLETE
           && !AgentSleep.isAsleep(observed, run, now)) {
         // A running pod that stays unready causes no event.

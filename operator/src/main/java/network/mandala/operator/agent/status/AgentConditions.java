@@ -263,6 +263,9 @@ final class AgentConditions {
     if (AgentReplicas.wantsSleep(observed) && AgentReplicas.polls(observed.spec())) {
       return " It does not sleep: an agent of its type polls for messages, and would miss them.";
     }
+    if (AgentReplicas.wantsSleep(observed) && observed.isFork() && !observed.isPublic()) {
+      return " It does not sleep: the pods of a fork cannot wake a private agent.";
+    }
     return AgentReplicas.wantsSleep(observed) && !AgentReplicas.maySleep(observed)
         ? " It does not sleep: this installation has no activator to wake it."
         : "";

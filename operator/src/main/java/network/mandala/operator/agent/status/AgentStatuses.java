@@ -13,6 +13,7 @@ import network.mandala.operator.agent.observed.DomainDecision;
 import network.mandala.operator.agent.observed.LiveDeployment;
 import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.agent.plan.AgentDatabases;
+import network.mandala.operator.agent.plan.AgentEarnings;
 import network.mandala.operator.agent.plan.AgentPlan;
 import network.mandala.operator.agent.plan.CostEstimate;
 import network.mandala.operator.agent.release.Releases;
@@ -60,7 +61,8 @@ public final class AgentStatuses {
             : observed.domains().stream().map(DomainDecision::status).toList(),
         ScheduledRuns.status(observed, plan, target, now),
         conditions,
-        observed.spec().source().git() == null ? null : before.git());
+        observed.spec().source().git() == null ? null : before.git(),
+        AgentEarnings.of(observed, now));
   }
 
   /** Null when it has no port. */

@@ -17,6 +17,7 @@ import network.mandala.operator.agent.domain.AgentHosts;
 import network.mandala.operator.agent.domain.FrontendHosts;
 import network.mandala.operator.agent.observed.DomainDecision;
 import network.mandala.operator.agent.observed.Observed;
+import network.mandala.operator.agent.plan.AgentAccess;
 import network.mandala.operator.reconcile.Conditions;
 import network.mandala.operator.reconcile.Problem;
 import network.mandala.webhook.rule.RouteRules;
@@ -30,6 +31,17 @@ final class DomainConditions {
   private DomainConditions() {}
 
   static Condition routed(Observed observed) {
+    var obstacle = AgentAccess.obstacle(observed);
+    if (obstacle.isPresent()) {
+      return unmet(AgentCondition.ROUTED, obstacle.get());
+    }
+    if (!AgentAccess.isApplied(observed)) {
+      return Conditions.of(
+          AgentCondition.ROUTED.word(),
+          Conditions.UNKNOWN,
+          AgentReason.PENDING.word(),
+          "Changing who may call it.");
+    }
     if (observed.usesGateway()) {
       var unserved =
           new GatewayConditions(observed).findUnserved(AgentCondition.ROUTED, DomainTarget.AGENT);

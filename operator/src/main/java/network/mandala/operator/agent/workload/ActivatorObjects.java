@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
+import java.util.List;
 import java.util.Map;
 import network.mandala.crds.agent.AgentActivity;
 import network.mandala.operator.agent.observed.AgentNames;
@@ -20,7 +21,7 @@ public final class ActivatorObjects {
   /** Kubernetes leaves EndpointSlices of other managers alone. */
   public static final String SLICE_MANAGED_BY = "endpointslice.kubernetes.io/managed-by";
 
-  private static final String SLICE_OF = "kubernetes.io/service-name";
+  public static final String SLICE_OF = "kubernetes.io/service-name";
 
   private static final int PORT = 80;
 
@@ -55,25 +56,60 @@ public final class ActivatorObjects {
         .build();
   }
 
+  /** Leads to the activator's Service, at the port for public agents. */
   public static EndpointSlice slice(AgentNames agent, String address) {
+    return slice(agent, address, PORT);
+  }
 
-    var slice =
+  public static EndpointSlice slice(AgentNames agent, String address, int port) {
+    var name = agent.activatorService();
+    return slice(agent, name, name, address, List.of(address), List.of(AgentService.HTTP), port);
+  }
+
+  /**
+   * Leads the first port of the agent's own Service to the activator's pods, since kube-proxy does
+   * not follow an endpoint to another Service.
+   *
+   * @param address of the activator's Service, which decides the address family
+   */
+  public static EndpointSlice internalSlice(
+      AgentNames agent, List<Integer> ports, String address, List<String> pods) {
+    return slice(
+        agent,
+        agent.internalSlice(),
+        agent.name(),
+        address,
+        pods.stream().filter(pod -> pod.contains(":") == address.contains(":")).toList(),
+        AgentService.namesOfFirst(ports),
+        AgentActivity.INTERNAL_PORT);
+  }
+
+  private static EndpointSlice slice(
+      AgentNames agent,
+      String name,
+      String service,
+      String family,
+      List<String> addresses,
+      List<String> portNames,
+      int port) {
+    var builder =
         new EndpointSliceBuilder()
-            .withMetadata(agent.metadata(agent.activatorService()))
-            .withAddressType(address.contains(":") ? "IPv6" : "IPv4")
-            .addNewEndpoint()
-            .withAddresses(address)
-            .withNewConditions()
-            .withReady(true)
-            .endConditions()
-            .endEndpoint()
-            .addNewPort()
-            .withName(AgentService.HTTP)
-            .withProtocol("TCP")
-            .withPort(PORT)
-            .endPort()
-            .build();
-    slice.getMetadata().getLabels().put(SLICE_OF, agent.activatorService());
+            .withMetadata(agent.metadata(name))
+            .withAddressType(family.contains(":") ? "IPv6" : "IPv4");
+    for (var address : addresses) {
+      builder
+          .addNewEndpoint()
+          .withAddresses(address)
+          .withNewConditions()
+          .withReady(true)
+          .endConditions()
+          .endEndpoint();
+    }
+    for (var portName : portNames) {
+      builder.addNewPort().withName(portName).withProtocol("TCP").withPort(port).endPort();
+    }
+    var slice = builder.build();
+    slice.getMetadata().getLabels().put(SLICE_OF, service);
     slice.getMetadata().getLabels().put(SLICE_MANAGED_BY, "mandala-operator");
     return slice;
   }

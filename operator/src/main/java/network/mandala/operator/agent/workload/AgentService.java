@@ -1,5 +1,6 @@
 package network.mandala.operator.agent.workload;
 
+import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.ServicePort;
@@ -22,6 +23,29 @@ public final class AgentService {
 
   public static Service desired(AgentNames agent, List<Integer> ports) {
     return service(agent, agent.name(), Labels.COMPONENT_AGENT, ports(ports));
+  }
+
+  /**
+   * Kubernetes gives no endpoints to a port whose target the pods lack. So the first port has only
+   * those of {@link ActivatorObjects#internalSlice}, while the other ports still lead to the pods,
+   * and the activator still learns which pods are ready.
+   */
+  public static Service throughActivator(AgentNames agent, List<Integer> ports) {
+    var service = desired(agent, ports);
+    var first = namesOfFirst(ports);
+    service.getSpec().getPorts().stream()
+        .filter(port -> first.contains(port.getName()))
+        .forEach(port -> port.setTargetPort(new IntOrString("activator")));
+    service.getMetadata().getLabels().put(AgentActivity.LABEL, AgentActivity.YES);
+    service.getMetadata().getLabels().put(AgentActivity.POD_PORT, ports.getFirst().toString());
+    return service;
+  }
+
+  /** The names of the Service's ports that stand for the first container port. */
+  static List<String> namesOfFirst(List<Integer> ports) {
+    return ports.getFirst() == HTTP_PORT
+        ? List.of(HTTP)
+        : List.of(HTTP, "port-" + ports.getFirst());
   }
 
   public static Service ofFrontend(AgentNames agent) {

@@ -1,0 +1,112 @@
+package network.mandala.operator.agent.plan;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import network.mandala.crds.agent.AgentActivity;
+import network.mandala.operator.agent.observed.LiveDeployment;
+import network.mandala.operator.agent.observed.Observed;
+import network.mandala.operator.agent.workload.ActivatorObjects;
+import network.mandala.operator.agent.workload.AgentService;
+import network.mandala.operator.reconcile.Labels;
+
+/**
+ * The Services, Lease and routes of an agent, in an order in which no request passes unchecked.
+ *
+ * <p>An agent leaves the access proxy in steps, so that no request is lost. Its Service gets the
+ * pods back; some seconds later it loses the activator; then the routes lead to it.
+ */
+public final class AgentTraffic {
+
+  /** For Kubernetes to give a Service its pods, and for every node to learn of them. */
+  static final Duration OVERLAP = Duration.ofSeconds(5);
+
+  private static final Duration NEXT_STEP = Duration.ofSeconds(2);
+
+  private AgentTraffic() {}
+
+  /** Empty for a release without a port. */
+  public static List<HasMetadata> desired(Observed observed, AgentPlan.Run run, Instant now) {
+    if (!run.target().content().hasPort()) {
+      return List.of();
+    }
+    var ports = run.target().content().ports();
+    var objects = fromOutside(observed, AgentSleep.holdsRequests(observed, run, now));
+    var ended = overlapStart(observed, now);
+    ended.ifPresent(
+        time ->
+            objects
+                .getFirst()
+                .getMetadata()
+                .getAnnotations()
+                .put(AgentActivity.ACCESS_ENDED, time.toString()));
+    if (!observed.isFork() && (AgentAccess.usesProxy(observed) || ended.isPresent())) {
+      objects.add(
+          ActivatorObjects.internalSlice(
+              observed.names(),
+              ports,
+              observed.activatorAddress(),
+              observed.access().activatorPods()));
+    }
+    if (!observed.isFork() && AgentAccess.usesProxy(observed)) {
+      objects.add(AgentService.throughActivator(observed.names(), ports));
+    } else {
+      objects.addFirst(AgentRoutes.service(observed, run.target()));
+    }
+    return objects;
+  }
+
+  /** What puts live routes behind the proxy, whatever the plan; empty if they must be deleted. */
+  public static List<HasMetadata> closing(Observed observed) {
+    var lease = observed.activity();
+    return AgentAccess.mayBeRouted(observed)
+        ? fromOutside(
+            observed, lease != null && !Labels.annotation(lease, AgentActivity.ASLEEP).isEmpty())
+        : List.of();
+  }
+
+  private static List<HasMetadata> fromOutside(Observed observed, boolean holding) {
+    var objects =
+        new ArrayList<>(
+            holding ? AgentRoutes.holdingActivator(observed) : AgentRoutes.activator(observed));
+    objects.addAll(AgentRoutes.routes(observed));
+    return objects;
+  }
+
+  /** Present while its Service leads to both the pods and the activator. */
+  private static Optional<Instant> overlapStart(Observed observed, Instant now) {
+    if (!AgentAccess.isLeavingProxy(observed)) {
+      return Optional.empty();
+    }
+    try {
+      var start = Instant.parse(Labels.annotation(observed.activity(), AgentActivity.ACCESS_ENDED));
+      return Optional.of(start)
+          .filter(_ -> now.isBefore(start.plus(OVERLAP)) || !hasReadyPods(observed));
+    } catch (DateTimeParseException e) {
+      // The Lease still has the policy instead.
+      return Optional.of(now);
+    }
+  }
+
+  /** The operator's own writes cause no event, so it asks for the next step. */
+  static Optional<Duration> untilNextStep(Observed observed, AgentPlan.Run run) {
+    if (!run.target().content().hasPort()) {
+      return Optional.empty();
+    }
+    if (!AgentAccess.isApplied(observed)
+        || (AgentAccess.isLeavingProxy(observed) && hasReadyPods(observed))) {
+      return Optional.of(NEXT_STEP);
+    }
+    return AgentAccess.isProtected(observed.spec()) && observed.activatorAddress().isEmpty()
+        ? Optional.of(Duration.ofMinutes(1))
+        : Optional.empty();
+  }
+
+  private static boolean hasReadyPods(Observed observed) {
+    return observed.deployment() != null && LiveDeployment.readyPods(observed.deployment()) > 0;
+  }
+}

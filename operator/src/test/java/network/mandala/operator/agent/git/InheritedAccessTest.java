@@ -1,0 +1,100 @@
+package network.mandala.operator.agent.git;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import network.mandala.crds.agent.Agent;
+import network.mandala.crds.agent.AgentAnnotations;
+import network.mandala.http.Json;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class InheritedAccessTest {
+  private static final String AGENT =
+      "{'metadata': {'name': 'app'}, 'spec': {'source': {'git': {'url': 'https://a.test/b', 'previews': 'All'}}}}";
+
+  @Test
+  void aCommitOpensAnAgentOnlyBySayingSo() throws IOException {
+    var closed = commit(json(AGENT), "{'access': 'members'}");
+
+    assertThat(commit(closed, "{}").at("/spec/access").asText()).isEqualTo("members");
+    assertThat(commit(commit(closed, "{}"), "{'access': 'public'}").at("/spec/access").asText())
+        .isEqualTo("public");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          # first commit              | second commit              | result
+          {'price': {'satoshis': 5}}  | {'access': 'public'}       | {'access': 'public', 'price': {'satoshis': 5}}
+          {'price': {'satoshis': 5}}  | {'access': 'members'}      | {'access': 'members'}
+          {'price': {'satoshis': 5}}  | {'price': {'satoshis': 0}} | {'price': {'satoshis': 0}}
+          {'access': 'members'}       | {'price': {'satoshis': 0}} | {'access': 'members'}
+          # The API server refuses this one, and says what to change.
+          {'access': 'members'}       | {'price': {'satoshis': 5}} | {'access': 'members', 'price': {'satoshis': 5}}
+          """)
+  void accessAndPriceEachStayWhenACommitLeavesThemOut(String first, String second, String result)
+      throws IOException {
+    assertThat(accessOf(commit(commit(json(AGENT), first), second))).isEqualTo(json(result));
+  }
+
+  @Test
+  void aPriceStaysWhileAPersonKeepsTheAgentPublic() throws IOException {
+    var agent = commit(json(AGENT), "{'price': {'satoshis': 5}}");
+    agent.withObject("/spec").put("access", "public");
+
+    assertThat(accessOf(commit(agent, "{'access': 'members'}")))
+        .isEqualTo(json("{'access': 'public', 'price': {'satoshis': 5}}"));
+  }
+
+  @Test
+  void aPreviewHasTheAccessThatTheRepositoryGaveItsParent() throws IOException {
+    var parent = commit(json(AGENT), "{'access': 'members'}");
+    parent
+        .withObject("/metadata/annotations")
+        .put(AgentAnnotations.PULL_REQUEST + "1", "fork abc 2026-03-01T12:00:00Z");
+
+    var preview = Preview.of(Json.PLAIN.convertValue(parent, Agent.class)).getFirst();
+
+    assertThat(preview.spec().path("access").asText()).isEqualTo("members");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{'access': 'public'}",
+        "{'price': {'satoshis': 5}, 'openPaths': ['/']}",
+        "{'access': 'members', 'openPaths': ['/']}"
+      })
+  void aPreviewClosesWithItsParentWhateverItsPullRequestSays(String manifest) throws IOException {
+    var members = json("{'access': 'members'}");
+    var closed = PlannedAccess.inherit(commit(json(AGENT), manifest), members);
+    var next = json(manifest);
+
+    new PlannedAccess(PlannedFields.OF_REPOSITORY.rest(closed), true).restrictMain(next);
+
+    assertThat(accessOf(closed)).isEqualTo(members);
+    assertThat(accessOf(commit(closed, next.toString()))).isEqualTo(members);
+    assertThat(PlannedAccess.inherit(closed, members)).isEqualTo(closed);
+  }
+
+  private static ObjectNode accessOf(ObjectNode agent) throws IOException {
+    return json(agent.path("spec").toString()).retain("access", "openPaths", "price");
+  }
+
+  private static ObjectNode commit(ObjectNode agent, String text) throws IOException {
+    var plan = json(text);
+    PlannedAccess.keep(PlannedFields.OF_REPOSITORY, agent, plan);
+    return PlannedFields.OF_REPOSITORY.apply(agent, plan);
+  }
+
+  private static ObjectNode json(String text) throws IOException {
+    return (ObjectNode) Json.PLAIN.readTree(text.replace('\'', '"'));
+  }
+}

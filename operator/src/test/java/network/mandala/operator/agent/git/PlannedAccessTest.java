@@ -1,0 +1,43 @@
+package network.mandala.operator.agent.git;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.Map;
+import network.mandala.http.Json;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PlannedAccessTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # given           | preview | plan                              | of the main agent                 | of a service
+          {}                | true    | {access: members, openPaths: [/]} | {access: members, openPaths: [/]} | {access: members, openPaths: [/]}
+          {access: members} | true    | {access: public, openPaths: [/]}  | {}                                | {access: members}
+          {access: members} | true    | {access: private}                 | {}                                | {access: private}
+          {access: members} | false   | {}                                | {}                                | {access: members}
+          {access: members} | false   | {visibility: Private}             | {}                                | {visibility: Private}
+          {access: members} | false   | {ports: []}                       | {ports: []}                       | {ports: []}
+          {access: public}  | false   | {}                                | {}                                | {}
+          """)
+  void noServiceOrPullRequestIsMoreOpenThanItsAgentByOmission(
+      String given, boolean preview, String plan, String ofMain, String ofService) {
+    var access = new PlannedAccess(yaml(given), preview);
+    var main = yaml(plan);
+    var service = yaml(plan);
+
+    access.restrictMain(main);
+    access.restrictService(service);
+
+    assertThat(main).isEqualTo(yaml(ofMain));
+    assertThat(service).isEqualTo(yaml(ofService));
+  }
+
+  private static ObjectNode yaml(String text) {
+    return Json.PLAIN.valueToTree(Serialization.unmarshal("---\n" + text, Map.class));
+  }
+}
