@@ -27,6 +27,8 @@ says() { # pattern, command...
 
 post() { curl -sS --fail-with-body --max-time 300 -H 'Content-Type: application/json' --data "$2" "$1" "${@:3}"; } # URL, JSON, options
 
+is_refused() { [ "$(curl -sS --output /dev/null --write-out '%{http_code}' "$1")" = 401 ]; }
+
 push_template() { mandala agent new "$1" "$2" && mandala agent push "$2" "${@:3}"; } # template, name, options
 
 timed() { # title, command...
@@ -52,15 +54,18 @@ serve_model() {
 test_mcp() {
   local template
   for template in mcp-node mcp-python; do
-    require "$template is pushed" push_template "$template" "$template"
-    check "the published client calls its tool" says '^42$' node clients/mcp.mjs "$(url_of "$template")/mcp"
+    require "$template is pushed" push_template "$template" "$template" --access members
+    check "it refuses a caller without a token" is_refused "$(url_of "$template")/mcp"
+    check "the published client calls its tool" says '^42$' node clients/mcp.mjs "$(url_of "$template")/mcp" "$token"
   done
 }
 
 test_frameworks() {
   require "a model is served" serve_model
-  require "the template with the Agents SDK is pushed" push_template chat-agent helper --models --env MODEL=granite
-  check "it answers with its tool" says "$(date -u +%Y)|$(date -u +%H):" post "$(url_of helper)/ask" '{"text": "What is the current date and time? Use your tool."}'
+  require "the template with the Agents SDK is pushed" push_template chat-agent helper --env MODEL=granite
+  check "it refuses a caller without a token" is_refused "$(url_of helper)/"
+  check "it answers with its tool" says "$(date -u +%Y)|$(date -u +%H):" post "$(url_of helper)/ask" '{"text": "What is the current date and time? Use your tool."}' \
+    -H "Authorization: Bearer $token"
   require "a LangGraph program is pushed" mandala agent push langgraph --models
   check "it answers with its tool" says "12" post "$(url_of langgraph)/ask" '{"text": "What is the weather in Paris?"}'
 }
@@ -96,6 +101,8 @@ test_openclaw() {
   check "without installing again" says "Dependencies that the provider has prepared" mandala agent build-log claw
   require "it is set up for a small model" shorten_prompt
   timed "the model answers from a file that it reads with a tool" ask_claw
+  check "it refuses a caller without a token" is_refused "$(url_of claw)/"
+  require "it is opened for a browser without a session of the console" mandala agent access claw --access public
   require "a browser is let in, and sees the answer" visit_claw "$CHECKOUT/mandala" agent exec claw -- openclaw devices approve
   check "the project has paid for that" is_charged
   require "it is restarted" mandala agent restart claw
@@ -125,5 +132,6 @@ for part in "${parts[@]}"; do declare -F "test_$part" >/dev/null || die "there i
 work=$(mktemp -d); trap 'clean_up >/dev/null 2>&1' EXIT
 cd "$work"
 require "the clients are installed, and a project is made" prepare
+token=$(mandala token create --role caller)
 for part in "${parts[@]}"; do "test_$part"; done
 end_checks

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import network.mandala.cli.agent.AgentCommand;
 import network.mandala.cli.browser.ConsoleCommand;
+import network.mandala.cli.call.CallCommand;
 import network.mandala.cli.code.InvitationCommand;
 import network.mandala.cli.code.VoucherCommand;
 import network.mandala.cli.connection.DefaultProject;
@@ -69,6 +70,7 @@ public final class Main {
           RunnerCommand.class,
           JobCommand.class,
           KeyCommand.class,
+          CallCommand.class,
           KeysCommand.class,
           TokenCommand.class,
           McpCommand.class,

@@ -21,6 +21,8 @@ import picocli.CommandLine.Command;
       RollbackCommand.class,
       RestartCommand.class,
       EnvCommand.class,
+      AccessCommand.class,
+      EarningsCommand.class,
       ScaleCommand.class,
       ResizeCommand.class,
       SuspendCommand.class,

@@ -7,6 +7,7 @@ import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.condition.StatusConditions;
 import network.mandala.crds.project.Namespaces;
+import network.mandala.tenant.api.request.AccessChoice;
 import network.mandala.tenant.api.view.PodView;
 
 /** Agents as text for a person. */
@@ -17,7 +18,7 @@ final class AgentText {
     if (agents.isEmpty()) {
       return "no agents yet: mandala agent push DIR --project PROJECT --name NAME";
     }
-    var table = new Table("PROJECT", "AGENT", "READY", "PODS", "URL", "WHY");
+    var table = new Table("PROJECT", "AGENT", "READY", "PODS", "URL", "ACCESS", "WHY");
     for (Agent agent : agents) {
       var status = agent.getStatus();
       table.row(
@@ -26,11 +27,18 @@ final class AgentText {
           status != null && StatusConditions.isTrue(status.conditions(), "Ready") ? "yes" : "no",
           status == null ? null : pods(status),
           status == null ? null : status.url(),
+          AccessText.brief(agent.getSpec()),
           status == null
               ? "the operator has not seen it yet"
               : StatusConditions.find(status.conditions(), "Ready")
                   .map(AgentText::firstLine)
                   .orElse(null));
+    }
+    if (agents.stream().anyMatch(agent -> AccessText.earnings(agent).isPresent())) {
+      table =
+          table.with(
+              Table.Column.of(
+                  "EARNINGS", agents, agent -> AccessText.earnings(agent).orElse(null)));
     }
     return table.with(extra).toString();
   }
@@ -56,6 +64,10 @@ final class AgentText {
   static String status(Agent agent) {
     var text = new StringBuilder(table(List.of(agent)));
     var status = agent.getStatus();
+    var access = AccessChoice.of(agent.getSpec());
+    if (access.restricts()) {
+      text.append("\n\n").append(String.join("\n", AccessText.lines(access)));
+    }
     if (!agent.getSpec().secretEnv().isEmpty()) {
       text.append("\n\nsecrets  ").append(String.join(", ", agent.getSpec().secretEnv().keySet()));
     }

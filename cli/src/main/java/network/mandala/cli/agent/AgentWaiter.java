@@ -15,6 +15,7 @@ import network.mandala.crds.agent.PodLabels;
 import network.mandala.crds.condition.StatusConditions;
 import network.mandala.p2p.PlainText;
 import network.mandala.tenant.api.ProjectApi;
+import network.mandala.tenant.api.request.AccessChoice;
 import network.mandala.tenant.api.request.LogFilter;
 import network.mandala.tenant.api.view.AgentChange;
 import network.mandala.tenant.api.view.LogPage;
@@ -65,10 +66,12 @@ public record AgentWaiter(ProjectApi project, Console console) {
 
   /** Wakes an agent if it sleeps. */
   void wake(String name, Duration timeout) {
-    var status = project.agents().get(name).getStatus();
+    var agent = project.agents().get(name);
+    var status = agent.getStatus();
     var asleep = Set.of(AgentReason.SLEEPING.word(), AgentReason.WAKING.word());
     if (status == null
         || status.url() == null
+        || AccessChoice.of(agent.getSpec()).restricts()
         || status.conditions().stream()
             .noneMatch(condition -> asleep.contains(condition.getReason()))) {
       return;

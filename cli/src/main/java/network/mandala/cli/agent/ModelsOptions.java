@@ -17,7 +17,7 @@ final class ModelsOptions {
       description =
           "Give the agent access to the installation's models through OPENAI_BASE_URL and"
               + " OPENAI_API_KEY. --models=5000 sets a daily budget in satoshis. Later pushes "
-              + "keep it.")
+              + "keep it, unless a manifest describes the agent.")
   private ModelsChoice wanted;
 
   @Option(names = "--no-models", description = "Remove the agent's access to models.")

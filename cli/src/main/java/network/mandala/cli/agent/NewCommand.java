@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.OutputOption;
 import network.mandala.tenant.service.folder.Template;
@@ -44,13 +42,13 @@ final class NewCommand implements Runnable {
     } catch (IOException e) {
       throw new Failure("cannot write to " + folder + ": " + e.getMessage(), e);
     }
-    var push = push(chosen);
+    var push = "mandala agent push %s --project PROJECT".formatted(folder);
     output
         .console()
         .answer(
             () ->
                 "%s has %s. Run it with:\n%s"
-                    .formatted(folder, String.join(" and ", chosen.files()), push),
+                    .formatted(folder, String.join(", ", chosen.files()), push),
             Map.of("folder", folder.toString(), "files", chosen.files(), "push", push));
   }
 
@@ -66,12 +64,5 @@ final class NewCommand implements Runnable {
         throw new Failure("the folder " + folder + " is not empty: name a new one");
       }
     }
-  }
-
-  private String push(Template chosen) {
-    return Stream.concat(
-            Stream.of("mandala agent push", folder.toString(), "--project PROJECT"),
-            chosen.pushOptions().stream())
-        .collect(Collectors.joining(" "));
   }
 }

@@ -32,7 +32,7 @@ final class OpenCommand implements Runnable {
               .orElseThrow(
                   () ->
                       new Failure(
-                          "agent %1$s has no URL: see 'mandala agent status %1$s --project %2$s'"
+                          "agent %1$s has no URL, as when it is private or has no port: see 'mandala agent status %1$s --project %2$s'"
                               .formatted(reference.name(), reference.project())));
       console.answer(() -> url, Map.of("url", url));
       Browser.open(url, console);

@@ -1,5 +1,6 @@
 package network.mandala.cli.agent;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.nio.file.Path;
 import network.mandala.cli.console.OutputOption;
@@ -8,8 +9,10 @@ import network.mandala.source.BuildPlan;
 import network.mandala.source.Setting;
 import network.mandala.source.application.ApplicationPlan;
 import network.mandala.source.application.Deployed;
+import network.mandala.tenant.api.request.AccessChoice;
 import network.mandala.tenant.api.request.ProgramChoice;
 import network.mandala.tenant.api.request.PushFlags;
+import network.mandala.tenant.service.data.AccessFields;
 import network.mandala.tenant.service.folder.AgentName;
 import network.mandala.tenant.service.folder.PushSource;
 import network.mandala.tenant.service.folder.SourceFolder;
@@ -28,6 +31,7 @@ final class PlanCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private ProgramOptions program;
   @Mixin private ApplicationOptions application;
+  @Mixin private AccessOptions access;
 
   @Parameters(paramLabel = "DIR", description = "The folder with the source.")
   private Path folder;
@@ -47,8 +51,23 @@ final class PlanCommand implements Runnable {
               .filter(manifest -> manifest.services().size() == 1)
               .map(manifest -> source.folder().plan(choice, manifest.services().getFirst()))
               .orElseGet(() -> source.folder().plan(choice));
-      output.console().answer(() -> PlanReport.of(plan), plan);
+      var services = source.folder().manifest().orElseThrow().services();
+      var who =
+          services.size() == 1
+              ? accessOver(AccessFields.read(services.getFirst().fields()))
+              : accessOver(AccessChoice.NONE);
+      output.console().answer(() -> PlanReport.of(plan) + text(who), new View(plan, null, who));
     }
+  }
+
+  /** Null if nothing is said. */
+  private AccessChoice accessOver(AccessChoice manifest) {
+    var choice = access.choice().over(manifest);
+    return choice.equals(AccessChoice.NONE) ? null : choice;
+  }
+
+  private static String text(AccessChoice who) {
+    return who == null ? "" : "\n\n" + String.join("\n", AccessText.lines(who));
   }
 
   /** The JSON is the main program's build plan, with the rest beside its fields. */
@@ -65,18 +84,22 @@ final class PlanCommand implements Runnable {
             plan.missing(),
             plan.notes().stream().map(note -> Setting.fill(note, Setting::option)).toList(),
             plan.mainService());
+    var who = accessOver(AccessChoice.NONE);
     output
         .console()
         .answer(
-            () -> PlanReport.of(shown),
+            () -> PlanReport.of(shown) + text(who),
             new View(
                 plan.services().stream()
                     .filter(service -> service.name().equals(name))
                     .findFirst()
                     .orElseThrow()
                     .build(),
-                shown));
+                shown,
+                who));
   }
 
-  private record View(@JsonUnwrapped BuildPlan main, ApplicationPlan application) {}
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  private record View(
+      @JsonUnwrapped BuildPlan main, ApplicationPlan application, AccessChoice access) {}
 }

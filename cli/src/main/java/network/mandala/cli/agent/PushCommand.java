@@ -47,6 +47,7 @@ final class PushCommand implements Runnable {
   @Mixin private ProgramOptions program;
   @Mixin private ModelsOptions models;
   @Mixin private RunOptions run;
+  @Mixin private AccessOptions access;
   @Mixin private ImageOptions image;
   @Mixin private ApplicationOptions application;
   @Mixin private GitOptions git;
@@ -214,7 +215,9 @@ final class PushCommand implements Runnable {
 
   /** Runs the push at each provider that is named, or else at the usual target. */
   private void deploy(
-      String chosen, BiFunction<Target, Console, List<Agent>> push, Console console) {
+      String chosen, BiFunction<Target, Console, List<Agent>> steps, Console console) {
+    BiFunction<Target, Console, List<Agent>> push =
+        (at, progress) -> advised(steps.apply(at, progress), progress);
     var providers = place.providers();
     if (!providers.isEmpty()) {
       new ProviderPush(
@@ -232,6 +235,16 @@ final class PushCommand implements Runnable {
           () -> pushed.stream().map(agent -> text(agent, "")).collect(Collectors.joining("\n")),
           pushed.size() == 1 ? pushed.getFirst() : pushed);
     }
+  }
+
+  private static List<Agent> advised(List<Agent> pushed, Console console) {
+    for (var agent : pushed) {
+      var label = pushed.size() > 1 ? agent.getMetadata().getName() + ": " : "";
+      AccessText.advice(agent, AgentText.project(agent))
+          .map(label::concat)
+          .ifPresent(console::progress);
+    }
+    return pushed;
   }
 
   /** A project that the manifest names takes precedence over the default. */
@@ -252,7 +265,8 @@ final class PushCommand implements Runnable {
         unset,
         models.choice(),
         run.choice(),
-        application.choice(image.isGiven()));
+        application.choice(image.isGiven()),
+        access.choice());
   }
 
   private String text(Agent agent, String targetOptions) {

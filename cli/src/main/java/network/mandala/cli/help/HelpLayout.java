@@ -18,7 +18,8 @@ public final class HelpLayout {
   private static final List<Group> GROUPS =
       List.of(
           new Group(
-              "Applications", List.of("project", "agent", "domains", "database", "data", "quote")),
+              "Applications",
+              List.of("project", "agent", "call", "domains", "database", "data", "quote")),
           new Group("Models", List.of("infer", "runner", "model", "job", "key")),
           new Group("Open network", List.of("offer", "providers", "payer-key")),
           new Group("Account", List.of("login", "logout", "whoami", "console", "token", "mcp")),

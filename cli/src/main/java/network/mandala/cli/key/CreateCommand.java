@@ -1,6 +1,7 @@
 package network.mandala.cli.key;
 
 import java.time.Duration;
+import java.util.List;
 import network.mandala.cli.connection.LedgerTargetOption;
 import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.ledger.SatoshisConverter;
@@ -52,6 +53,21 @@ final class CreateCommand implements Runnable {
       description = "Lifetime, such as 90d, 12h (default: until it is revoked).")
   private Duration lifetime;
 
+  @Option(
+      names = "--max-price",
+      paramLabel = "SATOSHIS",
+      converter = SatoshisConverter.class,
+      description =
+          "Make a key that pays calls of agents, each up to this price. It cannot call models.")
+  private Satoshis maxPrice;
+
+  /** Null without one: an older bridge refuses even an empty list. */
+  @Option(
+      names = "--agent",
+      paramLabel = "PROJECT/NAME",
+      description = "With --max-price: pay only this agent; may be repeated (default: any).")
+  private List<String> agents;
+
   @Override
   public void run() {
 
@@ -64,7 +80,9 @@ final class CreateCommand implements Runnable {
                       name,
                       budget.value(),
                       perMinute,
-                      lifetime == null ? null : lifetime.toSeconds());
+                      lifetime == null ? null : lifetime.toSeconds(),
+                      maxPrice == null ? null : maxPrice.value(),
+                      agents);
           var console = output.console();
           console.progress(
               "key %d of project %s: keep it, it is not shown again; 'mandala key revoke %d' revokes it"

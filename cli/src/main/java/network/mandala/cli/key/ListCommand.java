@@ -51,7 +51,8 @@ final class ListCommand implements Runnable {
             "BUDGET",
             "A MINUTE",
             "LAST CALL",
-            "EXPIRES");
+            "EXPIRES",
+            "PAYS");
     for (var key : keys) {
       table.row(
           String.valueOf(key.id()),
@@ -63,9 +64,17 @@ final class ListCommand implements Runnable {
           budgets(key),
           key.requestsPerMinute() == null ? null : String.valueOf(key.requestsPerMinute()),
           key.lastCallAt(),
-          key.expiresAt());
+          key.expiresAt(),
+          pays(key));
     }
     return table.toString();
+  }
+
+  private static String pays(KeyView key) {
+    return key.maxPriceSatoshis() == null
+        ? "models"
+        : "%s, up to %d sat a call"
+            .formatted(key.agents() == null ? "any agent" : key.agents(), key.maxPriceSatoshis());
   }
 
   private static String budgets(KeyView key) {

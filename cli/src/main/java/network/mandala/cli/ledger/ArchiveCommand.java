@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "archive",
     description =
-        "Moves old receipts, entries and model calls into signed archives, as billing does every"
+        "Moves old receipts, entries and calls into signed archives, as billing does every"
             + " day. Older versions of Mandala cannot read archives.",
     mixinStandardHelpOptions = true)
 final class ArchiveCommand implements Callable<Integer> {
@@ -48,7 +48,7 @@ final class ArchiveCommand implements Callable<Integer> {
       long totalBytes,
       List<AuditView.Finding> findings) {
     String text() {
-      return "archived %d receipts, %d entries and %d model calls from before %s; all archives take %d bytes"
+      return "archived %d receipts, %d entries and %d calls from before %s; all archives take %d bytes"
               .formatted(receipts, entries, calls, before, totalBytes)
           + (findings.isEmpty()
               ? ""

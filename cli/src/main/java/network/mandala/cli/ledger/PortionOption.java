@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 final class PortionOption {
   @Option(
       names = "--include-granted",
-      description = "Also take welcome credit, vouchers and adjustments.")
+      description = "Also take welcome credit, vouchers, adjustments and earnings.")
   private boolean includeGranted;
 
   Portion of(Satoshis amount) {

@@ -50,7 +50,7 @@ final class VerifyCommand implements Runnable {
               + " read from the installation).")
   private List<String> keys = List.of();
 
-  /** One of the two. */
+  /** One of the three. */
   private static final class What {
     @Parameters(paramLabel = "PROJECT", description = "The project: its name, or its id.")
     private String project;
@@ -60,11 +60,18 @@ final class VerifyCommand implements Runnable {
         paramLabel = "FILE",
         description = "Receipts that 'mandala ledger export' wrote.")
     private Path file;
+
+    @Option(
+        names = "--calls",
+        paramLabel = "FILE",
+        description =
+            "Receipts of paid calls, one on each line: as JSON, or as the header Mandala-Receipt.")
+    private Path calls;
   }
 
   @Override
   public void run() {
-    if (what.file == null) {
+    if (what.project != null) {
       ledger.use(
           at -> {
             var all = ReceiptPages.all(at.project(what.project).billing());
@@ -75,10 +82,16 @@ final class VerifyCommand implements Runnable {
     if (keys.isEmpty()) {
       throw new ParameterException(
           command.commandLine(),
-          "--file needs --key: the provider's public key, from a source other than the file");
+          (what.file == null ? "--calls" : "--file")
+              + " needs --key: the provider's public key, from a source other than the file");
     }
     try {
-      check(read(what.file), givenKeys());
+      if (what.file == null) {
+        var view = CallVerification.of(what.calls, givenKeys());
+        output.console().answer(view::text, view);
+      } else {
+        check(read(what.file), givenKeys());
+      }
     } catch (RuntimeException e) {
       throw LedgerFailure.inWords(e);
     }

@@ -60,14 +60,12 @@ record Tools(Target target, String project, Duration timeout) {
   }
 
   private FolderDeployment deployment(Console console) {
-    return (folder, name, options, noWait) ->
-        new AgentPush(target, console)
-            .push(
-                project,
-                name,
-                Path.of(folder),
-                Objects.requireNonNullElse(options, PushFlags.NONE),
-                noWait ? null : timeout);
+    return (folder, name, options, noWait) -> {
+      var flags = Objects.requireNonNullElse(options, PushFlags.NONE);
+      AccessGuard.check(target.project(project), name, Path.of(folder), flags);
+      return new AgentPush(target, console)
+          .push(project, name, Path.of(folder), flags, noWait ? null : timeout);
+    };
   }
 
   private Object call(Endpoint endpoint, Object[] arguments, Console console) {

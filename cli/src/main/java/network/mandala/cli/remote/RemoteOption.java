@@ -98,6 +98,9 @@ public final class RemoteOption {
   }
 
   static BridgeClient open(BridgeUrl node, Path keyFile, Logins logins) {
+    if (node.toString().startsWith("https:")) {
+      TlsWarmUp.start();
+    }
     var login = logins.at(node);
     var path =
         Optional.ofNullable(keyFile)

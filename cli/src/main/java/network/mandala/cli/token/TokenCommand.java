@@ -15,12 +15,13 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "token",
     description =
-        "Manages tokens (mt_...) for CI and assistants. Each has one role in one project.",
+        "Manages tokens (mt_...) for CI, assistants and callers of agents. Each has one role in one project.",
     mixinStandardHelpOptions = true)
 public final class TokenCommand {
   @Command(
       name = "create",
-      description = "Creates a token and prints it once. Use it as MANDALA_TOKEN, with --remote.",
+      description =
+          "Creates a token and prints it once. Use it as MANDALA_TOKEN, with --remote, or as the bearer token of a call to an agent.",
       mixinStandardHelpOptions = true)
   void create(
       @Mixin OutputOption output,
@@ -30,7 +31,8 @@ public final class TokenCommand {
               names = "--role",
               paramLabel = "ROLE",
               defaultValue = "deployer",
-              description = "viewer, deployer or admin (default ${DEFAULT-VALUE}).")
+              description =
+                  "caller (only calls agents), viewer, deployer or admin (default ${DEFAULT-VALUE}).")
           TenantRole role,
       @Option(
               names = "--expires",

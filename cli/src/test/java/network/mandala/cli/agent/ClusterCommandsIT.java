@@ -20,6 +20,7 @@ import network.mandala.cli.CommandRun;
 import network.mandala.cli.Main;
 import network.mandala.cli.connection.DefaultProject;
 import network.mandala.cli.connection.FolderLinks;
+import network.mandala.crds.agent.Access;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.agent.AgentStatus;
@@ -28,6 +29,7 @@ import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectStatus;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.kubernetes.FieldManager;
+import network.mandala.tenant.service.data.AgentWriter;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -316,6 +318,110 @@ class ClusterCommandsIT {
     assertThat(spec().envFrom())
         .extracting(source -> source.secretRef().name())
         .containsExactly("mandala-bridge-environment-1");
+  }
+
+  @Test
+  void aPushThatLeavesAccessOutKeepsItWhoeverSetIt() {
+    assertThat(push("--access=members", "--open-path=/hooks").err()).contains("--role caller");
+    push().ok();
+    assertThat(access()).isEqualTo("access members open /hooks");
+
+    access("--access=public", "--price=10", "--price=/big=50");
+    assertThat(push().err()).contains("--max-price 50 --agent " + project + "/shop");
+    assertThat(access()).isEqualTo("access public price 10 sat, 50 sat at /big open /hooks");
+    assertThat(run("agent list").ok()).contains("10-50 sat a call");
+  }
+
+  @Test
+  void aPushByAnOlderReleaseKeepsAccessAndPrice() {
+    var older = Map.<String, Object>of("source", Map.of("image", "registry.test/shop:2"));
+    push("--price=10").ok();
+    FieldManager.CLI.apply(api.client(), Agent.class, namespace, "shop", older);
+    assertThat(access()).isEqualTo("access public price 10 sat");
+
+    push("--access=members").ok();
+    FieldManager.CLI.apply(api.client(), Agent.class, namespace, "shop", older);
+    assertThat(access()).isEqualTo("access members");
+  }
+
+  @Test
+  void pricesAndOpenPathsAreTakenAwayByName() {
+    push("--price=10", "--price=/big=50", "--open-path=/hooks").ok();
+    push("--price=7", "--no-open-paths").ok();
+    assertThat(access()).isEqualTo("access public price 7 sat, 50 sat at /big");
+    assertThat(access("--no-price", "--price=/a=1")).endsWith("price 0 sat, 1 sat at /a");
+
+    access("--open-path=/hooks");
+    assertThat(push("--no-price").err()).contains("anybody may call it for free");
+    assertThat(spec().price()).isNull();
+    assertThat(spec().openPaths()).isEmpty();
+  }
+
+  @Test
+  void aPriceEndsWithPublicAccessAndOpensNothing() {
+    access("--price=10", "--open-path=/hooks");
+    assertThat(push("--access=private").err()).contains("its price is removed", "http://shop");
+
+    assertThat(push("--price=10").failed()).contains("add --access public");
+    assertThat(push("--open-path=/a/../b").failed()).contains("a path such as /webhooks");
+    assertThat(push("--price=ten").failed()).contains("whole satoshis");
+    assertThat(access()).isEqualTo("access private");
+  }
+
+  @Test
+  void theOlderOptionsForVisibilityStillWorkBesideAccess() {
+    push("--no-public").ok();
+    assertThat(access("--access=members")).isEqualTo("access members");
+    push().ok();
+    push("--public").ok();
+    assertThat(access()).isEqualTo("access members");
+
+    push("--no-public").ok();
+    assertThat(access()).isEqualTo("access private");
+    push("--public").ok();
+    assertThat(access()).isEqualTo("access public");
+  }
+
+  @Test
+  void accessReplacesAVisibilityThatKubectlHasSet() {
+    new FieldManager("kubectl").merge(shop(), Map.of("spec", Map.of("visibility", "Private")));
+    push().ok();
+    assertThat(access()).isEqualTo("access private");
+
+    push("--access=members").ok();
+
+    assertThat(access()).isEqualTo("access members");
+  }
+
+  @Test
+  void anUploadOfAnOlderClientOpensNothing() {
+    var writer = new AgentWriter(api.client(), FieldManager.BRIDGE, namespace);
+    var upload = Map.<String, Object>of("source", Map.of("image", "registry.test/shop:2"));
+    push("--no-public").ok();
+
+    writer.push("shop", shop().get(), upload, _ -> Map.of());
+
+    assertThat(spec().access()).isEqualTo(Access.PRIVATE);
+  }
+
+  @Test
+  void whatIsDeletedFromAManifestOpensNothing() throws IOException {
+    var file = folder.resolve("agent-manifest.json");
+    var plain = Files.readString(file);
+    var members = plain.replace("\"env\"", "\"access\": \"members\", \"env\"");
+    Files.writeString(file, members.replace("\"env\"", "\"openPaths\": [\"/a\"], \"env\""));
+    push().ok();
+    assertThat(access()).isEqualTo("access members open /a");
+
+    for (var manifest : List.of(members, plain)) {
+      Files.writeString(file, manifest);
+      push().ok();
+      assertThat(access()).isEqualTo("access members");
+    }
+  }
+
+  private String access(String... options) {
+    return run("agent access shop --no-wait", options).ok().replaceAll("\\s+", " ");
   }
 
   @Test

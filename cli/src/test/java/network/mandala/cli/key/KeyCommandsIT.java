@@ -62,6 +62,19 @@ class KeyCommandsIT {
     assertThat(key("create", "--project", "nobody").exitCode()).isEqualTo(1);
   }
 
+  @Test
+  void aKeyForCallsNamesTheMostThatItPaysAndToWhom() {
+    install();
+
+    key("create", "--project", "demo", "--max-price", "25", "--agent", "shop/reports");
+
+    assertThat(key("list", "--project", "demo").out()).contains("shop/reports, up to 25 sat");
+    assertThat(key("create", "--project", "demo", "--agent", "shop/reports").err())
+        .contains("needs a maximum price");
+    assertThat(key("create", "--project", "demo", "--max-price", "1", "--agent", "reports").err())
+        .contains("PROJECT/NAME");
+  }
+
   private static void install() {
     API.client()
         .resource(

@@ -140,7 +140,7 @@ class TokensIT {
   @Test
   void anotherProjectRevokesNoTokenOrKey() {
     var token = token(TenantRole.VIEWER);
-    var key = owner.credentials().createKey(null, 0, 0, null);
+    var key = owner.credentials().createKey(null, 0, 0, null, null, null);
     var other = newProject().credentials();
 
     assertThatThrownBy(() -> other.revokeToken(token.id()))

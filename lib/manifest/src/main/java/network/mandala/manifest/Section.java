@@ -155,6 +155,12 @@ final class Section {
     return integers;
   }
 
+  List<String> texts(String name) {
+    var texts = new ArrayList<String>();
+    elements(name, (place, value) -> text(place, value).ifPresent(texts::add));
+    return texts;
+  }
+
   /** A list of some words. */
   List<String> texts(String name, List<String> words) {
     var texts = new ArrayList<String>();

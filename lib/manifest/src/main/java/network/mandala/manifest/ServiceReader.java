@@ -106,6 +106,7 @@ final class ServiceReader {
     }
     databases(section, fields);
     models(section, fields);
+    AccessReader.addTo(fields, section);
     frontend(section, image, fields);
     TypeDefaults.addTo(fields, section, environment, source);
     new ScalingReader(section, source).addTo(fields, resources);

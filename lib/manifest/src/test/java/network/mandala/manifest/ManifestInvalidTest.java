@@ -29,6 +29,14 @@ class ManifestInvalidTest {
           agent: 'x'                                     | $.agent                  | must be an object
           agent: {}, colour: 1                           | $.colour                 | is not known
           agent: {colour: 1}                             | $.agent.colour           | dockerfile, entry, image, release, runAsUser, runtime, runtimeVersion, type
+          agent: {}, access: 'friends'                   | $.access                 | public, members, private
+          agent: {}, access: 'members', price: 1         | $.price                  | needs access public
+          agent: {}, openPaths: ['/a/../b']              | $.openPaths              | a path such as /webhooks
+          agent: {}, openPaths: '/a'                     | $.openPaths              | must be a list
+          agent: {}, price: -1                           | $.price                  | 0 to 100000000
+          agent: {}, price: '10'                         | $.price                  | a whole number
+          agent: {}, price: {satoshi: 10}                | $.price.satoshi          | is not known
+          agent: {}, price: {paths: [{path: '/a'}]}      | $.price.paths[0].satoshis | is missing
           agent: {}, schedule: {cron: 'daily'}           | $.schedule.cron          | five fields
           agent: {}, maxPods: 2, storage: {enabled: true} | $.maxPods               | must be 1
           agent: {type: 'cobol'}                         | $.agent.type             | custom, agidentity, openclaw

@@ -36,6 +36,7 @@ class ExamplesIT {
           "manifests/job.yaml", "/greeting condition met\\s+\\S",
           "manifests/spore.yaml", "\"message\":\"Hello from billing\"",
           "spores/frontend/main.go", "<h1>Hello from frontend</h1>",
+          "paid-api/index.js", "(?s) 402\\s.*\"words\":2,\"caller\":\"token:",
           "assistant/index.js", "localhost:\\d+/?\\s+\\S");
 
   @TempDir private Path folder;

@@ -34,8 +34,13 @@ class OpenClawIT {
 
     // It refuses clients that offer version 2 of HTTP without TLS.
     var url = PROJECT.agent("claw").get().getStatus().url();
+    var member =
+        "Authorization: Bearer "
+            + mandala("token", "create", "--role=caller", "--project", PROJECT.name()).ok();
     TestCluster.await()
-        .until(() -> Internet.visit(url), answer -> answer.out().contains("OpenClaw"));
+        .until(
+            () -> Internet.visit(url, "-H", member), answer -> answer.out().contains("OpenClaw"));
+    assertThat(Internet.visit(url).err()).contains("401");
     assertThat(inPod("openclaw", "--version")).contains("2026.9.6");
     var ask = "openclaw infer model run --gateway --json --prompt hello --model mandala/";
     assertThat(inPod("sh", "-c", ask + TinyModel.ID)).contains("\"ok\": true");

@@ -2,6 +2,7 @@ package network.mandala.tenant.api;
 
 import java.util.List;
 import network.mandala.crds.agent.Agent;
+import network.mandala.tenant.api.request.AccessChoice;
 import network.mandala.tenant.api.request.TenantRole;
 import network.mandala.tenant.api.view.AgentChange;
 import network.mandala.tenant.api.view.AgentMetrics;
@@ -70,6 +71,14 @@ public interface Agents {
       effect = Effect.WRITES,
       summary = "Sets the memory of each pod, such as 512Mi, in a new release.")
   AgentChange resize(String agent, String memory);
+
+  @Operation(
+      name = "agent.access",
+      role = TenantRole.DEPLOYER,
+      effect = Effect.WRITES,
+      forAssistants = false,
+      summary = "Sets who may call an agent, its open paths and its price. No pod restarts.")
+  AgentChange access(String agent, AccessChoice choice);
 
   @Operation(
       name = "agent.suspend",

@@ -25,6 +25,7 @@ public final class Catalog {
               Spores.class,
               Deposits.class,
               Billing.class,
+              Calls.class,
               Limits.class,
               Vouchers.class,
               Statements.class,

@@ -6,7 +6,7 @@ import network.mandala.tenant.api.view.KeyView;
 import network.mandala.tenant.api.view.NewKeyView;
 import network.mandala.tenant.api.view.TokenView;
 
-/** API keys, which call models, and tokens, which use these operations. */
+/** API keys, which call models or pay agents, and tokens, which use these operations. */
 public interface Credentials {
   @Operation(
       name = "key.list",
@@ -27,7 +27,11 @@ public interface Credentials {
       @Omittable("A label.") String name,
       @Omittable("Per calendar month. Default: no limit.") long budgetSatoshis,
       @Omittable("Default: no limit.") int requestsPerMinute,
-      @Omittable("Default: until it is revoked.") Long lifetimeSeconds);
+      @Omittable("Default: until it is revoked.") Long lifetimeSeconds,
+      @Omittable("Makes it a key that pays calls of agents, each up to this price, and no models.")
+          Long maxPriceSatoshis,
+      @Omittable("The only agents that it pays, each as PROJECT/NAME. Default: any.")
+          List<String> agents);
 
   @Operation(
       name = "key.revoke",

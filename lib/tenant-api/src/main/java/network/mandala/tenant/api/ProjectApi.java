@@ -76,6 +76,10 @@ public record ProjectApi(TenantApi api, String name) {
     return group(Billing.class);
   }
 
+  public Calls calls() {
+    return group(Calls.class);
+  }
+
   public Limits limits() {
     return group(Limits.class);
   }

@@ -50,7 +50,7 @@ class EndpointTest {
     assertThat(Catalog.get("variable.set").readRequest(Json.object().put("agent", "a")))
         .containsExactly("a", Map.of(), Map.of(), Set.of(), null, null);
     assertThat(Catalog.get("key.create").readRequest(Json.object()))
-        .containsExactly(null, 0L, 0, null);
+        .containsExactly(null, 0L, 0, null, null, List.of());
   }
 
   @Test

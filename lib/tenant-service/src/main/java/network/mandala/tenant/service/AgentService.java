@@ -17,9 +17,11 @@ import network.mandala.kubernetes.tenant.ReadRequests;
 import network.mandala.tenant.api.Agents;
 import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
+import network.mandala.tenant.api.request.AccessChoice;
 import network.mandala.tenant.api.view.AgentChange;
 import network.mandala.tenant.api.view.AgentMetrics;
 import network.mandala.tenant.api.view.PodView;
+import network.mandala.tenant.service.data.AccessFields;
 import network.mandala.tenant.service.push.PushAnnotations;
 import network.mandala.tenant.service.push.RollbackTarget;
 
@@ -132,6 +134,22 @@ record AgentService(Scope scope) implements Agents {
         agent,
         Map.of("resources", Map.of("memory", memory, "memoryLimit", memory)),
         "/resources/memory");
+  }
+
+  @Override
+  public AgentChange access(String name, AccessChoice choice) {
+    TenantError.require(
+        !choice.equals(AccessChoice.NONE), "name the access, the open paths or a price");
+    return Scope.retry(
+        "agent " + name,
+        () -> {
+          var before = get(name);
+          var changed = scope.writer().setAccess(before, choice);
+          return new AgentChange(
+              changed,
+              List.of("/access", "/openPaths", "/price"),
+              AccessFields.note(before, changed.getSpec()).stream().toList());
+        });
   }
 
   @Override

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import network.mandala.crds.agent.CallPrice;
 import network.mandala.ledger.apikey.ApiKeySecret;
 import network.mandala.ledger.apikey.ApiKeys;
 import network.mandala.ledger.apikey.KeyLimits;
@@ -41,10 +42,16 @@ record CredentialService(Scope scope, SecretSource secrets) implements Credentia
 
   @Override
   public NewKeyView createKey(
-      String name, long budgetSatoshis, int requestsPerMinute, Long lifetimeSeconds) {
+      String name,
+      long budgetSatoshis,
+      int requestsPerMinute,
+      Long lifetimeSeconds,
+      Long maxPriceSatoshis,
+      List<String> agents) {
     TenantError.require(
         budgetSatoshis >= 0 && requestsPerMinute >= 0,
         "a limit must be more than zero; omit the option for no limit");
+    var limits = limits(budgetSatoshis, requestsPerMinute, maxPriceSatoshis, agents);
     var secret = ApiKeySecret.generate(secrets.generator());
     var made =
         secrets.findOrCreate(
@@ -56,11 +63,27 @@ record CredentialService(Scope scope, SecretSource secrets) implements Credentia
                       secret,
                       scope.account().projectId(),
                       label(name),
-                      new KeyLimits(requestsPerMinute, Satoshis.of(budgetSatoshis)),
+                      limits,
                       lifetimeSeconds == null ? null : expiry(lifetimeSeconds, MAX_KEY_LIFETIME));
             });
     requireNotRevoked(made.key().revokedAt() != null, "key", made.key().id());
     return LedgerViews.newKey(made);
+  }
+
+  private static KeyLimits limits(long budget, int perMinute, Long maxPrice, List<String> agents) {
+    TenantError.require(
+        maxPrice == null || (maxPrice >= 1 && maxPrice <= CallPrice.MAX_SATOSHIS),
+        "the maximum price is from 1 to %d satoshis".formatted(CallPrice.MAX_SATOSHIS));
+    try {
+      return new KeyLimits(
+          perMinute,
+          Satoshis.of(budget),
+          Satoshis.ZERO,
+          Satoshis.of(Objects.requireNonNullElse(maxPrice, 0L)),
+          Objects.requireNonNullElse(agents, List.of()));
+    } catch (IllegalArgumentException e) {
+      throw new TenantError(ErrorCode.INVALID, e.getMessage(), e);
+    }
   }
 
   @Override
@@ -76,7 +99,8 @@ record CredentialService(Scope scope, SecretSource secrets) implements Credentia
 
   @Override
   public TokenView createToken(String name, TenantRole role, long lifetimeSeconds) {
-    TenantError.require(role != TenantRole.OWNER, "a token's role is viewer, deployer or admin");
+    TenantError.require(
+        role != TenantRole.OWNER, "a token's role is caller, viewer, deployer or admin");
     var account = scope.account();
     var token = BearerToken.generate(BearerToken.ISSUED, account.name(), secrets.generator());
     var made =

@@ -172,10 +172,6 @@ record DeployService(Scope scope) implements Deploys {
     var template = request.template();
     if (template.isPresent()) {
       template.get().writeTo(folder);
-      if (template.get().needsModelsOption()) {
-        steps.note(
-            "", "Anyone with the URL can ask it, and your project pays, up to the daily budget.");
-      }
     } else {
       unpack(request.source().upload(), scratch.resolve("upload.tgz"), folder, limits);
     }

@@ -19,7 +19,12 @@ import network.mandala.tenant.api.BearerToken;
 import network.mandala.tenant.api.request.TenantRole;
 import network.mandala.tenant.api.view.TokenView;
 
-/** Tokens in the ledger's database, by their hashes. */
+/**
+ * Tokens in the ledger's database, by their hashes.
+ *
+ * <p>After a rollback, a release without the role caller lists such a token as a viewer's and can
+ * revoke it. It never accepts it, because the hash is made in another way.
+ */
 public record JdbiTokens(LedgerDatabase database, Clock clock) {
   /** How long an expired token is still listed, and told apart from a wrong one. */
   private static final Duration KEPT = Duration.ofDays(400);
@@ -29,8 +34,9 @@ public record JdbiTokens(LedgerDatabase database, Clock clock) {
     return database.read(
         tx ->
             tx.createQuery(
-                    "select * from bridge_token where hash = :hash and project_id = :project")
+                    "select * from bridge_token where hash in (:hash, :callerHash) and project_id = :project")
                 .bind("hash", hash(token))
+                .bind("callerHash", callerHash(token))
                 .bind("project", projectId)
                 .map((row, _) -> read(row))
                 .findOne());
@@ -54,6 +60,7 @@ public record JdbiTokens(LedgerDatabase database, Clock clock) {
       String creator,
       Instant expiry) {
     var now = clock.instant();
+    boolean callsOnly = role == TenantRole.CALLER;
     long id =
         database.inTransaction(
             tx -> {
@@ -63,11 +70,12 @@ public record JdbiTokens(LedgerDatabase database, Clock clock) {
                   .bind("old", column(now.minus(KEPT)))
                   .execute();
               return tx.createUpdate(
-                      "insert into bridge_token (hash, project_id, name, role, created_by, created_at, expires_at) values (:hash, :project, :name, :role, :creator, :now, :expiry)")
-                  .bind("hash", hash(token))
+                      "insert into bridge_token (hash, project_id, name, role, calls_only, created_by, created_at, expires_at) values (:hash, :project, :name, :role, :callsOnly, :creator, :now, :expiry)")
+                  .bind("hash", callsOnly ? callerHash(token) : hash(token))
                   .bind("project", account.projectId())
                   .bind("name", name)
-                  .bind("role", role.name())
+                  .bind("role", (callsOnly ? TenantRole.VIEWER : role).name())
+                  .bind("callsOnly", callsOnly)
                   .bind("creator", creator)
                   .bind("now", column(now))
                   .bind("expiry", column(expiry))
@@ -93,13 +101,19 @@ public record JdbiTokens(LedgerDatabase database, Clock clock) {
     return Sha256.of(token.reveal().getBytes(UTF_8));
   }
 
+  private static byte[] callerHash(BearerToken token) {
+    return Sha256.of(("caller " + token.reveal()).getBytes(UTF_8));
+  }
+
   private TokenView read(ResultSet row) throws SQLException {
     var expiry = row.getObject("expires_at", LocalDateTime.class);
     var state = expiry.isAfter(column(clock.instant())) ? "active" : "expired";
     return new TokenView(
         row.getLong("id"),
         row.getString("name"),
-        TenantRole.valueOf(row.getString("role")),
+        row.getBoolean("calls_only")
+            ? TenantRole.CALLER
+            : TenantRole.valueOf(row.getString("role")),
         row.getBoolean("revoked") ? "revoked" : state,
         row.getString("created_by"),
         text(row.getObject("created_at", LocalDateTime.class)),

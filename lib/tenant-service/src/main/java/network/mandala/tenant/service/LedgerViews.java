@@ -35,7 +35,9 @@ public final class LedgerViews {
         limits.perMinute() == 0 ? null : (Integer) limits.perMinute(),
         text(key.createdAt()),
         text(key.expiresAt()),
-        text(use.lastAt()));
+        text(use.lastAt()),
+        budget(limits.maxPrice()),
+        limits.agents().isEmpty() ? null : String.join(" ", limits.agents()));
   }
 
   private static Long budget(Satoshis budget) {

@@ -24,11 +24,13 @@ import network.mandala.manifest.Manifest;
 import network.mandala.registry.artifact.Limits;
 import network.mandala.source.BuildPlan;
 import network.mandala.tenant.api.error.TenantError;
+import network.mandala.tenant.api.request.AccessChoice;
 import network.mandala.tenant.api.request.ProgramChoice;
 import network.mandala.tenant.api.request.Push;
 import network.mandala.tenant.api.request.PushFlags;
 import network.mandala.tenant.api.view.AgentChange;
 import network.mandala.tenant.api.view.DeployPlan;
+import network.mandala.tenant.service.data.AccessFields;
 import network.mandala.tenant.service.folder.PushSteps;
 import network.mandala.tenant.service.folder.SourceFolder;
 import network.mandala.tenant.service.push.DesiredAgent;
@@ -127,7 +129,7 @@ final class PreviewSteps implements PushSteps {
     var missing = missing(requested, before);
     needs.addAll(missing);
     var desired = new DesiredAgent(withSecrets(requested, missing), push, before);
-    var fields = desired.spec(Map.of(), List.of());
+    var fields = AccessFields.complete(desired.spec(Map.of(), List.of()), before);
     if (push.git() != null) {
       fields.put("source", desired.gitSource(null, scope.clock().instant()));
     }
@@ -139,6 +141,13 @@ final class PreviewSteps implements PushSteps {
     var agent = new Agent();
     agent.setMetadata(new ObjectMetaBuilder().withName(name).build());
     agent.setSpec(Json.PLAIN.convertValue(fields, AgentSpec.class));
+    AccessFields.note(before, agent.getSpec()).ifPresent(note -> note("", note));
+    if (agent.getSpec().models() != null
+        && !agent.getSpec().ports().isEmpty()
+        && agent.getSpec().schedule() == null
+        && !AccessChoice.of(agent.getSpec()).restricts()) {
+      note("", "Anyone with the URL can ask it, and your project pays, up to the daily budget.");
+    }
     agents.add(new Previewed(name, before != null, agent.getSpec()));
     return new AgentChange(agent, List.of(), List.of());
   }
@@ -166,7 +175,8 @@ final class PreviewSteps implements PushSteps {
             flags.unset(),
             flags.models(),
             flags.run(),
-            flags.application()),
+            flags.application(),
+            flags.access()),
         requested.links());
   }
 
@@ -202,6 +212,7 @@ final class PreviewSteps implements PushSteps {
         agent.spec().ports(),
         models != null,
         models == null ? null : models.dailyBudgetSatoshis(),
-        estimate);
+        estimate,
+        AccessChoice.of(agent.spec()));
   }
 }

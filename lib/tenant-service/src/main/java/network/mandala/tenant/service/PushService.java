@@ -30,6 +30,7 @@ import network.mandala.tenant.api.request.ProgramChoice;
 import network.mandala.tenant.api.request.Push;
 import network.mandala.tenant.api.view.AgentChange;
 import network.mandala.tenant.api.view.GitWebhook;
+import network.mandala.tenant.service.data.AccessFields;
 import network.mandala.tenant.service.data.DataGuard;
 import network.mandala.tenant.service.push.DesiredAgent;
 import network.mandala.tenant.service.push.ManagedFields;
@@ -103,7 +104,11 @@ record PushService(Scope scope) implements Pushes {
         && agent.getStatus().git().failure() != null;
   }
 
-  private boolean wouldKeep(Agent agent, Map<String, Object> spec) {
+  private boolean wouldKeep(Agent agent, Map<String, Object> asked) {
+    var spec = AccessFields.complete(asked, agent);
+    if (agent.getSpec().price() != null && !spec.containsKey("price")) {
+      return false;
+    }
     try {
       var result =
           scope
@@ -192,6 +197,7 @@ record PushService(Scope scope) implements Pushes {
               applied, Map.of("source", Json.object().putNull("git").putNull("commit")));
       notes.add("the agent no longer follows its repository");
     }
+    AccessFields.note(desired.before(), applied.getSpec()).ifPresent(notes::add);
     var flags = desired.push().flags();
     var variables =
         new VariableService(scope)
@@ -209,6 +215,8 @@ record PushService(Scope scope) implements Pushes {
                 "/schedule",
                 "/resources",
                 "/models",
+                "/access",
+                "/price",
                 "/storage",
                 "/databases");
     return new AgentChange(

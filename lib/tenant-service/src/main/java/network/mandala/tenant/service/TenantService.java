@@ -80,6 +80,7 @@ public record TenantService(
                 SporeService::new,
                 DepositService::new,
                 BillingService::new,
+                CallService::new,
                 LimitService::new,
                 VoucherService::new,
                 StatementService::new,

@@ -21,11 +21,14 @@ public record DeployOptions(
     @JsonPropertyDescription("The program's folder in the source.") String directory,
     @JsonPropertyDescription("Managed databases to add.") List<Engine> databases,
     @JsonPropertyDescription("A folder to keep on a persistent volume.") String volume,
-    @JsonPropertyDescription("Of each pod, such as 512Mi.") String memory) {
+    @JsonPropertyDescription("Of each pod, such as 512Mi.") String memory,
+    @JsonPropertyDescription(
+            "Who may call it. Default: as the manifest says, or as before; members for a new agent from a template that calls models.")
+        AccessChoice access) {
   private static final int MAX_TEXT = 4096;
 
   public static final DeployOptions NONE =
-      new DeployOptions(null, null, null, null, null, null, null, null, null);
+      new DeployOptions(null, null, null, null, null, null, null, null, null, null);
 
   public DeployOptions {
     databases = databases == null ? List.of() : List.copyOf(databases);

@@ -19,6 +19,8 @@ import network.mandala.source.application.Deployed;
  * @param secrets variables too, whose values nobody may read
  * @param unset variables to take away
  * @param models null: nothing is said about them
+ * @param access null if nothing is said, so that a bridge that lacks it refuses only those pushes
+ *     that need it
  */
 public record PushFlags(
     ProgramChoice program,
@@ -27,11 +29,13 @@ public record PushFlags(
     Set<String> unset,
     ModelsChoice models,
     RunChoice run,
-    ApplicationChoice application) {
+    ApplicationChoice application,
+    AccessChoice access) {
   public static final PushFlags NONE =
       new PushFlags(ProgramChoice.NONE, Map.of(), Map.of(), Set.of(), null, RunChoice.NONE);
 
   public PushFlags {
+    access = AccessChoice.NONE.equals(access) ? null : access;
     application = Objects.requireNonNullElse(application, ApplicationChoice.NONE);
     program = Objects.requireNonNullElse(program, ProgramChoice.NONE);
     environment = environment == null ? Map.of() : Map.copyOf(environment);
@@ -46,6 +50,18 @@ public record PushFlags(
         other, environment, secrets, unset, models, new RunChoice(null, null, run.memory()));
   }
 
+  /** Without access. */
+  public PushFlags(
+      ProgramChoice program,
+      Map<String, String> environment,
+      Map<String, String> secrets,
+      Set<String> unset,
+      ModelsChoice models,
+      RunChoice run,
+      ApplicationChoice application) {
+    this(program, environment, secrets, unset, models, run, application, null);
+  }
+
   /** Without application. */
   public PushFlags(
       ProgramChoice program,
@@ -58,7 +74,11 @@ public record PushFlags(
   }
 
   public PushFlags with(ApplicationChoice chosen) {
-    return new PushFlags(program, environment, secrets, unset, models, run, chosen);
+    return new PushFlags(program, environment, secrets, unset, models, run, chosen, access);
+  }
+
+  public PushFlags withAccess(AccessChoice chosen) {
+    return new PushFlags(program, environment, secrets, unset, models, run, application, chosen);
   }
 
   /** With only these variables, and with models only if their key is among them. */
@@ -77,7 +97,8 @@ public record PushFlags(
             ? null
             : models,
         run,
-        application);
+        application,
+        access);
   }
 
   /** What the agent has after this push. */

@@ -5,6 +5,8 @@ import java.util.Locale;
 
 /** What a caller may do in a project. Each role includes those before it. */
 public enum TenantRole {
+  /** Of tokens only: opens agents whose access is members, and nothing in the API. */
+  CALLER,
   VIEWER,
   DEPLOYER,
   ADMIN,

@@ -3,6 +3,7 @@ package network.mandala.tenant.api.view;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.util.List;
 import network.mandala.crds.price.Estimate;
+import network.mandala.tenant.api.request.AccessChoice;
 
 /** What a deployment would do. */
 public record DeployPlan(
@@ -21,5 +22,6 @@ public record DeployPlan(
       List<Integer> ports,
       @JsonPropertyDescription("Whether it may call models.") boolean models,
       Long dailyBudgetSatoshis,
-      Estimate estimate) {}
+      Estimate estimate,
+      @JsonPropertyDescription("Who could call it afterwards.") AccessChoice access) {}
 }

@@ -10,6 +10,8 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
  * @param requestsPerMinute null: any number
  * @param budgetSatoshis for a month; null: all that the project has
  * @param dailyBudgetSatoshis null: all that the other one leaves
+ * @param maxPriceSatoshis the most that it pays for a call of an agent; null: it calls models
+ * @param agents the only ones that it pays, as PROJECT/NAME, with spaces between; null: any
  */
 @JsonPropertyOrder({
   "id",
@@ -23,7 +25,9 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
   "requestsPerMinute",
   "createdAt",
   "expiresAt",
-  "lastCallAt"
+  "lastCallAt",
+  "maxPriceSatoshis",
+  "agents"
 })
 public record KeyView(
     long id,
@@ -37,4 +41,6 @@ public record KeyView(
     Integer requestsPerMinute,
     String createdAt,
     String expiresAt,
-    String lastCallAt) {}
+    String lastCallAt,
+    Long maxPriceSatoshis,
+    String agents) {}

@@ -14,19 +14,23 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
+import network.mandala.crds.agent.Access;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentCondition;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.condition.StatusConditions;
 import network.mandala.crds.reference.SecretKey;
 import network.mandala.kubernetes.FieldManager;
+import network.mandala.kubernetes.OptimisticUpdate;
 import network.mandala.manifest.SecretVariable;
 import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
+import network.mandala.tenant.api.request.AccessChoice;
 
 /** Writes Agents and their secret variables, the same way for the CLI and the bridge. */
 public final class AgentWriter {
   private static final String PUSH_SECRET = "mandala-registry-push";
+  private static final FieldManager ACCESS_OWNER = new FieldManager("mandala-access");
   private static final long VERDICT_SECONDS = 15;
 
   private final KubernetesClient client;
@@ -40,7 +44,8 @@ public final class AgentWriter {
   }
 
   /**
-   * Applies a new spec and removes any pin to an earlier release.
+   * Applies a new spec and removes any pin to an earlier release. Access, open paths and price stay
+   * unless the spec names them.
    *
    * @param before what the spec was made from; if that has changed, this fails with 409. Null for a
    *     new agent.
@@ -51,13 +56,18 @@ public final class AgentWriter {
       Agent before,
       Map<String, Object> spec,
       LongFunction<Map<String, String>> annotations) {
-    boolean pinned = before != null && before.getSpec().release() != null;
-    long expected = before == null ? 1 : before.getMetadata().getGeneration() + (pinned ? 2 : 1);
+    var complete = AccessFields.complete(spec, before);
     var read =
         before == null
             ? new ObjectMetaBuilder().withNamespace(namespace).withName(name).build()
-            : before.getMetadata();
-    var applied = manager.apply(client, Agent.class, read, annotations.apply(expected), spec);
+            : withoutConflictingPrice(before, complete).getMetadata();
+    boolean pinned = before != null && before.getSpec().release() != null;
+    long expected = before == null ? 1 : read.getGeneration() + (pinned ? 2 : 1);
+    var applied = manager.apply(client, Agent.class, read, annotations.apply(expected), complete);
+    if (applied.getSpec().price() != null && !complete.containsKey("price")) {
+      applied = manager.merge(agent(name), Map.of("spec", Collections.singletonMap("price", null)));
+    }
+    applied = shareAccess(applied);
     if (before != null) {
       applied =
           new DataGuard(client, manager, namespace).dropRestored(before, spec).orElse(applied);
@@ -72,6 +82,55 @@ public final class AgentWriter {
           agent(name), Map.of("metadata", Map.of("annotations", annotations.apply(actual))));
     }
     return applied;
+  }
+
+  /** An apply cannot remove a price that another manager owns, and only public agents have one. */
+  private Agent withoutConflictingPrice(Agent before, Map<String, Object> spec) {
+    var wanted = AccessFields.read(spec);
+    return before.getSpec().price() != null && wanted.restricts() && !wanted.hasPrice()
+        ? setAccess(before, AccessChoice.of(Access.MEMBERS))
+        : before;
+  }
+
+  /**
+   * Gives these fields a second owner. A push by an older release, which does not say them again,
+   * then leaves them.
+   */
+  private Agent shareAccess(Agent applied) {
+    if (!AccessFields.of(applied).restricts()) {
+      return applied;
+    }
+    var metadata = applied.getMetadata();
+    // If others win every time, the next push tries again.
+    return OptimisticUpdate.retry(() -> Optional.of(tryShareAccess(metadata.getName())))
+        .filter(shared -> shared.getMetadata().getGeneration().equals(metadata.getGeneration()))
+        .orElse(applied);
+  }
+
+  private Agent tryShareAccess(String name) {
+    var read = agent(name).require();
+    var fields = AccessFields.complete(Map.of(), read);
+    return ACCESS_OWNER.apply(client, Agent.class, read.getMetadata(), Map.of(), fields);
+  }
+
+  /** Changes who may call an agent. Fails with 409 if it has changed since it was read. */
+  public Agent setAccess(Agent read, AccessChoice choice) {
+    var wanted = choice.over(AccessFields.of(read));
+    var changed =
+        manager.merge(
+            client.resource(read),
+            Map.of(
+                "metadata",
+                Map.of("resourceVersion", read.getMetadata().getResourceVersion()),
+                "spec",
+                AccessFields.patch(wanted)));
+    // The API server drops from a merge patch what its CRD lacks.
+    if (!AccessFields.patch(AccessFields.of(changed)).equals(AccessFields.patch(wanted))) {
+      throw new TenantError(
+          ErrorCode.CONFLICT,
+          "this installation is too old for access and prices: ask its provider to upgrade");
+    }
+    return changed;
   }
 
   /**

@@ -74,7 +74,9 @@ public record DataGuard(KubernetesClient client, FieldManager manager, String na
     if (omitted.isEmpty()) {
       return omitted;
     }
-    var after = manager.dryRun(client, Agent.class, namespace, agent.getMetadata().getName(), spec);
+    var fields = AccessFields.forDryRun(spec, agent);
+    var after =
+        manager.dryRun(client, Agent.class, namespace, agent.getMetadata().getName(), fields);
     return omitted.stream().filter(part -> !part.isIn(after) || part.isRestoredIn(agent)).toList();
   }
 

@@ -11,6 +11,7 @@ import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.Runtime;
 import network.mandala.crds.condition.StatusConditions;
+import network.mandala.tenant.api.request.AccessChoice;
 
 /** Chooses the pod in which a command runs. */
 public sealed interface ExecPod {
@@ -92,8 +93,14 @@ public sealed interface ExecPod {
             ? Optional.<Condition>empty()
             : StatusConditions.find(agent.getStatus().conditions(), "Ready");
     var reason = ready.map(Condition::getReason).orElse("");
-    if ((reason.equals(AgentReason.SLEEPING.word()) || reason.equals(AgentReason.WAKING.word()))
-        && agent.getStatus().url() != null) {
+    boolean asleep =
+        reason.equals(AgentReason.SLEEPING.word()) || reason.equals(AgentReason.WAKING.word());
+    if (asleep && AccessChoice.of(spec).restricts()) {
+      return new None(
+          "agent %s sleeps, and only a call that is let in wakes it: make one first, or use 'mandala agent run'"
+              .formatted(name(agent)));
+    }
+    if (asleep && agent.getStatus().url() != null) {
       return new Asleep(agent.getStatus().url());
     }
     return new None(

@@ -13,6 +13,7 @@ import network.mandala.source.application.ApplicationPlan;
 import network.mandala.source.application.ServicePlan;
 import network.mandala.tenant.api.ProjectApi;
 import network.mandala.tenant.api.error.TenantError;
+import network.mandala.tenant.api.request.AccessChoice;
 import network.mandala.tenant.api.request.PlanFacts;
 import network.mandala.tenant.api.request.ProgramChoice;
 import network.mandala.tenant.api.request.Push;
@@ -43,10 +44,12 @@ record ApplicationPush(ProjectApi project, PushRequest request, PushSteps steps)
             name,
             push(
                 service,
-                request.flags().with(given.choice().withService(plan.mainService())),
+                access().ofMain(name, null).with(given.choice().withService(plan.mainService())),
                 artifact));
       } else {
-        pushes.put(service.name(), push(service, flagsOf(service), artifact));
+        pushes.put(
+            service.name(),
+            push(service, flagsOf(service).withAccess(accessOf(service, name)), artifact));
       }
     }
     if (pushes.size() > 1) {
@@ -126,6 +129,20 @@ record ApplicationPush(ProjectApi project, PushRequest request, PushSteps steps)
     return flags;
   }
 
+  private AccessChoice accessOf(ServicePlan service, String main) {
+    return answers(service.spec()) && !service.spec().has("schedule")
+        ? access().ofServiceWithUrl(service.name(), main)
+        : access().ofServiceWithoutUrl(service.name());
+  }
+
+  private ApplicationAccess access() {
+    return new ApplicationAccess(project, request.flags());
+  }
+
+  private static boolean answers(ObjectNode spec) {
+    return !spec.has("visibility") && !(spec.has("ports") && spec.get("ports").isEmpty());
+  }
+
   private Push push(ServicePlan service, PushFlags flags, String artifact) {
     var spec = service.spec().deepCopy();
     steps.provide(spec);
@@ -137,8 +154,7 @@ record ApplicationPush(ProjectApi project, PushRequest request, PushSteps steps)
     boolean withoutCompilers =
         steps.provideFor(
             build, request.source(), directory, spec.at("/build/dockerfile").asText("Dockerfile"));
-    boolean answers =
-        !spec.has("visibility") && !(spec.has("ports") && spec.get("ports").isEmpty());
+    boolean answers = answers(spec);
     if (spec.get("build") instanceof ObjectNode fields
         && fields.without("runtimeVersion").isEmpty()) {
       spec.remove("build");

@@ -11,6 +11,7 @@ import network.mandala.registry.image.ImageSettings;
 import network.mandala.source.application.ApplicationChoice;
 import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
+import network.mandala.tenant.api.request.AccessChoice;
 import network.mandala.tenant.api.request.DeployOptions;
 import network.mandala.tenant.api.request.DeploySource;
 import network.mandala.tenant.api.request.Engine;
@@ -61,7 +62,17 @@ public record DeployRequest(
         null,
         models(),
         new RunChoice(null, null, options.memory()),
-        new ApplicationChoice(null, null, null, volumes, databases, null, null, null));
+        new ApplicationChoice(null, null, null, volumes, databases, null, null, null),
+        access());
+  }
+
+  /** A template's manifest says only how an agent starts. */
+  private AccessChoice access() {
+    if (before == null || template().filter(Template::callsModels).isEmpty()) {
+      return options.access();
+    }
+    return Objects.requireNonNullElse(options.access(), AccessChoice.NONE)
+        .over(AccessChoice.of(before));
   }
 
   /**
@@ -102,7 +113,7 @@ public record DeployRequest(
     if (Objects.equals(options.models(), false)) {
       return new ModelsChoice(false, null);
     }
-    boolean byTemplate = template().filter(Template::needsModelsOption).isPresent();
+    boolean byTemplate = template().filter(Template::hasDailyBudget).isPresent();
     if (!byTemplate
         && options.models() == null
         && options.model() == null

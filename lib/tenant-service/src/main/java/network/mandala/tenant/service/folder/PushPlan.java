@@ -48,10 +48,11 @@ public record PushPlan(String project, List<Item> agents, List<String> notes) {
     }
     var chosen = project == null ? projectOf(manifest) : project;
     var agents = agents(manifest, name);
-    if (agents.size() > 1 && (flags.program().isAboutOne() || flags.run().isScheduled())) {
+    if (agents.size() > 1
+        && (flags.program().isAboutOne() || flags.run().isScheduled() || flags.access() != null)) {
       throw new TenantError(
           ErrorCode.INVALID,
-          "--runtime, --entry, --command, --port and the like are about one agent, and the manifest has %d: %s. Name one: --name NAME"
+          "--runtime, --entry, --command, --port, --access and the like are about one agent, and the manifest has %d: %s. Name one: --name NAME"
               .formatted(
                   agents.size(),
                   agents.stream().map(Item::name).collect(Collectors.joining(", "))));

@@ -33,6 +33,7 @@ public record SourcePush(ProjectApi project, PushSteps steps) {
     if (request.manifest() == null) {
       return new ApplicationPush(project, request, steps).run();
     }
+    var access = new ApplicationAccess(project, request.flags());
     var pushed = new ArrayList<Agent>();
     for (var item : request.plan().agents()) {
       if (request.plan().agents().size() > 1) {
@@ -43,7 +44,8 @@ public record SourcePush(ProjectApi project, PushSteps steps) {
               request,
               item,
               item.name(),
-              withEarlierChoice(item.name(), request.flags(), request.deleteData()));
+              withEarlierChoice(
+                  item.name(), access.ofMain(item.name(), item.service()), request.deleteData()));
       steps.accepted();
       pushed.add(steps.await("", first.change()));
       for (var process : first.otherProcesses()) {
@@ -59,8 +61,12 @@ public record SourcePush(ProjectApi project, PushSteps steps) {
                     process.listens() ? null : List.of())
                 .or(request.flags().program());
         steps.found("", "agent " + name);
-        pushed.add(
-            steps.await("", apply(request, item, name, request.flags().about(program)).change()));
+        var flags =
+            request
+                .flags()
+                .about(program)
+                .withAccess(process.listens() ? access.ofServiceWithUrl(name, item.name()) : null);
+        pushed.add(steps.await("", apply(request, item, name, flags).change()));
       }
     }
     return pushed;
@@ -69,7 +75,8 @@ public record SourcePush(ProjectApi project, PushSteps steps) {
   /** Lets the cluster fetch, plan and build a repository. */
   public Agent follow(String name, GitChoice git, PushFlags flags) {
     steps.prepare(name);
-    var chosen = withEarlierChoice(name, flags, false);
+    var chosen =
+        withEarlierChoice(name, new ApplicationAccess(project, flags).ofMain(name, null), false);
     return steps.await(
         "",
         steps.apply(name, new Push(null, null, chosen, null, null, null, false, false, null, git)));
@@ -123,7 +130,7 @@ public record SourcePush(ProjectApi project, PushSteps steps) {
             source.manifestJson().map(json -> ManifestFile.of(json, source)).orElse(null),
             service.name(),
             flags,
-            links(item),
+            links(item, new ApplicationAccess(project, flags)),
             artifact,
             plan == null
                 ? null
@@ -136,10 +143,12 @@ public record SourcePush(ProjectApi project, PushSteps steps) {
     return new Applied(steps.apply(name, push), plan);
   }
 
-  private Map<String, String> links(PushPlan.Item item) {
+  private Map<String, String> links(PushPlan.Item item, ApplicationAccess access) {
     var variables = new TreeMap<String, String>();
     for (var link : item.links()) {
-      variables.put(link.variable(), steps.url(link.to()));
+      variables.put(
+          link.variable(),
+          access.isPrivate(link.to()) ? "http://" + link.to() + "/" : steps.url(link.to()));
       var direct = link.variable() + "_INTERNAL";
       if (!item.service().environment().containsKey(direct)) {
         // This also works where the public name leads nowhere from a pod.

@@ -21,19 +21,18 @@ public enum Template {
   CHAT(
       "chat",
       "a chat page that asks a model of the installation, and shows what each answer costs",
-      List.of("--models=" + Template.DAILY_BUDGET_SATOSHIS),
+      "agent-manifest.json",
       "page.html",
       "server.js"),
   CHAT_AGENT(
       "chat-agent",
       "an agent with a tool, made with the OpenAI Agents SDK, that uses a model of the installation",
-      List.of("--models"),
+      "agent-manifest.json",
       "main.py",
       "requirements.txt"),
   OPENCLAW(
       "openclaw",
       "OpenClaw: an assistant that you reach in a browser, in Telegram or in Discord",
-      List.of(),
       ".npmrc",
       "agent-manifest.json",
       "configure.js",
@@ -42,26 +41,20 @@ public enum Template {
   AGIDENTITY(
       "agidentity",
       "AGIdentity: an agent with a wallet, which you reach by encrypted messages",
-      List.of(),
       "agent-manifest.json",
       "build.sh",
       AgentSetup.SCRIPT,
       "package.json"),
-  N8N("n8n", "n8n: workflows that you draw in a browser", List.of(), "agent-manifest.json"),
+  N8N("n8n", "n8n: workflows that you draw in a browser", "agent-manifest.json"),
   MCP_NODE(
-      "mcp-node",
-      "tools for AI agents: an MCP server in Node.js",
-      List.of(),
-      "package.json",
-      "server.js"),
+      "mcp-node", "tools for AI agents: an MCP server in Node.js", "package.json", "server.js"),
   MCP_PYTHON(
       "mcp-python",
       "tools for AI agents: an MCP server in Python",
-      List.of(),
       "requirements.txt",
       "server.py");
 
-  /** Of the templates that anybody with the URL can ask. */
+  /** Of the chat templates, as their manifests say. */
   public static final long DAILY_BUDGET_SATOSHIS = 5000;
 
   /** A setting that a template reads, and that has a default. */
@@ -69,13 +62,11 @@ public enum Template {
 
   private final String word;
   private final String description;
-  private final List<String> pushOptions;
   private final List<String> files;
 
-  Template(String word, String description, List<String> pushOptions, String... files) {
+  Template(String word, String description, String... files) {
     this.word = word;
     this.description = description;
-    this.pushOptions = pushOptions;
     this.files = List.of(files);
   }
 
@@ -122,14 +113,12 @@ public enum Template {
     };
   }
 
-  /** Whether it calls models and has no manifest that says so. */
-  public boolean needsModelsOption() {
-    return pushOptions.stream().anyMatch(option -> option.startsWith("--models"));
+  boolean hasDailyBudget() {
+    return this == CHAT || this == CHAT_AGENT;
   }
 
   public boolean callsModels() {
-    return needsModelsOption()
-        || service().filter(service -> service.fields().containsKey("models")).isPresent();
+    return service().filter(service -> service.fields().containsKey("models")).isPresent();
   }
 
   /** The variables that it cannot start without. */
@@ -145,11 +134,6 @@ public enum Template {
                 new ManifestFile(
                     read(file).replace("AGENT_NAME", word), Set.copyOf(files), null, null))
         .map(manifest -> manifest.read().services().getFirst());
-  }
-
-  /** What {@code mandala agent push} needs to be told. */
-  public List<String> pushOptions() {
-    return pushOptions;
   }
 
   public List<String> files() {

@@ -20,6 +20,7 @@ import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.request.Push;
 import network.mandala.tenant.api.request.RunChoice;
+import network.mandala.tenant.service.data.AccessFields;
 
 /**
  * What a push makes of an Agent.
@@ -71,7 +72,11 @@ public record DesiredAgent(RequestedAgent requested, Push push, Agent before) {
    * @param projectSecrets the variables that all agents get
    */
   public Map<String, Object> spec(Map<String, SecretKey> secrets, List<String> projectSecrets) {
-    return new PlannedSpec(push, before).under(asked(secrets, projectSecrets));
+    var spec = new PlannedSpec(push, before).under(asked(secrets, projectSecrets));
+    if (push.flags().access() != null) {
+      AccessFields.put(spec, push.flags().access(), before);
+    }
+    return spec;
   }
 
   /**

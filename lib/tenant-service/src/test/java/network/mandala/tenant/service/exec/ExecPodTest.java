@@ -51,6 +51,11 @@ class ExecPodTest {
   }
 
   @Test
+  void anAgentForMembersIsNotWokenByAnAnonymousRequest() {
+    assertThat(choose("{\"access\": \"members\"}", "Sleeping")).asString().contains("let in");
+  }
+
+  @Test
   void anAgentThatSleepsCanBeWokenAtItsUrl() {
     assertThat(choose("{}", "Sleeping")).isEqualTo(new ExecPod.Asleep("https://bot.example/"));
     assertThat(choose("{}", "Waking")).isEqualTo(new ExecPod.Asleep("https://bot.example/"));

@@ -29,7 +29,7 @@ class PushSourceTest {
 
     assertThat(spec(folder))
         .usingRecursiveComparison()
-        .ignoringFields("healthCheck")
+        .ignoringFields("healthCheck", "access")
         .isEqualTo(spec(template));
     assertThat(folder.toFile().list()).containsExactly(file);
   }

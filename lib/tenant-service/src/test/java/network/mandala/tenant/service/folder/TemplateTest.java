@@ -27,6 +27,19 @@ class TemplateTest {
   @ParameterizedTest
   @EnumSource(
       value = Template.class,
+      names = {"CHAT", "CHAT_AGENT", "AGIDENTITY", "OPENCLAW"})
+  void thoseThatCallModelsAreForMembers(Template template, @TempDir Path folder)
+      throws IOException {
+    template.writeTo(folder);
+
+    var service = SourceFolder.of(folder).manifest().orElseThrow().services().getFirst();
+    assertThat(service.fields()).containsKey("models").containsEntry("access", "members");
+    assertThat(SourceFolder.of(folder).plan(ProgramChoice.NONE, service).processes()).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @EnumSource(
+      value = Template.class,
       names = {"AGIDENTITY", "N8N", "OPENCLAW"})
   void programsWithSettingsHaveAManifestThatNamesTheAgentAsItsFolder(
       Template template, @TempDir Path parent) throws IOException {

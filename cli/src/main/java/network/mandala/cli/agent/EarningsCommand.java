@@ -1,0 +1,48 @@
+package network.mandala.cli.agent;
+
+import network.mandala.cli.connection.LedgerTargetOption;
+import network.mandala.cli.console.OutputOption;
+import network.mandala.cli.console.Table;
+import network.mandala.tenant.api.view.EarningsView;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Shows earned against spent. */
+@Command(
+    name = "earnings",
+    description =
+        "Shows what an agent has earned by paid calls, beside what its project has spent and what its own hosting costs.",
+    mixinStandardHelpOptions = true)
+final class EarningsCommand implements Runnable {
+  @Mixin private OutputOption output;
+  @Mixin private LedgerTargetOption target;
+  @Mixin private AgentReference reference;
+
+  @Option(
+      names = "--days",
+      paramLabel = "COUNT",
+      description = "The last days in UTC, including today: 1 to 400 (default 30).")
+  private Integer days;
+
+  @Override
+  public void run() {
+    target.use(
+        at -> {
+          var earnings = at.project(reference.project()).calls().earnings(reference.name(), days);
+          output.console().answer(() -> text(earnings), earnings);
+        });
+  }
+
+  private static String text(EarningsView earnings) {
+    var cost = earnings.estimate();
+    return new Table("SINCE", "PAID CALLS", "EARNED", "PROJECT SPENT", "ITS HOSTING, SAT/H")
+        .row(
+            earnings.since(),
+            String.valueOf(earnings.calls()),
+            earnings.earnedSatoshis() + " sat",
+            earnings.projectSpentSatoshis() + " sat",
+            cost == null ? null : cost.satoshisPerHourMin() + " to " + cost.satoshisPerHourMax())
+        .toString();
+  }
+}

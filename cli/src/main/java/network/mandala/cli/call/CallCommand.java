@@ -1,0 +1,11 @@
+package network.mandala.cli.call;
+
+import picocli.CommandLine.Command;
+
+/** The group of commands about paid calls. */
+@Command(
+    name = "call",
+    description = "Lists the paid calls of agents, with their receipts.",
+    mixinStandardHelpOptions = true,
+    subcommands = ListCommand.class)
+public final class CallCommand {}

@@ -1,0 +1,2 @@
+/** The commands about paid calls of agents. */
+package network.mandala.cli.call;

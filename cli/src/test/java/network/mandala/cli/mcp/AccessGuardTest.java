@@ -1,0 +1,35 @@
+package network.mandala.cli.mcp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import java.util.stream.Stream;
+import network.mandala.crds.agent.Access;
+import network.mandala.tenant.api.request.AccessChoice;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class AccessGuardTest {
+  @ParameterizedTest
+  @CsvSource({
+    "PUBLIC,  0,     , PUBLIC,  0, /a, false",
+    "PUBLIC,  0,     , PUBLIC,  5,   , false",
+    "PUBLIC,  5,     , PUBLIC,  5,   , false",
+    "PUBLIC,  5,     , MEMBERS, 0,   , false",
+    "MEMBERS, 0,   /a, MEMBERS, 0,   , false",
+    "MEMBERS, 0,     , PRIVATE, 0,   , false",
+    "PUBLIC,  5,     , PUBLIC,  1,   , true",
+    "PUBLIC,  5,     , PUBLIC,  5, /a, true",
+    "MEMBERS, 0,     , MEMBERS, 0, /a, true",
+    "MEMBERS, 0,     , PUBLIC,  5,   , true",
+    "PRIVATE, 0,     , MEMBERS, 0,   , true"
+  })
+  void onlyClosingIsLeftToAnAssistant(
+      Access was, long cost, String had, Access is, long costs, String has, boolean opens) {
+    assertThat(AccessGuard.opens(choice(was, cost, had), choice(is, costs, has))).isEqualTo(opens);
+  }
+
+  private static AccessChoice choice(Access access, long price, String open) {
+    return new AccessChoice(access, Stream.ofNullable(open).toList(), price, Map.of());
+  }
+}
