@@ -80,7 +80,7 @@ groups:
 
   - name: console
     about: A newcomer and the provider in Chromium, with axe and passkeys
-    minutes: 5
+    minutes: 8
     sources: [console, bridge, lib/tenant-api, lib/tenant-service]
     prepare: [cluster/packages.sh chromium]
     script: console/test.sh
@@ -92,6 +92,13 @@ groups:
     minutes: 6
     sources: [operator/src/main/java/network/mandala/operator/runner, billing]
     classes: [tests.e2e.GpusIT]
+    cluster: installed
+
+  - name: access
+    about: Agents for members, private ones, and paid calls from a balance and by BRC-105
+    minutes: 6
+    sources: [activator, lib/access, bridge, lib/ledger, operator, charts]
+    classes: [tests.e2e.AccessIT]
     cluster: installed
 
   - name: contract

@@ -20,7 +20,8 @@ final class ConsoleOperations {
     var plan = project.deploys().plan("chat", chat, Map.of(), Map.of(), null);
     assertThat(plan.estimate().satoshisPerHourMax()).isPositive();
     var applied = project.deploys().apply("chat", chat, Map.of(), Map.of(), null).getFirst();
-    Web.awaitWords(waiter.await(applied, timeout).getStatus().url(), "Ask something");
+    var url = waiter.await(applied, timeout).getStatus().url();
+    TestCluster.await().ignoreExceptions().until(() -> Web.get(url).statusCode() == 401);
     assertThat(project.deploys().apply("chat", chat, Map.of(), Map.of(), null).getFirst().notes())
         .singleElement()
         .asString()

@@ -1,6 +1,7 @@
 package network.mandala.tests.e2e;
 
 import static network.mandala.tests.e2e.CommandLine.mandala;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,8 +11,10 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
+import network.mandala.bridge.testing.RawClient;
 import network.mandala.cli.connection.Target;
 import network.mandala.cli.connection.TargetOption;
+import network.mandala.crds.condition.StatusConditions;
 import network.mandala.crds.project.Project;
 import network.mandala.http.Json;
 import network.mandala.identity.bsv.WalletKey;
@@ -49,6 +52,23 @@ record Tenant(Way way, String project, List<String> options) implements AutoClos
             .at("/metadata/name")
             .asText(),
         options);
+  }
+
+  /** With a key. The local cluster takes payments only for such a project. */
+  static Tenant onTestnet() throws IOException {
+    var key = random(32);
+    var client = new RawClient(WalletKey.parse(key), BRIDGE).shakeHands();
+    client.send(client.post("/api/v1/register", "{}"));
+    var created =
+        client.send(
+            client.post("/api/v1/project/create", "{\"name\":\"mine\",\"network\":\"testnet\"}"));
+    assertThat(created.status()).as(created.toString()).isEqualTo(200);
+    var project = created.body().path("projectId").asText();
+    TestCluster.await()
+        .until(
+            () -> TestCluster.client().resources(Project.class).withName(project).get().getStatus(),
+            status -> status != null && StatusConditions.isTrue(status.conditions(), "Ready"));
+    return new Tenant(Way.KEY, project, keyOptions(key));
   }
 
   static Tenant withRole(String project, String role) {

@@ -51,6 +51,7 @@ import network.mandala.ledger.price.PriceListJson;
 import network.mandala.tenant.api.Catalog;
 import network.mandala.tenant.api.Endpoint;
 import network.mandala.tenant.api.ProjectApi;
+import network.mandala.tenant.api.request.AccessChoice;
 import network.mandala.tenant.api.request.Blob;
 import network.mandala.tenant.api.request.Engine;
 import network.mandala.tenant.api.request.LogFilter;
@@ -156,6 +157,7 @@ class TenantContractIT {
       assertThat(project.pushes().webhook("till")).isEqualTo(project.pushes().webhook("till"));
       agent(project);
       ConsoleOperations.call(project, new AgentWaiter(project, CONSOLE), TIMEOUT);
+      access(project);
       database(project);
       removal(project);
       billing(project);
@@ -199,10 +201,19 @@ class TenantContractIT {
 
   private static void credentials(ProjectApi project) {
     var credentials = project.credentials();
-    credentials.revokeKey(credentials.createKey("app", 500, 10, null).id());
+    credentials.revokeKey(credentials.createKey("app", 500, 10, null, null, null).id());
     assertThat(credentials.keys()).extracting(KeyView::state).containsExactly("revoked");
     credentials.revokeToken(credentials.createToken("ci", TenantRole.DEPLOYER, 60).id());
     assertThat(credentials.tokens()).extracting(TokenView::state).containsExactly("revoked");
+  }
+
+  private static void access(ProjectApi project) {
+    var waiter = new AgentWaiter(project, CONSOLE);
+    var priced = project.agents().access("side", new AccessChoice(null, null, 10L, null));
+    assertThat(waiter.await(priced, TIMEOUT).getSpec().price().satoshis()).isEqualTo(10);
+    assertThat(project.calls().earnings("side", 1).calls()).isZero();
+    assertThat(project.calls().list(null, null, null).calls()).isEmpty();
+    waiter.await(project.agents().access("side", new AccessChoice(null, null, 0L, null)), TIMEOUT);
   }
 
   private static void spores(ProjectApi project) {
