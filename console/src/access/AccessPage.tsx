@@ -10,7 +10,8 @@ import { Empty, Loaded, Panel } from '../ui/Panel';
 import { Status } from '../ui/Status';
 import { Table } from '../ui/Table';
 
-const VIEWER = ['viewer', 'Viewer: reads, without values of variables'] as const;
+const CALLER = ['caller', 'Caller: only calls the agents of this project'] as const;
+const VIEWER = ['viewer', 'Viewer: opens agents, and reads all but values of variables'] as const;
 const ADMIN = ['admin', 'Admin: all but owners and deleting the project'] as const;
 
 function Members() {
@@ -88,7 +89,7 @@ function Tokens() {
       work={create}
     >
       <Field label="Name" value={name} placeholder="ci" />
-      <Field label="Role" value={role} choices={[VIEWER, ['deployer', 'Deployer: pushes, and changes agents'], ADMIN]} />
+      <Field label="Role" value={role} choices={[CALLER, VIEWER, ['deployer', 'Deployer: pushes, and changes agents'], ADMIN]} />
       <Field label="Valid for" value={days} choices={['7', '30', '90', '365'].map((count) => [count, `${count} days`])} />
     </DialogButton>
   );
@@ -104,7 +105,7 @@ function Tokens() {
     </DialogButton>
   );
   return (
-    <Panel title="Tokens" about="For CI, and for assistants that use mandala mcp." actions={add}>
+    <Panel title="Tokens" about="For CI, for assistants that use mandala mcp, and for programs that call agents for members." actions={add}>
       <Loaded query={useOperation('token.list', {}, 15_000)} rows={1}>
         {(tokens) =>
           tokens.length ? (

@@ -74,7 +74,7 @@ function takeCode(): string | undefined {
 }
 
 /** Also stands in for any page that needs a session, which then opens. */
-export function SignInPage() {
+export function SignInPage({ reason }: { reason?: string }) {
   const { path, route } = useLocation();
   const [code, setCode] = useState(takeCode);
   useTitle('Sign in');
@@ -90,6 +90,7 @@ export function SignInPage() {
   return (
     <section class="panel narrow">
       <h1>Sign in</h1>
+      {reason && <p>{reason}</p>}
       {code ? <Link code={code} accept={accept} /> : <Methods accept={accept} />}
       <p class="muted">
         {code ? (

@@ -8,6 +8,7 @@ import { Icon } from '../ui/Icon';
 import { Loaded } from '../ui/Panel';
 import { Notice, Status } from '../ui/Status';
 import { Tabs } from '../ui/Tabs';
+import { addressToOpen } from './access';
 import { DataTab } from './DataTab';
 import { cause, health, lastGoodRelease, remedy } from './health';
 import { LogsTab } from './LogsTab';
@@ -94,7 +95,7 @@ export function AgentPages({ name, tab }: { name: string; tab: string }) {
           {query.data && <Status {...(query.error ? { tone: 'off', word: 'Unknown' } : health(query.data))} />}
         </div>
         {url && (
-          <a class="button address" href={url} target="_blank" rel="noreferrer">
+          <a class="button address" href={query.data && addressToOpen(query.data)} target="_blank" rel="noreferrer">
             <span class="one-line">{shortAddress(url)}</span>
             <Icon name="open" />
           </a>

@@ -8,6 +8,8 @@ import { Chart } from '../ui/Chart';
 import { Figure, Loaded, Panel } from '../ui/Panel';
 import { Failure, Status } from '../ui/Status';
 import { Table } from '../ui/Table';
+import { accessOf, describeAccess } from './access';
+import { Earnings } from './Earnings';
 import { cause } from './health';
 import { LogView } from './LogsTab';
 import { useTimeline } from './useTimeline';
@@ -96,7 +98,7 @@ function Facts({ agent: { spec, status } }: { agent: Agent }) {
   const facts = {
     Release: release && `${release.id}, ${ago(release.createdAt, now.value)}${spec.release ? ' (rolled back)' : ''}`,
     Source: git ? `${git.url} ${git.revision ?? ''} ${commit?.slice(0, 8) ?? ''}` : (image ?? `Built from source (${spec.runtime})`),
-    Access: spec.visibility === 'Private' ? 'Only from this project' : status?.url && 'Public',
+    Access: spec.ports?.length ? describeAccess(accessOf(spec)) : undefined,
     Models: spec.models && (budget ? `Up to ${satoshis(budget)} a day` : 'Up to the balance'),
     Volume: spec.storage && `${spec.storage.size} at ${spec.storage.mountPath}`,
     'Next run': status?.schedule?.nextRunAt && dateTime(status.schedule.nextRunAt),
@@ -111,6 +113,7 @@ export function OverviewTab({ agent }: { agent: Agent }) {
   const { lines } = useTimeline(agent, 100);
   return (
     <>
+      {agent.spec.price && <Earnings agent={agent} />}
       <Charts name={name} />
       <LogView lines={lines} short />
       <div class="columns">

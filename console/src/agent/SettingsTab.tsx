@@ -6,6 +6,7 @@ import { useProject } from '../project/context';
 import { DialogButton } from '../ui/Dialog';
 import { Field, numberIn } from '../ui/Form';
 import { Panel } from '../ui/Panel';
+import { AccessPanel } from './AccessPanel';
 import { Domains } from './Domains';
 import { downtime } from './ReleasesTab';
 
@@ -78,6 +79,7 @@ export function SettingsTab({ agent }: { agent: Agent }) {
   }
   return (
     <>
+      {Boolean(agent.spec.ports?.length) && <AccessPanel agent={agent} />}
       <Domains agent={agent} />
       <Size agent={agent} />
       <Panel

@@ -7,6 +7,7 @@ import { DialogButton } from '../ui/Dialog';
 import { Button, Field, numberIn } from '../ui/Form';
 import { Empty, Figure, Loaded, Panel } from '../ui/Panel';
 import { Table } from '../ui/Table';
+import { PaidCalls } from './PaidCalls';
 import { Receipts } from './Receipts';
 import { withForecast } from './runway';
 import { Statement } from './Statement';
@@ -132,6 +133,7 @@ export function BillingPage() {
         <Receipts />
       </div>
       <Entries />
+      <PaidCalls />
     </>
   );
 }

@@ -1,6 +1,8 @@
 import { type Signal, signal, useSignal } from '@preact/signals';
 import { useLocation } from 'preact-iso';
 import { useEffect, useMemo, useState } from 'preact/hooks';
+import { describeAccess } from '../agent/access';
+import { AccessFields } from '../agent/AccessFields';
 import { bySecrecy, looksSecret, parseEnv } from '../agent/variables';
 import { useAction } from '../api/action';
 import type { Result } from '../api/client';
@@ -41,6 +43,13 @@ function Summary({ plan: { found = [], warnings = [], agents = [], estimate } }:
         {found.map((line) => (
           <li>{printable(line)}</li>
         ))}
+        {agents.map(({ name, ports, access }) =>
+          access && ports?.length ? (
+            <li>
+              Who may call {name}: {printable(describeAccess(access))}.
+            </li>
+          ) : null,
+        )}
       </ul>
       {agents.map(({ name, exists }) => exists && <Notice tone="off">The agent {name} exists, and gets a new release.</Notice>)}
       {warnings.map((warning) => (
@@ -145,6 +154,7 @@ export function Plan({ choice, onBack }: { choice: Choice; onBack: () => void })
               />
             </div>
           )}
+          <AccessFields fields={fields.access} unset="As the source says" />
           <MoreOptions fields={fields} open={Boolean(choice.directory)} />
         </Form>
       </Panel>

@@ -1,4 +1,6 @@
 import { signal, type Signal } from '@preact/signals';
+import { accessFlags, readAccess } from '../agent/access';
+import { type AccessSignals, accessSignals, typedIn } from '../agent/AccessFields';
 import type { Members } from '../api/client';
 import { shellWord } from '../format';
 import { Field, numberIn } from '../ui/Form';
@@ -17,7 +19,7 @@ const FLAGS = {
 };
 
 /** What a person has typed; empty is "as the source says". */
-export type OptionFields = Record<keyof typeof FLAGS | 'model' | 'env', Signal<string>>;
+export type OptionFields = Record<keyof typeof FLAGS | 'model' | 'env', Signal<string>> & { access: AccessSignals };
 
 export function optionFields(directory = ''): OptionFields {
   const empty = () => signal('');
@@ -31,13 +33,17 @@ export function optionFields(directory = ''): OptionFields {
     budget: empty(),
     model: empty(),
     env: empty(),
+    access: accessSignals(),
   };
 }
 
 const given = (field: Signal<string>) => field.value.trim() || undefined;
 
 export function readOptions(fields: OptionFields): Options {
+  const access = readAccess(typedIn(fields.access));
   return {
+    // The form does not show the source's open paths, so an empty field keeps them.
+    access: access && { ...access, openPaths: access.openPaths?.length ? access.openPaths : undefined },
     port: numberIn(fields.port, 'The port'),
     dailyBudgetSatoshis: numberIn(fields.budget, 'The budget for models'),
     model: given(fields.model),
@@ -51,9 +57,10 @@ export function readOptions(fields: OptionFields): Options {
 
 export function optionFlags(fields: OptionFields): string[] {
   const flags = Object.entries(FLAGS).map(([name, flag]) => [flag, given(fields[name as keyof typeof FLAGS])]);
-  return [...flags, ['--env', given(fields.model) && `MODEL=${fields.model.value}`]].flatMap(([flag, value]) =>
+  const general = [...flags, ['--env', given(fields.model) && `MODEL=${fields.model.value}`]].flatMap(([flag, value]) =>
     value ? `${flag} ${shellWord(value)}` : [],
   );
+  return [...general, ...accessFlags(typedIn(fields.access))];
 }
 
 export function MoreOptions({ fields, open }: { fields: OptionFields; open: boolean }) {

@@ -1,5 +1,5 @@
 import { useSignal } from '@preact/signals';
-import { dateTime, millisatoshis, number, printable, satoshis, shellWord } from '../format';
+import { dateTime, millisatoshis, number, printable, satoshis, shellWord, shortKey } from '../format';
 import { useOperation, useProject } from '../project/context';
 import { DialogButton, OneTimeValue } from '../ui/Dialog';
 import { Field, numberIn } from '../ui/Form';
@@ -9,16 +9,26 @@ import { Table } from '../ui/Table';
 export function ApiKeys() {
   const { call, command, needs } = useProject();
   const [name, budget] = [useSignal(''), useSignal('')];
+  const [paysFor, maxPrice, agents] = [useSignal('models'), useSignal(''), useSignal('')];
+  const paysAgents = paysFor.value === 'agents';
+  const onlyAgents = agents.value.split(/[\s,]+/).filter(Boolean);
   const query = useOperation('key.list', {}, 10_000);
   async function create(idempotencyKey: string) {
+    const calls = paysAgents ? { maxPriceSatoshis: numberIn(maxPrice, 'The price') ?? 0, agents: onlyAgents } : {};
     const { key = '' } = await call(
       'key.create',
-      { name: name.value.trim() || undefined, budgetSatoshis: numberIn(budget, 'The budget') },
+      { name: name.value.trim() || undefined, budgetSatoshis: numberIn(budget, 'The budget'), ...calls },
       idempotencyKey,
     );
     return new OneTimeValue('key', key);
   }
-  const flags = [name.value && `--name ${shellWord(name.value)}`, budget.value && `--budget ${shellWord(budget.value)}`].filter(Boolean);
+  const flags = [
+    name.value && `--name ${shellWord(name.value)}`,
+    budget.value && `--budget ${shellWord(budget.value)}`,
+    ...(paysAgents
+      ? [`--max-price ${shellWord(maxPrice.value || 'SATOSHIS')}`, ...onlyAgents.map((agent) => `--agent ${shellWord(agent)}`)]
+      : []),
+  ].filter(Boolean);
   const button = (
     <DialogButton
       label="New key"
@@ -29,6 +39,25 @@ export function ApiKeys() {
       work={create}
     >
       <Field label="Name" value={name} />
+      <Field
+        label="Pays for"
+        value={paysFor}
+        choices={[
+          ['models', 'Models'],
+          ['agents', 'Calls of agents with a price'],
+        ]}
+      />
+      {paysAgents && (
+        <>
+          <Field label="Most satoshis a call" kind="number" value={maxPrice} required />
+          <Field
+            label="Only these agents"
+            value={agents}
+            placeholder="PROJECT/NAME"
+            hint="Empty: any. An agent's owner can learn a key that is sent to it, so name the agents and set a budget."
+          />
+        </>
+      )}
       <Field label="Satoshis a month" kind="number" value={budget} placeholder="No limit" />
     </DialogButton>
   );
@@ -41,11 +70,15 @@ export function ApiKeys() {
       command={command(`key revoke ${id}`)}
       work={() => call('key.revoke', { id })}
     >
-      <p>Programs that use this key can no longer call models.</p>
+      <p>Programs that use this key can no longer pay with it.</p>
     </DialogButton>
   );
   return (
-    <Panel title="API keys and budgets" about="Your agents get their own. Others call models from anywhere." actions={button}>
+    <Panel
+      title="API keys and budgets"
+      about="Your agents get their own. Others call models, or pay agents with a price, from anywhere."
+      actions={button}
+    >
       <Loaded query={query}>
         {(all) => {
           const keys = all.filter(({ state, calls }) => state !== 'revoked' || calls);
@@ -55,6 +88,11 @@ export function ApiKeys() {
               id={({ id }) => id}
               columns={[
                 { title: 'Key', cell: ({ name, key }) => (name ? printable(name) : <code>{key}</code>) },
+                {
+                  title: 'Pays for',
+                  cell: ({ maxPriceSatoshis: most, agents }) =>
+                    most ? `${shortKey(agents ?? 'any agent')}, up to ${satoshis(most)} a call` : 'models',
+                },
                 { title: 'Last call', cell: ({ lastCallAt }) => (lastCallAt ? dateTime(lastCallAt) : 'never') },
                 { title: 'Calls', kind: 'number', cell: ({ calls }) => number(calls) },
                 { title: 'Spent this month', kind: 'number', cell: ({ spentMsat }) => millisatoshis(spentMsat) },

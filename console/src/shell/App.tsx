@@ -1,6 +1,7 @@
 import { useLocation } from 'preact-iso';
 import { useEffect, useErrorBoundary, useRef } from 'preact/hooks';
 import { AccountPage } from '../account/AccountPage';
+import { OpenAgentPage } from '../account/OpenAgentPage';
 import { RenewalDialog, SignInPage } from '../account/SignIn';
 import { SignUpPage } from '../account/SignUpPage';
 import { OfferPage } from '../offer/OfferPage';
@@ -16,6 +17,7 @@ import { NotFound } from './page';
 function Page({ path: [section = '', second = '', ...rest] }: { path: string[] }) {
   if (section === 'offer' || (!section && !session.value)) return <OfferPage />;
   if (section === 'sign-up') return <SignUpPage />;
+  if (section === 'open') return <OpenAgentPage />;
   if (section === 'sign-in' || !session.value) return <SignInPage />;
   if (section === 'projects' && second) return <ProjectPages key={second} id={second} path={rest} />;
   if (section === 'provider') return <ProviderPages tab={second} />;

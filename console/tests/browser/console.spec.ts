@@ -115,6 +115,7 @@ test('a newcomer has a running agent within ten clicks', async () => {
   await tenant.inspect('deploy-templates');
   await tenant.click(/^chat (?!-)/);
   await tenant.sees('Estimated cost');
+  await tenant.sees('Who may call chat: Members of this project.');
   await tenant.inspect('deploy-plan');
   await tenant.click('Deploy');
   await expect(tenant.page.locator('.steps')).toBeVisible();
@@ -129,8 +130,9 @@ test('the agent answers with a model, and the console shows what that cost', asy
   await tenant.page.locator('a.address').click();
   const chat = await opened;
   await expect(async () => {
-    await chat.reload();
-    await chat.getByLabel('Question').fill('Hello', { timeout: 3000 });
+    // It is for members, so the way leads through the console's sign-in.
+    await chat.goto(await agentAddress('chat'), { waitUntil: 'commit' });
+    await chat.getByLabel('Question').fill('Hello', { timeout: 15_000 });
     await chat.getByRole('button', { name: 'Ask' }).click();
     await expect(chat.locator('.answer')).toContainText(/\d+ tokens/, { timeout: 30_000 });
   }).toPass({ timeout: 150_000 });
@@ -179,9 +181,10 @@ test('a folder is deployed with a variable, and its markup and escapes stay text
   await tenant.page.locator('input[type=file]').setInputFiles('tests/browser/neighbor');
   await tenant.sees('Node.js');
   await tenant.page.getByText('Options', { exact: true }).click();
-  await tenant.page.getByLabel('Database').selectOption('redis');
   await tenant.type('Variables', 'GREETING="Hello from a folder"\r\nAPI_KEY=hunter2');
+  await tenant.page.getByLabel('Database').selectOption('redis');
   await tenant.sees('--database redis');
+  await tenant.sees('databases: redis'); // the new plan, without which Deploy refuses
   await tenant.inspect('deploy-options');
   await tenant.click('Deploy');
   await expect(status(tenant)).toHaveText('Running', { timeout: BUILD_MS });

@@ -16,6 +16,8 @@ export class Visitor {
   clicks = 0;
   /** Script errors, breaches of the page's policy, dialogs that a script opened, and requests to other hosts. */
   readonly faults: string[] = [];
+  /** Where the page may send requests. */
+  readonly origins = new Set([process.env.CONSOLE_URL]);
 
   private constructor(readonly page: Page) {}
 
@@ -30,7 +32,7 @@ export class Visitor {
     page.on('pageerror', (error) => faults.push(error.stack ?? error.message));
     page.on('dialog', (dialog) => void (faults.push(`dialog ${dialog.message()}`), dialog.dismiss()));
     page.on('console', (message) => /Content Security Policy|Trusted/.test(message.text()) && faults.push(message.text()));
-    page.on('request', (request) => new URL(request.url()).origin !== process.env.CONSOLE_URL && faults.push(request.url()));
+    page.on('request', (request) => !visitor.origins.has(new URL(request.url()).origin) && faults.push(request.url()));
     const devTools = await context.newCDPSession(page);
     await devTools.send('WebAuthn.enable');
     const options = {

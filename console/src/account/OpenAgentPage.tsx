@@ -1,0 +1,73 @@
+import { useEffect } from 'preact/hooks';
+import { useAction } from '../api/action';
+import { allPages, ApiError, request } from '../api/client';
+import type { Schema } from '../api/schema';
+import { shortKey, webAddress } from '../format';
+import { session } from '../session/session';
+import { useTitle } from '../shell/page';
+import { Command, Copyable } from '../ui/Copy';
+import { Button } from '../ui/Form';
+import { Failure, Notice } from '../ui/Status';
+import { type OpenRequest, openRequest } from './openRequest';
+import { SignInPage } from './SignIn';
+
+class NotAMember extends Error {}
+
+async function isMember(project: string): Promise<boolean> {
+  return (await allPages<Schema<'Project'>>('/projects')).some(({ id }) => id === project);
+}
+
+async function passThrough({ project, agent, host, state }: OpenRequest): Promise<void> {
+  try {
+    const { url } = await request<Schema<'AgentSignIn'>>('POST', `/projects/${project}/agents/${agent}/sign-in`, { body: { host, state } });
+    // Replaced, so that Back does not lead here and onward again.
+    location.replace(webAddress(url) ?? '/');
+  } catch (error) {
+    const refused = error instanceof ApiError && (error.status === 403 || error.status === 404);
+    throw refused && !(await isMember(project)) ? new NotAMember() : error;
+  }
+}
+
+function Opening({ wanted, identityKey }: { wanted: OpenRequest; identityKey: string }) {
+  const open = useAction(() => passThrough(wanted));
+  useTitle(`Open ${wanted.agent}`);
+  useEffect(() => void open.run(), []);
+  return (
+    <section class="panel narrow">
+      <h1>Open {wanted.agent}</h1>
+      {open.error instanceof NotAMember ? (
+        <div class="stack methods">
+          <Notice tone="bad">You are not a member of this agent's project, and only members can open it.</Notice>
+          <p>Send your key to an admin of the project, who can add you with the role viewer:</p>
+          <Copyable text={identityKey} what="key" />
+          <Command text={`mandala project admin add ${wanted.project} ${identityKey} --role viewer`} />
+          <Button kind="primary" onClick={open.run}>
+            Try again
+          </Button>
+          <p class="muted">
+            If you have another key, sign out under <a href="/account">your account</a> and open the agent again.
+          </p>
+        </div>
+      ) : open.error ? (
+        <Failure error={open.error} action={<Button onClick={open.run}>Try again</Button>} />
+      ) : (
+        <Notice tone="busy">Signing you in at {shortKey(wanted.host)}.</Notice>
+      )}
+    </section>
+  );
+}
+
+/** An agent for members sends a browser here. A member passes through without a click. */
+export function OpenAgentPage() {
+  const wanted = openRequest(location.search);
+  if (!wanted) {
+    return (
+      <section class="panel narrow">
+        <h1>Open an agent</h1>
+        <Notice tone="bad">This address is incomplete. Open the agent's own address again.</Notice>
+      </section>
+    );
+  }
+  if (!session.value) return <SignInPage reason={`The agent ${wanted.agent} is for the members of its project. Sign in to open it.`} />;
+  return <Opening key={location.search} wanted={wanted} identityKey={session.value.identityKey} />;
+}

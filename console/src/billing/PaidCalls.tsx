@@ -1,0 +1,62 @@
+import { useSignal } from '@preact/signals';
+import { download } from '../download';
+import { dateTime, printable, satoshis, shortKey } from '../format';
+import { useOperation, useProject } from '../project/context';
+import { Command } from '../ui/Copy';
+import { Button } from '../ui/Form';
+import { Empty, Loaded, Panel } from '../ui/Panel';
+import { Table } from '../ui/Table';
+
+const PAGE = 15;
+
+export function PaidCalls() {
+  const { command } = useProject();
+  const earlier = useSignal<number[]>([]);
+  const query = useOperation('call.list', { limit: PAGE, before: earlier.value.at(-1) }, 10_000);
+  const last = query.data?.calls.length === PAGE ? query.data.calls.at(-1)?.sequence : undefined;
+  const actions = (
+    <>
+      {earlier.value.length > 0 && <Button onClick={() => (earlier.value = earlier.value.slice(0, -1))}>Newer calls</Button>}
+      {last !== undefined && <Button onClick={() => (earlier.value = [...earlier.value, last])}>Older calls</Button>}
+    </>
+  );
+  return (
+    <Panel title="Paid calls" about="What your agents earned, and what your keys paid other agents." actions={actions}>
+      <Loaded query={query}>
+        {({ calls }) =>
+          calls.length ? (
+            <>
+              <Table
+                rows={calls}
+                id={({ sequence, side }) => `${sequence} ${side}`}
+                columns={[
+                  { title: 'When', cell: ({ at }) => dateTime(at) },
+                  { title: 'Agent', cell: ({ agent = '', path = '/' }) => shortKey(printable(path === '/' ? agent : `${agent} ${path}`)) },
+                  { title: 'Caller', cell: ({ caller }) => shortKey(caller) },
+                  { title: 'Price', kind: 'number', cell: ({ priceSatoshis }) => satoshis(priceSatoshis) },
+                  {
+                    title: 'For this project',
+                    kind: 'number',
+                    cell: ({ side, priceSatoshis, earnedSatoshis }) =>
+                      side === 'earned' ? <span class="status ok">+{satoshis(earnedSatoshis)}</span> : satoshis(-priceSatoshis),
+                  },
+                  {
+                    title: 'Actions',
+                    kind: 'actions',
+                    cell: ({ id, receipt }) =>
+                      receipt && <Button onClick={() => download(`call-${id}.json`, `${receipt}\n`)}>Receipt</Button>,
+                  },
+                ]}
+              />
+              <Command text={command('call list')} />
+            </>
+          ) : (
+            <Empty icon="receipt" command={command('call list')}>
+              {earlier.value.length ? 'There are no older calls.' : 'There is no paid call yet. An agent gets a price in its settings.'}
+            </Empty>
+          )
+        }
+      </Loaded>
+    </Panel>
+  );
+}
