@@ -225,7 +225,7 @@ class LedgerCommandsIT {
     var exported = ledger("export", "grace").ok();
     var entries = ledger("entries", "grace").ok();
 
-    assertThat(ledger("archive").ok()).startsWith("archived 2 receipts, 2 entries and 0 model");
+    assertThat(ledger("archive").ok()).startsWith("archived 2 receipts, 2 entries and 0 calls");
 
     assertThat(ledger("export", "grace").ok()).isEqualTo(exported).hasLineCount(3);
     verify(write(exported), NODE_KEY.publicKey().hex()).ok();
