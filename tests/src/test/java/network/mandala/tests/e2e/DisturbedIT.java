@@ -311,6 +311,8 @@ class DisturbedIT {
         .map(object -> object.substring(0, object.indexOf('/')))
         .filter(kind -> !PASSING.contains(kind))
         .forEach(kind -> kinds.merge(kind, 1L, Long::sum));
+    // The Job of the last build keeps its pod, and a changed line is built without one.
+    kinds.merge("Pod", (long) -jobs(agent).size(), Long::sum);
     return kinds;
   }
 
