@@ -281,6 +281,20 @@ class PaidCallsIT {
   }
 
   @Test
+  void aPaymentThatArrivesWhileTheBridgeIsDownIsCreditedWhenItIsBack() throws Exception {
+    rig.bridge.failing.addAll(List.of(AccessApi.HOLD_SIGNED, AccessApi.CREDIT));
+    var answer =
+        rig.ask("GET /", SIGNED, NONCE, "x-bsv-auth-identity-key: 03cd", "x-bsv-payment: a");
+    assertThat(answer.status()).isEqualTo(503);
+
+    rig.bridge.failing.clear();
+
+    until(() -> !rig.bridge.received(Credit.class).isEmpty());
+    assertThat(rig.bridge.received(Credit.class)).containsExactly(new Credit("03cd", "a"));
+    assertThat(rig.arrived).isEmpty();
+  }
+
+  @Test
   void aSignedCallOfAnOpenPathIsAnonymous() throws Exception {
     assertThat(rig.ask("GET /hooks", SIGNED, NONCE).text()).isEqualTo("ok");
     assertThat(rig.nextArrived().getHeader("mandala-caller")).isNull();

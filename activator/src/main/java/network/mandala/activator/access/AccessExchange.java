@@ -47,7 +47,7 @@ final class AccessExchange {
     signIns = new SignIns(bridge, limits);
     paid = new PaidCalls(bridge, limits, shared);
     signed = new SignedCalls(bridge, limits, shared);
-    refusedPayments = new RefusedPayments(bridge, clock);
+    refusedPayments = new RefusedPayments(vertx, bridge, clock);
   }
 
   /** A request that the ingress controller passes on. */

@@ -1,7 +1,10 @@
 package network.mandala.activator.access;
 
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import network.mandala.access.AccessApi.Credit;
 import network.mandala.proxy.ConnectionShares;
 
@@ -10,18 +13,27 @@ final class RefusedPayments {
   /** Of 16 KiB. One client network gets half. */
   private static final int BLOCKS = 256;
 
+  private static final Duration BETWEEN_TRIES = Duration.ofSeconds(5);
+
+  /** By default, a request for payment is valid for this long. */
+  private static final Duration LONGEST_OUTAGE = Duration.ofMinutes(15);
+
+  private final Vertx vertx;
+  private final Clock clock;
   private final Bridge bridge;
   private final ConnectionShares memory = new ConnectionShares(BLOCKS);
 
   /** Its own, and by client alone: the limits of a project may be why the request was refused. */
   private final CheckLimits limits;
 
-  RefusedPayments(Bridge bridge, Clock clock) {
+  RefusedPayments(Vertx vertx, Bridge bridge, Clock clock) {
+    this.vertx = vertx;
+    this.clock = clock;
     this.bridge = bridge;
     limits = new CheckLimits(clock);
   }
 
-  /** Never fails. */
+  /** Never fails. It completes after the first try, and any others follow in the background. */
   Future<Void> credit(IncomingCall call) {
     var message =
         new Credit(
@@ -35,6 +47,21 @@ final class RefusedPayments {
         buffered.reserve(call.headerBytes())
             ? limits.anonymous(network, network, () -> bridge.credit(message))
             : Future.succeededFuture();
-    return credited.andThen(_ -> buffered.close()).<Void>mapEmpty().otherwiseEmpty();
+    var tried = credited.<Void>mapEmpty();
+    var end = clock.instant().plus(LONGEST_OUTAGE);
+    tried.recover(failure -> retry(message, failure, end)).onComplete(_ -> buffered.close());
+    return tried.otherwiseEmpty();
+  }
+
+  private Future<Void> retry(Credit message, Throwable failure, Instant end) {
+    boolean unanswered =
+        failure instanceof Refusal refusal && refusal.outcome() == Outcome.UNCHECKED;
+    if (!unanswered || clock.instant().isAfter(end)) {
+      return Future.failedFuture(failure);
+    }
+    return vertx
+        .timer(BETWEEN_TRIES.toMillis())
+        .compose(_ -> bridge.credit(message).<Void>mapEmpty())
+        .recover(next -> retry(message, next, end));
   }
 }
