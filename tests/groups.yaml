@@ -143,14 +143,14 @@ groups:
   - name: frameworks
     about: MCP servers and agent frameworks with a real model
     minutes: 5
-    sources: [tests/agents, cli/src/main/resources, gateway]
+    sources: [tests/agents, lib/tenant-service/src/main/resources, gateway]
     script: tests/agents/test.sh mcp frameworks
     cluster: installed
 
   - name: openclaw
     about: OpenClaw with a real model and a browser
     minutes: 13
-    sources: [tests/agents, cli/src/main/resources, gateway]
+    sources: [tests/agents, lib/tenant-service/src/main/resources, lib/source/src/main/resources, gateway]
     prepare: [cluster/packages.sh chromium]
     classes: [tests.e2e.OpenClawIT]
     script: tests/agents/test.sh openclaw
@@ -159,7 +159,7 @@ groups:
   - name: n8n
     about: n8n, built from its package
     minutes: 10
-    sources: [tests/agents, cli/src/main/resources]
+    sources: [tests/agents, lib/tenant-service/src/main/resources]
     script: tests/agents/test.sh n8n
     cluster: installed
 
