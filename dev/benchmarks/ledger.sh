@@ -4,7 +4,7 @@
 #        ledger.sh million    a million windows that two processes bring at the same time: fails unless each is charged once (minutes)
 #        ledger.sh year       the live size, the archives and the hourly audit through a simulated year (minutes)
 set -euo pipefail
-CHECKOUT=$(dirname "$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)")
+CHECKOUT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 case ${1:-} in
   '') CLASS=LedgerBenchmark ;;
   million) CLASS=MillionWindowsBenchmark ;;

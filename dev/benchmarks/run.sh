@@ -8,6 +8,8 @@ HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 CHECKOUT=$(cd "$HERE/../.." && pwd)
 if [ "${1:-}" = scale ]; then exec "$HERE/scale.sh" "${@:2}"; fi
 RUNS=5
+# shellcheck source=/dev/null
+JDK=$(. "$CHECKOUT/cluster/lib.sh"; . "$CHECKOUT/cluster/java.sh"; find_jdk; echo "$JDK")
 eval "$("$CHECKOUT/mandala" env)"
 
 milliseconds() { date +%s%3N; }
@@ -23,7 +25,7 @@ compile() { # the program of the module benchmarks, once
 
 measure() {
   if [ -z "${compiled:-}" ]; then compile; compiled=yes; fi
-  (cd "$CHECKOUT" && "${JAVA_HOME:+$JAVA_HOME/bin/}java" --sun-misc-unsafe-memory-access=allow -cp "dev/benchmarks/target/lib/*:dev/benchmarks/target/classes" network.mandala.benchmarks.Main "$@")
+  (cd "$CHECKOUT" && "$JDK/bin/java" --sun-misc-unsafe-memory-access=allow -cp "dev/benchmarks/target/lib/*:dev/benchmarks/target/classes" network.mandala.benchmarks.Main "$@")
 }
 
 builds() {

@@ -3,5 +3,6 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 echo "load of the machine before: $(cut -d' ' -f1-3 /proc/loadavg), $(nproc) cores"
+# Tests run without the optimizing compiler, and so without the processor's instructions for SHA.
 # shellcheck disable=SC2086 # one word per option
-mvn -q ${MAVEN_OPTIONS:-} -pl dev/benchmarks -am test -Dtest=SporeBenchmark -Dsurefire.failIfNoSpecifiedTests=false
+mvn -q ${MAVEN_OPTIONS:-} -pl dev/benchmarks -am test -Dtest=SporeBenchmark -Dsurefire.failIfNoSpecifiedTests=false -Dtest.jvm.options=-XX:+UseSerialGC
