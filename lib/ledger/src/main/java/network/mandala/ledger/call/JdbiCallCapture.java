@@ -15,12 +15,20 @@ import network.mandala.ledger.archive.Row;
  * {@code adjustments}, like any grant: so they can never leave as money, whatever paid for them.
  */
 record JdbiCallCapture(PrivateKey nodeKey, int shareBasisPoints) {
-  /** Locks in the order of project IDs, like everything that locks two accounts. */
+  /**
+   * Locks in the order of project IDs, like everything that locks two accounts. The second query
+   * sees all that the lock waited for.
+   */
   private static final String READ =
       """
-      select project_id, tenant_funds, share_carry from account force index (primary)
-      where project_id in (:payer, :payee) order by project_id for update;
-      select state, utc_timestamp(6) as now from hold where id = :hold
+      select a.project_id, a.tenant_funds, a.share_carry
+      from hold h join account a force index (primary) on a.project_id in (h.project_id, h.payee_id)
+      where h.idempotency_key = :holdKey order by a.project_id for update of a;
+      select h.id, h.state, h.project_id, h.amount, h.key_id, h.payee_id, h.agent, h.path,
+        payer.name as payer, payee.name as payee, utc_timestamp(6) as now
+      from hold h join project payer on payer.project_id = h.project_id
+        join project payee on payee.project_id = h.payee_id
+      where h.idempotency_key = :holdKey
       """;
 
   private static final String WRITE =
@@ -54,26 +62,24 @@ record JdbiCallCapture(PrivateKey nodeKey, int shareBasisPoints) {
       on duplicate key update calls = calls + 1, msat = msat + :price * 1000, last_at = :now;
       """;
 
-  /**
-   * @param hold its row, with the names {@code payer} and {@code payee}
-   * @return empty if the hold is settled already
-   */
-  Optional<CallReceipt> capture(JdbiScript tx, String callId, Row hold) {
+  /** Empty unless this call has an open hold. */
+  Optional<CallReceipt> capture(JdbiScript tx, String callId) {
+    var read = tx.begin(READ, Map.of("holdKey", JdbiCallHold.keyOf(callId)));
+    // Without accounts, the hold was made after the first query and nothing is locked.
+    if (read.getFirst().isEmpty() || !isOpen(read.get(1))) {
+      return Optional.empty();
+    }
+    var hold = read.get(1).getFirst();
     var payerId = hold.text("project_id");
     var payeeId = hold.text("payee_id");
     var arguments =
         new HashMap<String, Object>(
             Map.of("hold", hold.number("id"), "payer", payerId, "payee", payeeId));
-    var read = tx.begin(READ, arguments);
-    var locked = read.get(1).getFirst();
-    if (!locked.text("state").equals("OPEN")) {
-      return Optional.empty();
-    }
     var payee = account(read.getFirst(), payeeId);
     var body =
         new CallReceiptBody(
             callId,
-            locked.time("now"),
+            hold.time("now"),
             payerId,
             KeyAccount.callerOf(hold.text("payer")),
             payeeId,
@@ -85,13 +91,17 @@ record JdbiCallCapture(PrivateKey nodeKey, int shareBasisPoints) {
     var receipt = CallReceipt.sign(body, nodeKey);
     var key = hold.text("key_id");
     describe(receipt, arguments);
-    arguments.put("now", locked.text("now"));
+    arguments.put("now", hold.text("now"));
     arguments.put("key", key == null ? null : hold.number("key_id"));
     arguments.put("actor", key == null ? body.caller() : "API key " + key);
     arguments.put("payerBalance", account(read.getFirst(), payerId).number("tenant_funds"));
     arguments.put("payeeBalance", payee.number("tenant_funds") + body.earnedSatoshis());
     tx.commit(key == null ? WRITE : WRITE + COUNT_FOR_KEY, arguments);
     return Optional.of(receipt);
+  }
+
+  private static boolean isOpen(List<Row> holds) {
+    return !holds.isEmpty() && holds.getFirst().text("state").equals("OPEN");
   }
 
   private static void describe(CallReceipt receipt, Map<String, Object> arguments) {

@@ -5,9 +5,8 @@ import java.util.Locale;
 import java.util.Optional;
 import network.mandala.crds.project.Network;
 import network.mandala.identity.PrivateKey;
-import network.mandala.ledger.archive.JdbiArchives;
-import network.mandala.ledger.archive.Row;
 import network.mandala.ledger.database.LedgerDatabase;
+import network.mandala.ledger.hold.Hold;
 import network.mandala.ledger.hold.HoldSettled;
 import network.mandala.ledger.hold.HoldState;
 import network.mandala.ledger.hold.JdbiHolds;
@@ -58,40 +57,24 @@ public final class JdbiCallPayments implements CallPayments {
 
   @Override
   public Optional<CallReceipt> capture(String callId) {
-    return findHold(callId)
-        .map(
-            hold ->
-                JdbiScript.run(database, tx -> captures.capture(tx, callId, hold))
-                    .orElseGet(() -> earlierReceipt(hold.number("id"))));
+    return JdbiScript.run(database, tx -> captures.capture(tx, callId))
+        .or(() -> settledHold(callId).map(this::earlierReceipt));
   }
 
-  private Optional<Row> findHold(String callId) {
-    return database.read(
-        handle ->
-            handle
-                .createQuery(
-                    """
-                    select h.id, h.project_id, h.amount, h.key_id, h.payee_id, h.agent, h.path,
-                      payer.name as payer, payee.name as payee
-                    from hold h join project payer on payer.project_id = h.project_id
-                      join project payee on payee.project_id = h.payee_id
-                    where h.idempotency_key = :key
-                    """)
-                .bind("key", JdbiCallHold.keyOf(callId))
-                .map(JdbiArchives::row)
-                .findOne());
+  private Optional<Hold> settledHold(String callId) {
+    return holds.byKey(JdbiCallHold.keyOf(callId)).filter(hold -> hold.state() != HoldState.OPEN);
   }
 
-  private CallReceipt earlierReceipt(long holdId) {
+  private CallReceipt earlierReceipt(Hold hold) {
     return database
         .read(
             handle ->
                 handle
                     .createQuery("select * from agent_call where hold_id = :hold")
-                    .bind("hold", holdId)
+                    .bind("hold", hold.id())
                     .map(JdbiCalls::call)
                     .findOne())
-        .orElseThrow(() -> new HoldSettled(holds.byId(holdId).orElseThrow(), "spent"))
+        .orElseThrow(() -> new HoldSettled(hold, "spent"))
         .receipt();
   }
 
