@@ -212,6 +212,9 @@ public final class LedgerDatabase implements AutoCloseable {
     properties.setProperty("rewriteBatchedStatements", "true");
     // A paid call sends each half of a transaction in one round trip.
     properties.setProperty("allowMultiQueries", "true");
+    // The driver would scan each statement for its parameters again, character by character.
+    properties.setProperty("cachePrepStmts", "true");
+    properties.setProperty("prepStmtCacheSqlLimit", "4096");
     properties.setProperty("cacheServerConfiguration", "true");
     // Without it the driver asks before every statement that writes whether it may.
     properties.setProperty("useLocalSessionState", "true");
