@@ -31,6 +31,7 @@ measure() {
 builds() {
   echo "== a program of 100 files, one line changed, its dependencies not: the builder beside buildah, in turn"
   compile && compiled=yes
+  "$CHECKOUT/cluster/provide-images.sh" node:22-build buildah:1 >/dev/null 2>&1 # as a provider has them
   local project=benchmark-builds-$$ # one that ended early has left its own
   "$CHECKOUT/mandala" project create "$project" >/dev/null 2>&1
   measure builds "$project" "${BUILD_RUNS:-3}"

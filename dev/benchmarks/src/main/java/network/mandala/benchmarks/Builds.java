@@ -1,38 +1,24 @@
 package network.mandala.benchmarks;
 
-import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.Watcher;
-import io.fabric8.kubernetes.client.WatcherException;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
-import java.util.stream.Stream;
 import network.mandala.crds.agent.Agent;
 
 /**
- * The same program built by the builder and by buildah in turn, on the same node. Its dependencies
- * do not change between the builds, one line of its source does. What comes before (the upload) and
- * after (the roll-out) is the same for all.
+ * The same program built by the builder and by buildah in turn, on the same node: for a new agent,
+ * and then with one changed line. Each is timed from the start of its push until the Agent has the
+ * new image.
  */
 final class Builds {
 
-  private static final Set<String> STEPS_WITH_IMAGE = Set.of("fetch", "assemble", "push");
-  private static final String LABEL = "mandala.network/agent";
   private static final long PATIENCE_SECONDS = 240;
 
   private final KubernetesClient client;
@@ -42,10 +28,19 @@ final class Builds {
   private final int runs;
 
   /**
+   * @param copy of {@link HundredFiles}, and the name of its agent
+   */
+  private record Way(String name, String copy, String runtime, List<Duration> times) {
+    Way(String name, String copy, String runtime) {
+      this(name, copy, runtime, new ArrayList<>());
+    }
+  }
+
+  /**
    * @param mandala the command line
    * @param work an empty folder
    * @param project that is ready
-   * @param runs how often each is built after the first time, which is not counted
+   * @param runs how often a line is changed
    */
   Builds(KubernetesClient client, Path mandala, Path work, String project, int runs) {
     this.client = client;
@@ -57,156 +52,40 @@ final class Builds {
 
   void run() throws Exception {
     var source = new HundredFiles(work.resolve("app"));
-    source.write(0);
-    var kinds = List.of("docker", "bare", "node");
-    for (var kind : kinds) {
-      build(source, kind, "by-" + kind);
-    }
-    var built = new TreeMap<String, List<Build>>();
-    for (int run = 1; run <= runs; run++) {
+    var ways =
+        List.of(
+            new Way("the builder", "node", "node"),
+            new Way("buildah", "docker", "docker"),
+            new Way("buildah, installing nothing", "bare", "docker"));
+    for (int run = 0; run <= runs; run++) {
       source.write(run);
-      for (var kind : kinds) {
-        built
-            .computeIfAbsent(kind, key -> new ArrayList<>())
-            .add(build(source, kind, "by-" + kind));
+      for (var way : ways) {
+        way.times().add(build(source.folder(way.copy()), way.runtime(), way.copy()));
       }
     }
-    System.out.println("\nuntil the image is known, so that its roll-out begins:");
-    print(built, Build::known);
-    System.out.println("until the Job is complete:");
-    print(built, Build::life);
-    build(source, "node", "by-node-again");
-    System.out.printf(
-        "the same source for two agents: %s%n",
-        digest("by-node").equals(digest("by-node-again"))
-            ? "the same digest, " + digest("by-node")
-            : "different digests, %s and %s".formatted(digest("by-node"), digest("by-node-again")));
-  }
-
-  /**
-   * Both from the creation of its Job.
-   *
-   * @param known until the status of its pod has the digest of the image
-   * @param life until the Job is complete
-   */
-  private record Build(Duration known, Duration life) {}
-
-  private static void print(Map<String, List<Build>> built, Function<Build, Duration> time) {
-    var ours = sample("the builder (jib)", built.get("node"), time);
-    var peer = sample("buildah", built.get("docker"), time);
-    var bare = sample("buildah, installing nothing", built.get("bare"), time);
     System.out.println(Sample.header());
-    System.out.println(ours.row());
-    System.out.println(peer.row());
-    System.out.println(bare.row());
+    for (var way : ways) {
+      var times = way.times();
+      System.out.println(new Sample("first build: " + way.name(), times.subList(0, 1)).row());
+      System.out.println(
+          new Sample("changed line: " + way.name(), times.subList(1, times.size())).row());
+    }
+    build(source.folder("node"), "node", "again");
     System.out.printf(
-        Locale.ROOT,
-        "ratio of the medians: 1 / %.1f, and 1 / %.1f of what installs nothing%n%n",
-        (double) peer.median().toNanos() / ours.median().toNanos(),
-        (double) bare.median().toNanos() / ours.median().toNanos());
+        "the same source for two agents has %s%n",
+        digest("node").equals(digest("again")) ? "the same digest" : "different digests");
   }
 
-  private static Sample sample(String name, List<Build> builds, Function<Build, Duration> time) {
-    return new Sample(name, builds.stream().map(time).toList());
-  }
-
-  private Build build(HundredFiles source, String kind, String agent) throws Exception {
-    var known = new CompletableFuture<Long>();
-    try (var pods =
-        client
-            .pods()
-            .inAnyNamespace()
-            .withLabel(LABEL, agent)
-            .withLabel("mandala.network/project", project)
-            .withLabel("mandala.network/component", "build")
-            .watch(whenImageIsKnown(known))) {
-      return build(source, kind, agent, known);
-    }
-  }
-
-  /** Those of builds before are there already when the watch begins. */
-  private static Watcher<Pod> whenImageIsKnown(CompletableFuture<Long> known) {
-    var began = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-    return new Watcher<>() {
-      @Override
-      public void eventReceived(Action action, Pod pod) {
-        if (!Instant.parse(pod.getMetadata().getCreationTimestamp()).isBefore(began)
-            && Stream.concat(
-                    pod.getStatus().getInitContainerStatuses().stream(),
-                    pod.getStatus().getContainerStatuses().stream())
-                .filter(container -> STEPS_WITH_IMAGE.contains(container.getName()))
-                .map(container -> container.getState().getTerminated())
-                .anyMatch(
-                    end -> end != null && String.valueOf(end.getMessage()).contains("\"image\""))) {
-          known.complete(System.nanoTime());
-        }
-      }
-
-      @Override
-      public void onClose(WatcherException cause) {
-        known.completeExceptionally(cause);
-      }
-    };
-  }
-
-  private Build build(HundredFiles source, String kind, String agent, CompletableFuture<Long> known)
-      throws Exception {
-    var begun = new CompletableFuture<Long>();
-    var ended = new CompletableFuture<Long>();
-    // The Job of the build before is deleted meanwhile: its events are not of this build.
-    var uid = new AtomicReference<String>();
-    try (var watch =
-        client
-            .batch()
-            .v1()
-            .jobs()
-            .inAnyNamespace()
-            .withLabel(LABEL, agent)
-            .withLabel("mandala.network/project", project)
-            .watch(
-                new Watcher<Job>() {
-                  @Override
-                  public void eventReceived(Action action, Job job) {
-                    boolean over = isOver(job, "Failed") || isOver(job, "Complete");
-                    if (!over && action == Action.ADDED && begun.complete(System.nanoTime())) {
-                      uid.set(job.getMetadata().getUid());
-                    }
-                    if (!job.getMetadata().getUid().equals(uid.get())) {
-                      return;
-                    }
-                    if (isOver(job, "Failed")) {
-                      ended.completeExceptionally(new IllegalStateException("a build failed"));
-                    } else if (isOver(job, "Complete")) {
-                      ended.complete(System.nanoTime());
-                    }
-                  }
-
-                  @Override
-                  public void onClose(WatcherException cause) {
-                    ended.completeExceptionally(cause);
-                  }
-                })) {
-      push(source.folder(kind), kind.equals("node") ? "node" : "docker", agent);
-      long end = ended.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
-      var build =
-          new Build(
-              Duration.ofNanos(known.get(PATIENCE_SECONDS, TimeUnit.SECONDS) - begun.join()),
-              Duration.ofNanos(end - begun.join()));
-      // One that is interrupted has said something.
-      System.out.printf(
-          Locale.ROOT,
-          "%-13s digest known after %6d ms, Job complete after %6d ms%n",
-          agent,
-          build.known().toMillis(),
-          build.life().toMillis());
-      return build;
-    }
-  }
-
-  private static boolean isOver(Job job, String type) {
-    return job.getStatus() != null
-        && job.getStatus().getConditions().stream()
-            .anyMatch(c -> c.getType().equals(type) && c.getStatus().equals("True"));
+  private Duration build(Path folder, String runtime, String name) throws Exception {
+    var before = imageOf(agent(name).get());
+    var built =
+        agent(name)
+            .informOnCondition(
+                agents -> agents.stream().anyMatch(one -> !Objects.equals(imageOf(one), before)))
+            .thenApply(_ -> System.nanoTime());
+    long start = System.nanoTime();
+    push(folder, runtime, name);
+    return Duration.ofNanos(built.get(PATIENCE_SECONDS, TimeUnit.SECONDS) - start);
   }
 
   private void push(Path folder, String runtime, String agent)
@@ -233,15 +112,16 @@ final class Builds {
     }
   }
 
-  private String digest(String agent) {
-    var image =
-        client
-            .resources(Agent.class)
-            .inNamespace("mandala-project-" + project)
-            .withName(agent)
-            .get()
-            .getStatus()
-            .image();
+  private Resource<Agent> agent(String name) {
+    return client.resources(Agent.class).inNamespace("mandala-project-" + project).withName(name);
+  }
+
+  private static String imageOf(Agent agent) {
+    return agent == null || agent.getStatus() == null ? null : agent.getStatus().image();
+  }
+
+  private String digest(String name) {
+    var image = imageOf(agent(name).get());
     return image.substring(image.indexOf('@') + 1);
   }
 }

@@ -23,7 +23,7 @@ import java.util.concurrent.Executors;
  */
 public final class Main {
 
-  private static final String IMAGE = "10.43.0.20:5000/mandala/node:1";
+  private static final String IMAGE = "10.43.0.20:5000/mandala/node:22";
   private static final int RUNS = 10;
   private static final int BUILD_RUNS = 3;
   private static final int AGENTS = 10;
