@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Measures one agent as public, for members, and paid from another project's balance, in turns and through the ingress controller:
-# requests a second over CONNECTIONS (16), and the p50 over one connection. ROUNDS (3) of SECONDS_EACH (5) follow one that warms up.
-# Needs the cluster of ./mandala up, go and jq; takes about five minutes. Fails only if a request gets another status than 200.
+# requests a second over CONNECTIONS (16), and the p50 over one connection. ROUNDS (3) of SECONDS_EACH (5) follow two that warm up.
+# Needs the cluster of ./mandala up, go and jq; takes about six minutes. Fails only if a request gets another status than 200.
 set -euo pipefail
 CHECKOUT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 MANDALA=${MANDALA:-$CHECKOUT/mandala} # or the command of a package
@@ -70,7 +70,7 @@ authority=${url#http://} authority=${authority%/}
 token=$(quietly "$MANDALA" token create --project "$seller" --role caller)
 key=$(quietly "$MANDALA" key create --project "$buyer" --max-price 1)
 
-round 20
+round 20; round 20
 rm "$work"/*.{many,one}
 for _ in $(seq "${ROUNDS:-3}"); do round "${SECONDS_EACH:-5}"; done
 
