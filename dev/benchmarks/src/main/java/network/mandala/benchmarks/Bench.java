@@ -121,6 +121,7 @@ final class Bench implements AutoCloseable {
             metadata: {name: %s, namespace: %s}
             spec:
               source: {image: '%s'}
+              runAsUser: 1000
               command: [node, -e, "process.on('SIGTERM', process.exit); require('http').createServer((q, r) => r.end('ok')).listen(process.env.PORT)"]
             """
                 .formatted(name, NAMESPACE, image),

@@ -47,6 +47,7 @@ final class Rounds {
       metadata: {name: %s, namespace: %s}
       spec:
         source: {image: '%s'}
+        runAsUser: 1000
         resources: {cpu: 20m, memory: 64Mi}
         scaling: {sleep: {afterIdleSeconds: %d}}
         env: {ROUND: '0'}
