@@ -6,12 +6,9 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.Watcher;
-import io.fabric8.kubernetes.client.WatcherException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.project.Project;
@@ -129,30 +126,16 @@ final class Bench implements AutoCloseable {
   }
 
   private Duration untilReady(String label, String value, Runnable create) throws Exception {
-    var ready = new CompletableFuture<Long>();
-    try (var watch =
+    var ready =
         client
             .pods()
             .inNamespace(NAMESPACE)
             .withLabel(label, value)
-            .watch(
-                new Watcher<Pod>() {
-                  @Override
-                  public void eventReceived(Action action, Pod pod) {
-                    if (isReady(pod)) {
-                      ready.complete(System.nanoTime());
-                    }
-                  }
-
-                  @Override
-                  public void onClose(WatcherException cause) {
-                    ready.completeExceptionally(cause);
-                  }
-                })) {
-      long start = System.nanoTime();
-      create.run();
-      return Duration.ofNanos(ready.get(PATIENCE_SECONDS, TimeUnit.SECONDS) - start);
-    }
+            .informOnCondition(pods -> pods.stream().anyMatch(Bench::isReady))
+            .thenApply(_ -> System.nanoTime());
+    long start = System.nanoTime();
+    create.run();
+    return Duration.ofNanos(ready.get(PATIENCE_SECONDS, TimeUnit.SECONDS) - start);
   }
 
   private static boolean isReady(Pod pod) {
