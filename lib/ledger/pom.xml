@@ -91,6 +91,7 @@
             <configuration>
               <includes>
                 <include>network/mandala/ledger/testing/**</include>
+                <include>network/mandala/ledger/Fixtures*</include>
               </includes>
               <excludes>
                 <exclude>**/*Test.class</exclude>
