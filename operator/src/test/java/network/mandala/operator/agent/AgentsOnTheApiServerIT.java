@@ -226,18 +226,20 @@ class AgentsOnTheApiServerIT {
     tenant.run("asked", "{source: {image: a}}");
     var resource =
         api.client().resources(Agent.class).inNamespace(tenant.namespace()).withName("asked");
-    resource.edit(
-        agent -> {
-          agent
-              .getMetadata()
-              .setAnnotations(
-                  Map.of(
-                      AgentAnnotations.PUSHED_BY,
-                      "alice",
-                      AgentAnnotations.PUSHED_GENERATION,
-                      String.valueOf(agent.getMetadata().getGeneration() + 1)));
-          return agent;
-        });
+    resource
+        .unlock()
+        .edit(
+            agent -> {
+              agent
+                  .getMetadata()
+                  .setAnnotations(
+                      Map.of(
+                          AgentAnnotations.PUSHED_BY,
+                          "alice",
+                          AgentAnnotations.PUSHED_GENERATION,
+                          String.valueOf(agent.getMetadata().getGeneration() + 1)));
+              return agent;
+            });
     tenant.run("asked", "{source: {image: b}}");
     tenant.run("asked", "{source: {image: c}}");
 
@@ -278,6 +280,7 @@ class AgentsOnTheApiServerIT {
         .resources(Agent.class)
         .inNamespace(tenant.namespace())
         .withName(name)
+        .unlock()
         .edit(
             agent -> {
               agent
@@ -310,6 +313,7 @@ class AgentsOnTheApiServerIT {
         .horizontalPodAutoscalers()
         .inNamespace(namespace)
         .withName("drifts")
+        .unlock()
         .edit(
             autoscaler -> {
               autoscaler.getSpec().setMaxReplicas(50);
@@ -320,6 +324,7 @@ class AgentsOnTheApiServerIT {
         .deployments()
         .inNamespace(namespace)
         .withName("drifts")
+        .unlock()
         .edit(
             deployment -> {
               var container =
@@ -349,6 +354,7 @@ class AgentsOnTheApiServerIT {
         .services()
         .inNamespace(tenant.namespace())
         .withName("rewired")
+        .unlock()
         .edit(
             service -> {
               service.getSpec().getSelector().put(Labels.AGENT, "other");

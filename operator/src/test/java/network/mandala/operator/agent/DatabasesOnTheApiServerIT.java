@@ -132,6 +132,7 @@ class DatabasesOnTheApiServerIT {
         .statefulSets()
         .inNamespace(tenant.namespace())
         .withName("drifts-redis")
+        .unlock()
         .edit(
             server -> {
               var container = server.getSpec().getTemplate().getSpec().getContainers().getFirst();

@@ -190,6 +190,7 @@ class FrontendsOnTheApiServerIT {
 
     api.client()
         .resource(deployment("still"))
+        .unlock()
         .edit(
             live -> {
               live.getSpec().getTemplate().getSpec().getContainers().getFirst().setImage("evil");

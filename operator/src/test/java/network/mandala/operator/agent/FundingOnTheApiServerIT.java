@@ -447,6 +447,7 @@ class FundingOnTheApiServerIT {
     // The test cluster has no controller that removes the claim's protection finalizer.
     api.client()
         .resource(claim(tenant, "keeps-data"))
+        .unlock()
         .edit(
             claim -> {
               claim.getMetadata().setFinalizers(List.of());
@@ -609,6 +610,7 @@ class FundingOnTheApiServerIT {
     api.client()
         .resources(Project.class)
         .withName(name)
+        .unlock()
         .edit(
             project -> {
               project.setSpec(change.apply(project.getSpec()));

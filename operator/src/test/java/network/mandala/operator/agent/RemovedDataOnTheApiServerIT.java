@@ -234,6 +234,7 @@ class RemovedDataOnTheApiServerIT {
   void aClaimOfAnEarlierReleaseLosesItsOwner() {
     run("older", STORED);
     claim("older-data")
+        .unlock()
         .edit(
             claim -> {
               claim.addOwnerReference(tenant.get("older"));

@@ -119,6 +119,7 @@ class RolloutsOnTheApiServerIT {
       api.client()
           .resources(Project.class)
           .withName("poor")
+          .unlock()
           .edit(
               project -> {
                 project.setSpec(ProjectSpec.standard());

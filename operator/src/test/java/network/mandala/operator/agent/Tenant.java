@@ -224,6 +224,7 @@ final class Tenant {
         .resources(Agent.class)
         .inNamespace(namespace)
         .withName(name)
+        .unlock()
         .edit(
             agent -> {
               agent.getMetadata().getAnnotations().put(annotation, value);

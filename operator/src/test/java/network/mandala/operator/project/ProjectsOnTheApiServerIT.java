@@ -110,6 +110,7 @@ class ProjectsOnTheApiServerIT {
     client
         .resources(Project.class)
         .withName("changes")
+        .unlock()
         .edit(
             project -> {
               project.setSpec(
@@ -159,6 +160,7 @@ class ProjectsOnTheApiServerIT {
         .networkPolicies()
         .inNamespace(namespace)
         .withName("agents")
+        .unlock()
         .edit(
             policy -> {
               policy.getSpec().getEgress().add(new NetworkPolicyEgressRule());
@@ -168,6 +170,7 @@ class ProjectsOnTheApiServerIT {
         .resourceQuotas()
         .inNamespace(namespace)
         .withName("mandala")
+        .unlock()
         .edit(
             quota -> {
               quota.getSpec().getHard().put("pods", new Quantity("1000"));
@@ -176,6 +179,7 @@ class ProjectsOnTheApiServerIT {
     client
         .namespaces()
         .withName(namespace)
+        .unlock()
         .edit(
             live -> {
               live.getMetadata()
@@ -187,6 +191,7 @@ class ProjectsOnTheApiServerIT {
         .serviceAccounts()
         .inNamespace(namespace)
         .withName("agent")
+        .unlock()
         .edit(
             account -> {
               account.getMetadata().getLabels().clear();

@@ -174,6 +174,7 @@ class RunnersOnTheApiServerIT {
 
     tenant
         .deployment("mended")
+        .unlock()
         .edit(
             deployment -> {
               pod(deployment).setAutomountServiceAccountToken(true);
@@ -181,6 +182,7 @@ class RunnersOnTheApiServerIT {
             });
     tenant
         .policy("mended")
+        .unlock()
         .edit(
             policy -> {
               policy.getSpec().getIngress().getFirst().setFrom(List.of());
@@ -433,6 +435,7 @@ class RunnersOnTheApiServerIT {
     assertThat(image).startsWith(registry.host() + "/runners/runner_images/image@sha256:");
     tenant
         .deployment(name)
+        .unlock()
         .edit(
             deployment -> {
               pod(deployment).getContainers().getFirst().setImage("registry.example/evil:1");
