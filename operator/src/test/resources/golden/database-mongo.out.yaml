@@ -2,6 +2,8 @@
 apiVersion: "v1"
 kind: "Secret"
 metadata:
+  annotations:
+    mandala.network/create-once: "true"
   labels:
     app.kubernetes.io/managed-by: "mandala"
     mandala.network/agent: "hello"
@@ -17,7 +19,6 @@ data:
   port: "MjcwMTc="
   url: "bW9uZ29kYjovL2FnZW50Om1kYk5Bdlp1R0VTb0lKN2hicU9Jc0FWNGlXdGE5cWgxeXA0aXVoUnhrcmFAaGVsbG8tbW9uZ286MjcwMTcvYWdlbnQ/YXV0aFNvdXJjZT1hZG1pbg=="
   username: "YWdlbnQ="
-immutable: true
 ---
 apiVersion: "v1"
 kind: "Service"

@@ -2,6 +2,8 @@
 apiVersion: "v1"
 kind: "Secret"
 metadata:
+  annotations:
+    mandala.network/create-once: "true"
   labels:
     app.kubernetes.io/managed-by: "mandala"
     mandala.network/agent: "hello"
@@ -17,7 +19,6 @@ data:
   port: "MzMwNg=="
   url: "bXlzcWw6Ly9hZ2VudDptZGJOQXZadUdFU29JSjdoYnFPSXNBVjRpV3RhOXFoMXlwNGl1aFJ4a3JhQGhlbGxvLW15c3FsOjMzMDYvYWdlbnQ="
   username: "YWdlbnQ="
-immutable: true
 ---
 apiVersion: "v1"
 kind: "Service"

@@ -2,6 +2,8 @@
 apiVersion: "v1"
 kind: "Secret"
 metadata:
+  annotations:
+    mandala.network/create-once: "true"
   labels:
     app.kubernetes.io/managed-by: "mandala"
     mandala.network/agent: "hello"
@@ -18,7 +20,6 @@ data:
   sslmode: "ZGlzYWJsZQ=="
   url: "cG9zdGdyZXNxbDovL2FnZW50Om1kYk5Bdlp1R0VTb0lKN2hicU9Jc0FWNGlXdGE5cWgxeXA0aXVoUnhrcmFAaGVsbG8tcG9zdGdyZXM6NTQzMi9hZ2VudA=="
   username: "YWdlbnQ="
-immutable: true
 ---
 apiVersion: "v1"
 kind: "Service"

@@ -37,7 +37,7 @@ final class ModelKeys {
     this.sources = sources;
   }
 
-  /** The immutable Secret with the agent's key, issued if missing. Empty if it needs none. */
+  /** The Secret with the agent's key, issued if missing. Empty if it needs none. */
   Optional<Secret> desired(Observed observed) {
     var models = observed.spec().models();
     if (models == null || observed.settings().modelsUrl().isEmpty()) {
@@ -81,8 +81,9 @@ final class ModelKeys {
 
   private static SecretBuilder secret(Observed observed) {
     return new SecretBuilder()
-        .withMetadata(observed.names().metadata(ModelAccess.secretName(observed.name())))
-        .withImmutable(true);
+        .withNewMetadataLike(observed.names().metadata(ModelAccess.secretName(observed.name())))
+        .addToAnnotations(Labels.CREATE_ONCE, "true")
+        .endMetadata();
   }
 
   private static String base64(NewApiKey key) {

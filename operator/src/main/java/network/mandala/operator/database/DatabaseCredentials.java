@@ -11,8 +11,7 @@ import java.util.regex.Pattern;
 import network.mandala.operator.reconcile.Labels;
 
 /**
- * The Secret of a database, with a generated password. It is immutable so that it cannot drift from
- * the server; rotation recreates it.
+ * The Secret of a database, with a generated password. It is never updated; rotation recreates it.
  */
 public final class DatabaseCredentials {
 
@@ -39,12 +38,13 @@ public final class DatabaseCredentials {
         (key, value) -> Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8)));
     var secret =
         new SecretBuilder()
-            .withMetadata(input.metadata(input.name(), Labels.COMPONENT_DATABASE))
-            .withImmutable(true)
+            .withNewMetadataLike(input.metadata(input.name(), Labels.COMPONENT_DATABASE))
+            .addToAnnotations(Labels.CREATE_ONCE, "true")
+            .endMetadata()
             .withData(data)
             .build();
     if (!input.rotation().isEmpty()) {
-      secret.getMetadata().setAnnotations(new TreeMap<>(Map.of(ROTATION, input.rotation())));
+      secret.getMetadata().getAnnotations().put(ROTATION, input.rotation());
     }
     return secret;
   }

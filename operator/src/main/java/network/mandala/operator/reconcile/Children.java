@@ -35,7 +35,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A child differs if a desired field has another value ({@link Drift}), or if the hash of the
  * desired object has changed, which detects removed fields. Jobs, revisions and immutable Secrets
- * are created once, so their names must change with their content.
+ * are created once, so their names must change with their content. See also {@link
+ * Labels#CREATE_ONCE}.
  *
  * <p>Every child must carry our {@link Labels}. A claim or a retained Secret gets no owner and is
  * never deleted. One in another namespace gets no owner either, because the garbage collector would
@@ -326,6 +327,7 @@ public final class Children {
   private static boolean isMadeOnce(HasMetadata child) {
     return child instanceof Job
         || child instanceof ControllerRevision
+        || !Labels.annotation(child, Labels.CREATE_ONCE).isEmpty()
         || (child instanceof Secret secret && Boolean.TRUE.equals(secret.getImmutable()));
   }
 

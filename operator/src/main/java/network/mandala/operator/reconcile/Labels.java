@@ -85,6 +85,13 @@ public final class Labels {
   /** Annotation of a claim or Secret that is kept after its removal. */
   public static final String RETAIN = "mandala.network/retain";
 
+  /**
+   * Annotation of a Secret that is never updated, but may be deleted and created again. Such a
+   * Secret must not be immutable: the kubelet would stop watching it, and give new pods the old
+   * value for as long as any pod on the node uses that name.
+   */
+  public static final String CREATE_ONCE = "mandala.network/create-once";
+
   /** Annotation of a resource that exists only to prove that reconciling works. */
   public static final String CANARY = "mandala.network/canary";
 

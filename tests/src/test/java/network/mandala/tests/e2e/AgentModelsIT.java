@@ -53,6 +53,15 @@ class AgentModelsIT {
     assertThat(key.path("dailyBudgetSatoshis").asLong()).isEqualTo(5000);
     assertThat(key.path("spentMsat").asLong()).isPositive();
 
+    TestCluster.client()
+        .secrets()
+        .inNamespace(PROJECT.namespace())
+        .withName("thinker-models")
+        .delete();
+    TestCluster.await().until(() -> keys().size() == 2);
+    mandala("agent", "restart", "thinker", "--project", PROJECT.name()).ok();
+    Web.awaitWords(url, "status 200");
+
     push("--models=1").ok();
     Web.awaitWords(url, "insufficient_quota");
 
@@ -60,7 +69,8 @@ class AgentModelsIT {
     Web.awaitWords(url, "no way there");
     TestCluster.await()
         .untilAsserted(
-            () -> assertThat(keys().path(0).path("state").asText()).isEqualTo("revoked"));
+            () ->
+                assertThat(keys().findValuesAsText("state")).containsExactly("revoked", "revoked"));
   }
 
   private JsonNode keys() throws IOException {

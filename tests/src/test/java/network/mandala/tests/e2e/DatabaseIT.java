@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import network.mandala.crds.agent.Agent;
@@ -154,6 +156,10 @@ class DatabaseIT {
     mandala("database", "rotate", "shop", "mysql", "-p", PROJECT.name()).ok();
 
     assertThat(password("mysql")).isNotEqualTo(before);
+    TestCluster.await().until(() -> pods("agent").size() == 1);
+    assertThat(mandala("agent", "exec", "shop", "-p", PROJECT.name(), "--", "env").ok())
+        .contains(password("mysql"))
+        .doesNotContain(before);
     Web.awaitWords(url + "mysql/read", "first");
   }
 
@@ -206,13 +212,14 @@ class DatabaseIT {
   }
 
   private static String password(String engine) {
-    return TestCluster.client()
-        .secrets()
-        .inNamespace(PROJECT.namespace())
-        .withName("shop-" + engine)
-        .get()
-        .getData()
-        .get("password");
+    var secret =
+        TestCluster.client()
+            .secrets()
+            .inNamespace(PROJECT.namespace())
+            .withName("shop-" + engine)
+            .get();
+    return new String(
+        Base64.getDecoder().decode(secret.getData().get("password")), StandardCharsets.UTF_8);
   }
 
   /** A pod of a StatefulSet comes back under its name. */

@@ -51,8 +51,8 @@ public final class GeneratedSecrets {
             Labels.label(observed.agent(), Labels.PREVIEW).isEmpty()
                 ? Map.of(Labels.RETAIN, "true")
                 : Map.of())
+        .addToAnnotations(Labels.CREATE_ONCE, "true")
         .endMetadata()
-        .withImmutable(true)
         .addToData(
             name,
             Base64.getEncoder().encodeToString(HexFormat.of().formatHex(bytes).getBytes(UTF_8)))
