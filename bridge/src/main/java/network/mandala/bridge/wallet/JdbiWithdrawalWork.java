@@ -138,7 +138,7 @@ record JdbiWithdrawalWork(
       markPaying(tx, request.get(), spend, paid);
     } else if (refund) {
       log.warn(
-          "Refund {} of {} sat is younger than the restored ledger: deduct it from its project with 'mandala ledger adjust'",
+          "Refund {} of {} sat is younger than the restored ledger: deduct it from its project with 'mandala ledger adjust --paid'",
           txid,
           paid.satoshis());
     }

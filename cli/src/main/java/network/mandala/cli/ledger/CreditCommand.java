@@ -31,7 +31,7 @@ final class CreditCommand implements Runnable {
     if (amount.isNegative()) {
       throw new ParameterException(
           command.commandLine(),
-          "a payment is at least 1 satoshi: to deduct, use 'mandala ledger adjust'");
+          "a payment is at least 1 satoshi: to deduct, use 'mandala ledger adjust', with --paid for a payment");
     }
     posting.run(
         output,

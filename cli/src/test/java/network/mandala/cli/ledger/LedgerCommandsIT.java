@@ -106,6 +106,21 @@ class LedgerCommandsIT {
   }
 
   @Test
+  void aPaymentThatIsDeductedAsPaidCannotBeTransferred() {
+    register("refunded");
+    register("receiver");
+    ledger("adjust", "refunded", "1000", "--reason", "a gift").ok();
+    ledger("credit", "refunded", "800", "--reason", "invoice 8").ok();
+
+    ledger("adjust", "refunded", "-800", "--paid", "--reason", "paid back").ok();
+
+    assertThat(ledger("transfer", "refunded", "receiver").failed())
+        .contains("has 0 sat to move; 1000 sat are credit", "--include-granted");
+    assertThat(ledger("adjust", "refunded", "800", "--paid", "--reason", "test").err())
+        .contains("--paid only deducts");
+  }
+
+  @Test
   void theKeyOfAPostingIsToldBeforeItIsPosted() {
     register("bob");
 

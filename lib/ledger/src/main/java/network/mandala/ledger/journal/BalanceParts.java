@@ -55,7 +55,7 @@ record BalanceParts(long paid, long granted, long unconfirmed) {
     }
     if (ofSource < paid + granted) {
       message.append(
-          "; %d sat are credit that the provider granted, which only the provider can move"
+          "; %d sat are credit that the provider granted, which only the provider can move, with --include-granted"
               .formatted(granted));
     }
     if (unconfirmed > 0) {

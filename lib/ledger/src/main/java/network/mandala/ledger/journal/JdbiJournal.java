@@ -1,6 +1,7 @@
 package network.mandala.ledger.journal;
 
 import static network.mandala.ledger.account.Purpose.ADJUSTMENTS;
+import static network.mandala.ledger.account.Purpose.NODE_WALLET;
 import static network.mandala.ledger.account.Purpose.TENANT_FUNDS;
 import static network.mandala.ledger.account.Purpose.WRITE_OFFS;
 
@@ -40,6 +41,20 @@ public final class JdbiJournal implements Journal {
             EntryKind.ADJUSTMENT,
             projectId,
             Amounts.move(amount, ADJUSTMENTS, TENANT_FUNDS),
+            reason,
+            actor));
+  }
+
+  @Override
+  public Entry deductPaid(
+      String projectId, Satoshis amount, String key, String reason, String actor) {
+    JdbiTopUps.requirePositive("a deduction", amount);
+    return post(
+        new Posting(
+            key,
+            EntryKind.ADJUSTMENT,
+            projectId,
+            Amounts.move(amount, TENANT_FUNDS, NODE_WALLET),
             reason,
             actor));
   }

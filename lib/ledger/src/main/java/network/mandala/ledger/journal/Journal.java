@@ -27,6 +27,14 @@ public interface Journal {
   Entry adjust(String projectId, Satoshis amount, String key, String reason, String actor);
 
   /**
+   * Takes back money that the tenant paid, so that it cannot leave the project again. {@link
+   * #adjust} takes grants first. May leave a debt.
+   *
+   * @param amount more than zero
+   */
+  Entry deductPaid(String projectId, Satoshis amount, String key, String reason, String actor);
+
+  /**
    * What a new project is given, once in its life: the key is {@code welcome:<projectId>}, and a
    * later call returns the first entry whatever amount it names.
    *

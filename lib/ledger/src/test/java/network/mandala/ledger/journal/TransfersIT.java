@@ -74,6 +74,18 @@ class TransfersIT {
   }
 
   @Test
+  void aPaymentThatWasDeductedDoesNotLeaveInTheFormOfAGrant() {
+    var from = project(Network.MAIN, 900);
+    var to = project(Network.MAIN, 0);
+    ledger.journal().welcome(from, Satoshis.of(1000));
+
+    ledger.journal().deductPaid(from, Satoshis.of(800), "k1", "refunded by hand", "provider");
+
+    assertThat(transfer(from, to, null, "k2").amount().value()).isEqualTo(-100);
+    assertThat(balance(from)).isEqualTo(1000);
+  }
+
+  @Test
   void aGrantThatTheProviderMovesIsStillAGrant() {
     var from = project(Network.MAIN, 100);
     var to = project(Network.MAIN, 0);
