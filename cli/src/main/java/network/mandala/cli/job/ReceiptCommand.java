@@ -5,6 +5,7 @@ import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** Prints the receipt of a job. */
 @Command(
@@ -16,12 +17,18 @@ final class ReceiptCommand implements Runnable {
   @Mixin private TargetOption target;
   @Mixin private JobReference reference;
 
+  @Option(
+      names = "--window",
+      paramLabel = "NUMBER",
+      description = "The receipt of this window of a session, from 1; also while it runs.")
+  private Integer window;
+
   @Override
   public void run() {
     var console = output.console();
     try (var at = target.open()) {
       var jobs = at.project(reference.project()).jobs();
-      var receipt = jobs.receipt(reference.name());
+      var receipt = jobs.receipt(reference.name(), window);
       // As it was signed, in either format.
       console.answer(() -> receipt, new RawValue(receipt));
     }

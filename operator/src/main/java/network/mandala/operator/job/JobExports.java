@@ -1,7 +1,10 @@
 package network.mandala.operator.job;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import network.mandala.crds.job.InferenceJob;
 import network.mandala.crds.project.Project;
@@ -12,21 +15,26 @@ import network.mandala.operator.reconcile.Labels;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Copies a finished job's output and receipt to the registry when a tenant asks for them. */
+/** Copies a job's output and receipts to the registry when a tenant asks for them. */
 record JobExports(KubernetesClient client, JobSecrets secrets, JobOutputs outputs) {
   private static final Logger log = LoggerFactory.getLogger(JobExports.class);
-
-  /** Replaces the request, and tells the cleanup that the registry has something. */
-  private static final String DONE = "done";
+  private static final String PATH =
+      "/metadata/annotations/" + ReadRequests.EXPORT.replace("/", "~1");
+  private static final int PATCH_TEST_FAILED = 422;
 
   /** A failure is not retried soon: the tenant asks again. */
   void answer(InferenceJob job, Project project) {
     var request = Labels.annotation(job, ReadRequests.EXPORT);
-    if (request.isEmpty() || request.equals(DONE) || !Observed.isFinished(Observed.statusOf(job))) {
+    int at = request.indexOf('@');
+    if (request.isEmpty()
+        || request.equals(ReadRequests.EXPORTED)
+        || (at < 0 && !Observed.isFinished(Observed.statusOf(job)))) {
       return;
     }
+    var results =
+        at < 0 ? secrets.results(job) : secrets.partOfSession(job, request.substring(0, at));
     try {
-      for (var result : secrets.results(job).entrySet()) {
+      for (var result : results.entrySet()) {
         outputs.export(
             project.getMetadata().getName(),
             project.getMetadata().getUid(),
@@ -34,12 +42,25 @@ record JobExports(KubernetesClient client, JobSecrets secrets, JobOutputs output
             result.getKey(),
             result.getValue());
       }
-      new FieldManager(Labels.FIELD_MANAGER)
-          .merge(
-              client.resource(job),
-              Map.of("metadata", Map.of("annotations", Map.of(ReadRequests.EXPORT, DONE))));
+      markAnswered(job, request);
     } catch (IOException e) {
       log.warn("Cannot copy a job's result to the registry: {}", e.getMessage());
+    }
+  }
+
+  /** The mark also tells the cleanup that the registry has something. A newer request stays. */
+  private void markAnswered(InferenceJob job, String request) {
+    var operations =
+        List.of(
+            Map.of("op", "test", "path", PATH, "value", request),
+            Map.of("op", "replace", "path", PATH, "value", ReadRequests.EXPORTED));
+    try {
+      new FieldManager(Labels.FIELD_MANAGER)
+          .patch(client.resource(job), Serialization.asJson(operations));
+    } catch (KubernetesClientException e) {
+      if (e.getCode() != PATCH_TEST_FAILED) {
+        throw e;
+      }
     }
   }
 }

@@ -14,12 +14,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import network.mandala.crds.job.InferenceJob;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.reference.SecretKey;
 import network.mandala.http.Json;
 import network.mandala.identity.fedai.Ed25519PrivateKey;
 import network.mandala.identity.job.JobReceipt;
+import network.mandala.kubernetes.tenant.ReadRequests;
 import network.mandala.operator.reconcile.Fault;
 import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.reconcile.UserFixableException;
@@ -242,6 +244,19 @@ final class JobSecrets {
   private static boolean isOurs(Secret secret, InferenceJob job) {
     return secret.getMetadata().getOwnerReferences().stream()
         .anyMatch(owner -> job.getMetadata().getUid().equals(owner.getUid()));
+  }
+
+  /** The output so far, or a window's receipt, by its key; empty if there is none. */
+  Map<String, byte[]> partOfSession(InferenceJob job, String key) {
+    var value =
+        key.equals(ReadRequests.OUTPUT_SO_FAR)
+            ? Optional.ofNullable(data(job, outputOf(job)).get(OUTPUT))
+            : Stream.iterate(1, page -> page + 1)
+                .map(page -> data(job, receiptOf(job, page)))
+                .takeWhile(receipts -> !receipts.isEmpty())
+                .flatMap(receipts -> Stream.ofNullable(receipts.get(key)))
+                .findFirst();
+    return value.map(data -> Map.of(key, Base64.getDecoder().decode(data))).orElse(Map.of());
   }
 
   /** The output and the final receipt, by their keys, as far as they exist. */

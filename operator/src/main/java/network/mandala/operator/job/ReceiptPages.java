@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import network.mandala.identity.job.JobReceipt;
+import network.mandala.kubernetes.tenant.ReadRequests;
 
 /** Spreads the receipts of a session's windows over Secrets, each of which holds 1 MiB. Pure. */
 final class ReceiptPages {
@@ -35,6 +36,6 @@ final class ReceiptPages {
 
   /** The key of a window's receipt. */
   static String entryOf(int sequence) {
-    return "receipt-%05d.json".formatted(sequence);
+    return ReadRequests.windowReceipt(sequence);
   }
 }

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.charset.StandardCharsets;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Objects;
@@ -19,9 +20,13 @@ import network.mandala.crds.job.InferenceJobStatus;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectSpec;
+import network.mandala.kubernetes.FieldManager;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.money.Satoshis;
 import network.mandala.operator.reconcile.Labels;
+import network.mandala.tenant.api.Jobs;
+import network.mandala.tenant.api.ProjectApi;
+import network.mandala.tenant.service.TenantService;
 import org.awaitility.Awaitility;
 
 /** Somebody with a project, and money, who applies InferenceJobs. */
@@ -37,6 +42,12 @@ final class JobTenant {
     this.client = client;
     this.ledger = ledger;
     this.project = project;
+  }
+
+  /** The operations of the command line and the bridge. */
+  Jobs jobs() {
+    var service = new TenantService(client, FieldManager.CLI, "test", null, Clock.systemUTC());
+    return new ProjectApi(service, project).jobs();
   }
 
   /** One that has a ledger's account, with what newcomers are welcomed with. */

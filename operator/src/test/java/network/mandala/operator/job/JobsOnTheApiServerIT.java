@@ -1,6 +1,7 @@
 package network.mandala.operator.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -35,6 +36,7 @@ import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.testing.PlayedPods;
 import network.mandala.operator.testing.TestKeys;
 import network.mandala.operator.testing.TestOperator;
+import network.mandala.operator.testing.TestRegistry;
 import network.mandala.operator.testing.Writes;
 import network.mandala.scheduler.job.Progress;
 import org.junit.jupiter.api.AfterAll;
@@ -62,6 +64,7 @@ class JobsOnTheApiServerIT {
   @TempDir private static Path folder;
   private static Map<String, String> settings;
   private static PlayedRunner runner;
+  private static TestRegistry registry;
   private static TestOperator operator;
   private static JobTenant ada;
   private static JobTenant bob;
@@ -75,8 +78,16 @@ class JobsOnTheApiServerIT {
     Files.writeString(secret.resolve("password"), mysql.settings().password());
     Files.writeString(folder.resolve("receipts"), "09".repeat(32));
     TestKeys.write(folder);
+    int tokenPort = TestRegistry.freePort();
+    registry = TestRegistry.start(folder, tokenPort);
     settings =
         Map.of(
+            "MANDALA_CONFIG_REGISTRY_HOST",
+            registry.host(),
+            "MANDALA_CONFIG_REGISTRY_REALM",
+            "http://127.0.0.1:" + tokenPort + "/token",
+            "MANDALA_CONFIG_HTTP_TOKEN_PORT",
+            String.valueOf(tokenPort),
             "MANDALA_CONFIG_JOBS_RECEIPT_KEY_FILE",
             folder.resolve("receipts").toString(),
             "MANDALA_CONFIG_JOBS_PREEMPTION",
@@ -100,6 +111,7 @@ class JobsOnTheApiServerIT {
   static void stop() {
     operator.close();
     runner.close();
+    registry.close();
   }
 
   /** 2 satoshis for a token read, 5 for one written. */
@@ -324,6 +336,11 @@ class JobsOnTheApiServerIT {
         .containsEntry(
             "executor_pubkey",
             bob.await("novel", InferenceJobReason.RUNNING).receipt().executorPublicKey());
+    assertThat(bob.jobs().output("novel").text()).isEqualTo("once there was a ");
+    assertThat(bob.jobs().receipt("novel", 2))
+        .isEqualTo(bob.secret("novel-receipt", ReceiptPages.entryOf(2)));
+    assertThatThrownBy(() -> bob.jobs().receipt("novel", 3))
+        .hasMessageContaining("there is no receipt of window 3");
 
     operator.close();
     operator = TestOperator.start(api, folder, settings, Writes.unlimited());
@@ -332,6 +349,7 @@ class JobsOnTheApiServerIT {
     await()
         .atMost(JobTenant.SOON)
         .until(() -> bob.secret("novel-output", "output").startsWith("once there was a once"));
+    assertThat(bob.jobs().output("novel").text()).startsWith("once there was a once");
     runner.release();
     var status = bob.await("novel", InferenceJobReason.COMPLETED);
 

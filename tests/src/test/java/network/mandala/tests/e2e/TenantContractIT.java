@@ -172,6 +172,8 @@ class TenantContractIT {
     settings.removeMember(key("33"));
     TestCluster.await().until(() -> settings.members().size() == 2);
     var contacts = new Contacts(List.of("billing@example.test"), null);
+    assertThatThrownBy(() -> settings.setContacts(new Contacts(List.of("nonsense"), null)))
+        .hasMessageContaining("not an email address");
     settings.setContacts(contacts);
     assertThat(settings.contacts()).isEqualTo(contacts);
     for (var letter : List.of("Q", "g")) {
@@ -273,7 +275,7 @@ class TenantContractIT {
         .ignoreException(NullPointerException.class)
         .until(() -> jobs.get("kept").getStatus().phase() == JobPhase.COMPLETED);
     assertThat(jobs.output("kept").text()).isNotBlank();
-    assertThat(jobs.receipt("kept")).contains("signature");
+    assertThat(jobs.receipt("kept", null)).contains("signature");
     assertThat(jobs.list())
         .extracting(job -> job.getStatus().phase())
         .containsExactly(JobPhase.CANCELLED, JobPhase.COMPLETED);

@@ -13,9 +13,16 @@ public final class ReadRequests {
   public static final String MEASURE = "mandala.network/measure";
 
   /**
-   * On a finished InferenceJob. Its Secrets are copied to the registry, under {@link #exportTag}.
+   * On an InferenceJob. The output and the receipt of a finished one are copied to the registry,
+   * under {@link #exportTag}. The value {@code KEY@ANYTHING} asks for a part of a session instead,
+   * also while it runs: {@link #OUTPUT_SO_FAR} or {@link #windowReceipt}.
    */
   public static final String EXPORT = "mandala.network/export";
+
+  /** Replaces an export's request when it is answered. */
+  public static final String EXPORTED = "done";
+
+  public static final String OUTPUT_SO_FAR = "output-so-far";
 
   private ReadRequests() {}
 
@@ -28,7 +35,12 @@ public final class ReadRequests {
     return project + "/job_outputs/" + job;
   }
 
-  /** For the key {@code output} or {@code receipt.json}. */
+  /** The key of the receipt of a session's window, counted from 1. */
+  public static String windowReceipt(int window) {
+    return "receipt-%05d.json".formatted(window);
+  }
+
+  /** For the key {@code output}, {@code receipt.json} or a part of a session. */
   public static String exportTag(InferenceJob job, String key) {
     return key + "-" + job.getMetadata().getUid();
   }

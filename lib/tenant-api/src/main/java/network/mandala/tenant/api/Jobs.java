@@ -40,7 +40,7 @@ public interface Jobs {
       name = "job.output",
       role = TenantRole.DEPLOYER,
       effect = Effect.READS,
-      summary = "Reads a job's output.")
+      summary = "Reads a job's output, or what a session has written so far.")
   JobOutput output(String job);
 
   @Operation(
@@ -48,5 +48,6 @@ public interface Jobs {
       role = TenantRole.DEPLOYER,
       effect = Effect.READS,
       summary = "Reads a job's signed receipt.")
-  String receipt(String job);
+  String receipt(
+      String job, @Omittable("A session's window, from 1. Default: the whole job.") Integer window);
 }

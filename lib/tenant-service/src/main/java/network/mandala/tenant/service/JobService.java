@@ -2,11 +2,8 @@ package network.mandala.tenant.service;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
-import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
-import java.util.Base64;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
@@ -14,11 +11,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import network.mandala.crds.condition.StatusConditions;
 import network.mandala.crds.job.InferenceJob;
 import network.mandala.crds.job.InferenceJobStatus;
 import network.mandala.crds.job.JobPhase;
+import network.mandala.crds.job.Mode;
 import network.mandala.crds.job.Output;
 import network.mandala.kubernetes.tenant.ReadRequests;
 import network.mandala.registry.Digest;
@@ -89,12 +86,21 @@ record JobService(Scope scope) implements Jobs {
   public JobOutput output(String name) {
     var job = get(name);
     var output = outputOf(job);
-    var text = output.secret() == null ? null : read(job, output.secret(), "output");
+    var text = output.secret() == null ? null : text(job, output.secret());
     var digest =
         text == null
             ? new ArtifactRegistry(scope).outputDigest(output.artifact())
             : Digest.of(text.getBytes(UTF_8));
     return new JobOutput(text, digest.value().substring("sha256:".length()));
+  }
+
+  private String text(InferenceJob job, String secret) {
+    var results = new JobResults(scope, job);
+    return ENDED.contains(status(job).phase())
+        ? results.read(secret, "output")
+        : results
+            .partOfSession(ReadRequests.OUTPUT_SO_FAR)
+            .orElseThrow(() -> missing("output yet", job));
   }
 
   void download(String name, OutputStream out) {
@@ -104,61 +110,22 @@ record JobService(Scope scope) implements Jobs {
   }
 
   @Override
-  public String receipt(String name) {
+  public String receipt(String name, Integer window) {
     var job = get(name);
+    if (window != null) {
+      TenantError.require(
+          job.getSpec().mode() == Mode.SESSION,
+          "job %s is no session, and has no windows: leave --window out".formatted(name));
+      TenantError.require(window >= 1, "windows are counted from 1");
+      return new JobResults(scope, job)
+          .partOfSession(ReadRequests.windowReceipt(window))
+          .orElseThrow(() -> missing("receipt of window " + window, job));
+    }
     var receipt = status(job).receipt();
     if (receipt == null || receipt.secret() == null) {
       throw missing("receipt", job);
     }
-    return read(job, receipt.secret(), "receipt.json");
-  }
-
-  private String read(InferenceJob job, String secret, String key) {
-    return Scope.unlessForbidden(
-            () ->
-                Optional.ofNullable(scope.resource(Secret.class, secret).get())
-                    .map(found -> found.getData().get(key))
-                    .map(data -> new String(Base64.getDecoder().decode(data), UTF_8))
-                    .orElseThrow(
-                        () ->
-                            new TenantError(
-                                ErrorCode.NOT_FOUND,
-                                "Secret %s of project %s is not there"
-                                    .formatted(secret, scope.project()))))
-        .orElseGet(() -> exported(job, key));
-  }
-
-  /**
-   * Neither tenants nor the bridge may read Secrets, so the operator copies these to the registry.
-   */
-  private String exported(InferenceJob job, String key) {
-    if (!ENDED.contains(status(job).phase())) {
-      throw missing("result yet", job);
-    }
-    var artifact =
-        ReadRequests.jobRepository(scope.project(), job.getMetadata().getName())
-            + ":"
-            + ReadRequests.exportTag(job, key);
-    Supplier<Optional<String>> copy =
-        () ->
-            TenantError.ifFound(
-                () -> {
-                  var bytes = new ByteArrayOutputStream();
-                  new ArtifactRegistry(scope).pullOutput(artifact, bytes);
-                  return bytes.toString(UTF_8);
-                });
-    return copy.get()
-        .or(
-            () -> {
-              scope.annotate(job, Map.of(ReadRequests.EXPORT, scope.clock().instant().toString()));
-              return Scope.poll(copy);
-            })
-        .orElseThrow(
-            () ->
-                new TenantError(
-                    ErrorCode.UNAVAILABLE,
-                    "the operator has not handed out the result of job %s: try again"
-                        .formatted(job.getMetadata().getName())));
+    return new JobResults(scope, job).read(receipt.secret(), "receipt.json");
   }
 
   private static Output outputOf(InferenceJob job) {
