@@ -10,6 +10,12 @@
   <name>Mandala: the command line</name>
 
   <dependencies>
+    <!-- Found by the mapper of -o json, for fields of the type Optional. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.datatype</groupId>
+      <artifactId>jackson-datatype-jdk8</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>network.mandala</groupId>
       <artifactId>mandala-http</artifactId>

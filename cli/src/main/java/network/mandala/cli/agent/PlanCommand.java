@@ -3,8 +3,12 @@ package network.mandala.cli.agent;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
 import network.mandala.cli.console.OutputOption;
 import network.mandala.manifest.Manifest;
+import network.mandala.manifest.Service;
 import network.mandala.source.BuildPlan;
 import network.mandala.source.Setting;
 import network.mandala.source.application.ApplicationPlan;
@@ -44,30 +48,37 @@ final class PlanCommand implements Runnable {
         showApplication(source.folder(), choice);
         return;
       }
-      var plan =
-          source
-              .folder()
-              .manifest()
-              .filter(manifest -> manifest.services().size() == 1)
-              .map(manifest -> source.folder().plan(choice, manifest.services().getFirst()))
-              .orElseGet(() -> source.folder().plan(choice));
       var services = source.folder().manifest().orElseThrow().services();
-      var who =
-          services.size() == 1
-              ? accessOver(AccessFields.read(services.getFirst().fields()))
-              : accessOver(AccessChoice.NONE);
-      output.console().answer(() -> PlanReport.of(plan) + text(who), new View(plan, null, who));
+      var views = new LinkedHashMap<String, View>();
+      services.forEach(
+          service -> views.put(service.name(), view(source.folder(), choice, service)));
+      if (views.size() == 1) {
+        var only = views.firstEntry().getValue();
+        output.console().answer(only::text, only);
+      } else {
+        output
+            .console()
+            .answer(
+                () ->
+                    views.entrySet().stream()
+                        .map(view -> "agent " + view.getKey() + "\n" + view.getValue().text())
+                        .collect(Collectors.joining("\n\n")),
+                Map.of("services", views));
+      }
     }
+  }
+
+  private View view(SourceFolder source, ProgramChoice choice, Service service) {
+    var who = accessOver(AccessFields.read(service.fields()));
+    return service.isBuilt()
+        ? new View(source.plan(choice, service), null, null, who)
+        : new View(null, service.image(), null, who);
   }
 
   /** Null if nothing is said. */
   private AccessChoice accessOver(AccessChoice manifest) {
     var choice = access.choice().over(manifest);
     return choice.equals(AccessChoice.NONE) ? null : choice;
-  }
-
-  private static String text(AccessChoice who) {
-    return who == null ? "" : "\n\n" + String.join("\n", AccessText.lines(who));
   }
 
   /** The JSON is the main program's build plan, with the rest beside its fields. */
@@ -84,22 +95,27 @@ final class PlanCommand implements Runnable {
             plan.missing(),
             plan.notes().stream().map(note -> Setting.fill(note, Setting::option)).toList(),
             plan.mainService());
-    var who = accessOver(AccessChoice.NONE);
-    output
-        .console()
-        .answer(
-            () -> PlanReport.of(shown) + text(who),
-            new View(
-                plan.services().stream()
-                    .filter(service -> service.name().equals(name))
-                    .findFirst()
-                    .orElseThrow()
-                    .build(),
-                shown,
-                who));
+    var main =
+        plan.services().stream()
+            .filter(service -> service.name().equals(name))
+            .findFirst()
+            .orElseThrow();
+    var view = new View(main.build(), null, shown, accessOver(AccessChoice.NONE));
+    output.console().answer(view::text, view);
   }
 
   @JsonInclude(JsonInclude.Include.NON_NULL)
   private record View(
-      @JsonUnwrapped BuildPlan main, ApplicationPlan application, AccessChoice access) {}
+      @JsonUnwrapped BuildPlan main,
+      String image,
+      ApplicationPlan application,
+      AccessChoice access) {
+    String text() {
+      var who = access == null ? "" : "\n\n" + String.join("\n", AccessText.lines(access));
+      if (application != null) {
+        return PlanReport.of(application) + who;
+      }
+      return (image == null ? PlanReport.of(main) : "nothing is built: it runs " + image) + who;
+    }
+  }
 }
