@@ -22,6 +22,10 @@ record RenderReader(Application application, String path, JsonNode file) {
         application.services.add(service(service));
       }
     }
+    if (application.services.stream()
+        .allMatch(service -> service.buildCommand.matches("(true)?"))) {
+      application.services.forEach(service -> service.buildCommand = "");
+    }
     var moved = application.services.stream().filter(this::moveMigration).toList();
     if (moved.isEmpty()
         && application.services.size() == 1
@@ -71,7 +75,12 @@ record RenderReader(Application application, String path, JsonNode file) {
     service.command =
         UsualInstallation.without(
             given.path("startCommand").asText(given.path("dockerCommand").asText("")));
-    service.buildCommand = UsualInstallation.without(given.path("buildCommand").asText(""));
+    var build = given.path("buildCommand").asText("");
+    service.buildCommand = UsualInstallation.without(build);
+    if (service.buildCommand.isEmpty() && !build.isBlank()) {
+      // Without a command of its own, it would get that of the web service.
+      service.buildCommand = "true";
+    }
     service.release = given.path("preDeployCommand").asText("");
     service.worker = given.path("type").asText().matches("worker|cron");
     service.published = !service.worker && !given.path("type").asText().equals("pserv");

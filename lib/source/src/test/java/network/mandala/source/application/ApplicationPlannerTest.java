@@ -166,6 +166,26 @@ class ApplicationPlannerTest {
   }
 
   @Test
+  void aRenderServiceDoesNotGetTheBuildCommandOfAnother() {
+    var plan =
+        plan(
+            Deployed.NOTHING,
+            "package.json",
+            "{}",
+            "render.yaml",
+            """
+            services:
+              - {type: web, name: web, buildCommand: npm install && node seed.js, startCommand: node a.js}
+              - {type: worker, name: mail, buildCommand: npm install, startCommand: node b.js}
+            """);
+
+    assertThat(plan.services())
+        .filteredOn(service -> service.build().steps().toString().contains("seed.js"))
+        .extracting(service -> service.name())
+        .containsExactly("shop");
+  }
+
+  @Test
   void aHostsFileTellsHowToRunADockerfile() {
     var plan =
         plan(
