@@ -12,12 +12,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import network.mandala.bridge.testing.RunningBridge.Person;
 import network.mandala.bridge.testing.SignUpRig;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.ledger.backup.JdbiBackup;
+import network.mandala.ledger.change.Change;
+import network.mandala.ledger.change.ChangeQuery;
+import network.mandala.ledger.change.JdbiChanges;
 import network.mandala.ledger.money.Satoshis;
 import network.mandala.ledger.testing.MySqlServer;
 import network.mandala.tenant.api.Catalog;
@@ -68,6 +72,18 @@ class VouchersIT {
     assertThat(listed.path("state").asText()).isEqualTo("used");
     assertThat(listed.path("usedBy").asText()).isEqualTo(project);
     assertThat(listed.has("code")).isFalse();
+  }
+
+  @Test
+  void theAuditLogTakesNoVoucherForAProject() {
+    var project = project();
+
+    revoke(voucher("{'satoshis': 5000}"), 200);
+
+    var changes = new JdbiChanges(MYSQL.ledger().database()).find(new ChangeQuery(null, null, 3));
+    assertThat(changes)
+        .extracting(Change::project)
+        .containsExactly(Optional.empty(), Optional.empty(), Optional.of(project));
   }
 
   @Test

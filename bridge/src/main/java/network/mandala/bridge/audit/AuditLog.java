@@ -37,7 +37,7 @@ public final class AuditLog implements Audit {
       ended(change, refused.reply().status(), null);
       throw refused;
     }
-    ended(change, reply.status(), project == null ? madeBy(reply) : null);
+    ended(change, reply.status(), project == null ? madeBy(action, reply) : null);
     return reply;
   }
 
@@ -55,13 +55,13 @@ public final class AuditLog implements Audit {
   }
 
   /** Null unless a project was made. */
-  private static String madeBy(Reply reply) {
+  private static String madeBy(String action, Reply reply) {
     if (reply.status() / 100 * 100 != OK) {
       return null;
     }
     try {
       var body = JsonBody.parseObject(reply.body());
-      return body.path("projectId").asText(body.path("id").asText(null));
+      return body.path(action.endsWith("/projects") ? "id" : "projectId").asText(null);
     } catch (Refusal notAnObject) {
       return null;
     }

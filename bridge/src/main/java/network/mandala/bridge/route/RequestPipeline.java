@@ -8,6 +8,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import network.mandala.bridge.audit.Audit;
 import network.mandala.bridge.auth.Authenticator;
 import network.mandala.bridge.auth.Caller;
@@ -33,6 +34,9 @@ import org.slf4j.LoggerFactory;
 public final class RequestPipeline implements Function<IncomingRequest, Reply> {
   private static final Logger log = LoggerFactory.getLogger(RequestPipeline.class);
   private static final int MAX_HANDSHAKE_BYTES = 16 << 10;
+
+  /** In other routes, the variable is the ID of a voucher or an invitation. */
+  private static final Pattern OF_PROJECT = Pattern.compile("/projects?/:id");
 
   private final Handshake handshake;
   private final Authenticator auth;
@@ -185,7 +189,7 @@ public final class RequestPipeline implements Function<IncomingRequest, Reply> {
         ? audit.recorded(
             token == null ? key.hex() : token.actor(),
             request.method() + " " + found.path(),
-            found.variables().get("id"),
+            OF_PROJECT.matcher(found.path()).find() ? found.variables().get("id") : null,
             request.remoteAddress(),
             work)
         : work.get();
