@@ -1,6 +1,7 @@
 package network.mandala.admin.migrate;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +37,9 @@ final class SettingsConversion {
         both(
             isFedAi ? FED_AI : List.of(),
             isMandalaNode ? MANDALA_NODE : List.of(MandalaNodeVariables.LOG_LEVEL));
-    var settings = LegacySettings.parse(table, variables);
+    var given = new HashMap<>(variables);
+    given.remove(FedAiVariables.ROUTER_ENDPOINT.name(), FedAiVariables.NO_ROUTER);
+    var settings = LegacySettings.parse(table, given);
     var values = new ValuesBuilder(settings);
     if (isMandalaNode) {
       MandalaNodeValues.addTo(values, settings);

@@ -85,6 +85,14 @@ class SettingsCommandTest {
   }
 
   @Test
+  void aNodeWithoutARouterGetsNoRouterEndpoint() throws IOException {
+    var values = values(migrate("NODE_ID='north'\nROUTER_ENDPOINT='none'"));
+
+    assertThat(values.at("/gateway/node/id").asText()).isEqualTo("north");
+    assertThat(values.at("/gateway/router/endpoint").isMissingNode()).isTrue();
+  }
+
+  @Test
   void allowsASecondGenerationRouterByItsNpub() throws IOException {
     var hex = "f9308a019258c31049344f85f89d5229b531c845836f99b08601f113bce036f9";
 

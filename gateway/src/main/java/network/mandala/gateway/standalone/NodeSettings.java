@@ -56,7 +56,8 @@ record NodeSettings(
   static NodeSettings read(Map<String, String> environment, String yaml) {
     var problems = new Problems();
     var given = new HashMap<>(environment);
-    boolean hasRouter = !given.remove(FedAiVariables.ROUTER_ENDPOINT.name(), "none");
+    boolean hasRouter =
+        !given.remove(FedAiVariables.ROUTER_ENDPOINT.name(), FedAiVariables.NO_ROUTER);
     var settings = checked(given, problems);
     var keys = new GatewayKeys(settings, given, yaml);
     if (!hasRouter) {

@@ -34,6 +34,9 @@ public final class FedAiVariables {
   public static final Variable<Integer> NODE_PORT =
       Variable.of("NODE_PORT", Form.integer(0, 65535)).orElse("8081").to("gateway.service.port");
 
+  /** The value of ROUTER_ENDPOINT for a node without a router. */
+  public static final String NO_ROUTER = "none";
+
   public static final Variable<URI> ROUTER_ENDPOINT =
       Variable.of("ROUTER_ENDPOINT", Form.url())
           .orElse("http://localhost:8080")
