@@ -43,7 +43,9 @@ public final class RunnerClient {
   public RunnerClient(RunnerSettings settings, CallTracer tracer, HttpClient client) {
     this.tracer = tracer;
     this.client = client;
-    this.base = URI.create(settings.url().toString().replaceAll("/+$", ""));
+    // OpenAI clients are given llama-server's address with /v1, but its own routes are above that.
+    var ending = settings.kind() == RunnerKind.LLAMA_CPP ? "(/v1)?/*$" : "/+$";
+    this.base = URI.create(settings.url().toString().replaceFirst(ending, ""));
     this.timeout = settings.timeout();
     this.apiKey = settings.apiKey();
   }

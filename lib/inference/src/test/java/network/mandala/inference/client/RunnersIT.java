@@ -116,12 +116,13 @@ class RunnersIT {
         .isInstanceOfSatisfying(RunnerFailed.class, e -> assertThat(e.isTimeout()).isTrue());
   }
 
-  @Test
-  void speaksToLlamaCpp() {
+  @ParameterizedTest
+  @ValueSource(strings = {"", "/", "/v1", "/v1/"})
+  void speaksToLlamaCpp(String path) {
     answer(
         "/completion",
         "{\"content\":\"Paris\",\"stop\":true,\"tokens_evaluated\":3,\"tokens_predicted\":1}");
-    var runner = open(RunnerKind.LLAMA_CPP, Duration.ofSeconds(30));
+    var runner = open(RunnerKind.LLAMA_CPP, path, Duration.ofSeconds(30));
 
     assertThat(runner.infer(JOB)).isEqualTo(new Completion("Paris", 3, 1));
     assertThat(runner.models()).containsExactly(new ModelFacts("llama-model", 2048));
@@ -451,7 +452,11 @@ class RunnersIT {
   }
 
   private ModelBackend open(RunnerKind kind, Duration timeout) {
-    var url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/");
+    return open(kind, "/", timeout);
+  }
+
+  private ModelBackend open(RunnerKind kind, String path, Duration timeout) {
+    var url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + path);
     return runners.open(new RunnerSettings(kind, url, "", 2048, timeout, RunnerApiKey.NONE));
   }
 
