@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.OutputOption;
@@ -12,6 +13,7 @@ import network.mandala.cli.exec.FileCopy;
 import network.mandala.cli.exec.HeldPod;
 import network.mandala.cli.exec.PodShell;
 import network.mandala.cli.project.ProjectOption;
+import network.mandala.crds.agent.Storage;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -59,8 +61,7 @@ final class CopyCommand implements Runnable {
     try (var at = target.open()) {
       var api = at.project(project.name());
       var storage = api.agents().get(remote[0]).getSpec().storage();
-      boolean isLost =
-          upload && (storage == null || !(remote[1] + "/").startsWith(storage.mountPath() + "/"));
+      boolean isLost = upload && !isKept(remote[1], storage);
       if (new AgentWaiter(api, console).hasReadyPod(remote[0])) {
         copy.accept(new PodShell(api, remote[0], null));
       } else if (isLost) {
@@ -77,5 +78,12 @@ final class CopyCommand implements Runnable {
       }
       console.answer(() -> "copied " + from + " to " + to, Map.of("from", from, "to", to));
     }
+  }
+
+  /** Whether the path is on the agent's volume, which may be null. */
+  static boolean isKept(String path, Storage storage) {
+    return storage != null
+        && Stream.concat(Stream.of(storage.mountPath()), storage.folders().stream())
+            .anyMatch(folder -> (path + "/").startsWith(folder + "/"));
   }
 }
