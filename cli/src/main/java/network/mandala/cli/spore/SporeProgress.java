@@ -1,6 +1,8 @@
 package network.mandala.cli.spore;
 
 import io.fabric8.kubernetes.api.model.Condition;
+import java.time.Duration;
+import java.util.Set;
 import network.mandala.cli.follow.Progress;
 import network.mandala.crds.condition.Actor;
 import network.mandala.crds.condition.ConditionReason;
@@ -12,6 +14,10 @@ import network.mandala.crds.spore.SporeState;
 
 /** Reads from a Spore's status how far a bundle has come. Pure. */
 final class SporeProgress {
+  private static final Duration RECHECK = Duration.ofSeconds(15);
+  private static final Set<String> RECHECKED =
+      Set.of(SporeReason.SIGNER_NOT_TRUSTED.word(), SporeReason.SBOM_MISSING.word());
+
   private SporeProgress() {}
 
   /**
@@ -46,6 +52,20 @@ final class SporeProgress {
             .findFirst()
             .map(StatusConditions::describe)
             .orElse("the operator is reconciling the spore"));
+  }
+
+  /**
+   * Trusting a signer or publishing an SBOM does not change the Spore, so a refusal from before the
+   * command counts only when the operator has had time to look again.
+   */
+  static Progress afterRecheck(Progress progress, Spore written, Duration waited) {
+    boolean wasRefused =
+        written.getStatus() != null
+            && written.getStatus().conditions().stream()
+                .anyMatch(condition -> RECHECKED.contains(condition.getReason()));
+    return progress instanceof Progress.Stuck && wasRefused && waited.compareTo(RECHECK) < 0
+        ? new Progress.Underway("waiting for the operator to check the bundle again")
+        : progress;
   }
 
   /** Until it has no instances. */

@@ -14,12 +14,17 @@ record SporeWaiter(Spores spores, Console console) {
    * returns at once.
    */
   Spore await(Spore written, Duration timeout) {
+    long began = System.nanoTime();
     return timeout == null
         ? written
         : new Polling(console)
             .followResource(
                 () -> spores.get(written.getMetadata().getName()),
-                spore -> progress(spore, written),
+                spore ->
+                    SporeProgress.afterRecheck(
+                        progress(spore, written),
+                        written,
+                        Duration.ofNanos(System.nanoTime() - began)),
                 timeout);
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import network.mandala.cli.console.Failure;
@@ -73,6 +74,21 @@ class SporeRunTest {
     assertThat(SporeProgress.serving(before, TWO, 2)).isInstanceOf(Underway.class);
     assertThat(SporeProgress.serving(before, ONE, 2)).isEqualTo(new Arrived());
     assertThat(SporeProgress.serving(null, ONE, 2)).isInstanceOf(Stuck.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "SIGNER_NOT_TRUSTED, 1, true",
+    "SBOM_MISSING, 14, true",
+    "SIGNER_NOT_TRUSTED, 15, false",
+    "PATH_TAKEN, 1, false"
+  })
+  void aRefusalFromBeforeTheCommandIsCheckedAgain(SporeReason before, int seconds, boolean waits) {
+    var written = spore(2, ONE, condition("Verified", "False", before.word(), "do this"));
+    var stuck = SporeProgress.serving(written, ONE, 2);
+
+    assertThat(SporeProgress.afterRecheck(stuck, written, Duration.ofSeconds(seconds)))
+        .isInstanceOf(waits ? Underway.class : Stuck.class);
   }
 
   @Test
