@@ -573,7 +573,7 @@ prometheus:
 
 billing:
   prometheus:
-    # Prometheus, Thanos, Mimir or VictoriaMetrics, with any path prefix. Empty: the chart's, if it is enabled; otherwise only tokens are charged.
+    # Prometheus, Thanos, Mimir or VictoriaMetrics, with any path prefix. Empty: the chart's, if it is enabled; otherwise billing is not installed.
     url: ""
     # Secret with `ca.crt`. Empty: system roots.
     caSecret: ""

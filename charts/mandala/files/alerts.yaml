@@ -37,7 +37,7 @@ billing:
     expr: max by (check) (mandala_ledger_audit_problems) > 0
     labels: {severity: critical}
     annotations:
-      summary: The audit of {{ $labels.check }} found problems. Run mandala ledger verify.
+      summary: The audit of {{ $labels.check }} found problems. Run mandala ledger audit.
   - alert: MandalaAuditOverdue
     expr: time() - max(mandala_ledger_audit_last_run_timestamp_seconds) > 10800
     for: 2h

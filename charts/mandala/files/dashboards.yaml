@@ -26,7 +26,7 @@ mandala-overview:
       unit: s
       redAbove: 1800
     - title: Audit findings
-      description: Run mandala ledger verify for details.
+      description: Run mandala ledger audit for details.
       expr: sum(max by (check) (mandala_ledger_audit_problems))
       redAbove: 0
     - title: Reconciles

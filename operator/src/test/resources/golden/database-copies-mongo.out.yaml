@@ -105,7 +105,8 @@ spec:
               find_copy() {
                 copy=$folder/$COPY
                 if [ ! -f "$copy" ]; then
-                  echo "there is no copy $COPY; there are: $(copies | tr '\n' ' ')" >&2
+                  names=$(copies | tr '\n' ' ')
+                  echo "there is no copy $COPY; there are: ${names:-none}" >&2
                   exit 3
                 fi
               }
@@ -287,7 +288,8 @@ spec:
           find_copy() {
             copy=$folder/$COPY
             if [ ! -f "$copy" ]; then
-              echo "there is no copy $COPY; there are: $(copies | tr '\n' ' ')" >&2
+              names=$(copies | tr '\n' ' ')
+              echo "there is no copy $COPY; there are: ${names:-none}" >&2
               exit 3
             fi
           }
@@ -465,7 +467,8 @@ spec:
           find_copy() {
             copy=$folder/$COPY
             if [ ! -f "$copy" ]; then
-              echo "there is no copy $COPY; there are: $(copies | tr '\n' ' ')" >&2
+              names=$(copies | tr '\n' ' ')
+              echo "there is no copy $COPY; there are: ${names:-none}" >&2
               exit 3
             fi
           }

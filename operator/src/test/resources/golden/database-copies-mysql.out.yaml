@@ -98,7 +98,8 @@ spec:
               find_copy() {
                 copy=$folder/$COPY
                 if [ ! -f "$copy" ]; then
-                  echo "there is no copy $COPY; there are: $(copies | tr '\n' ' ')" >&2
+                  names=$(copies | tr '\n' ' ')
+                  echo "there is no copy $COPY; there are: ${names:-none}" >&2
                   exit 3
                 fi
               }
@@ -256,7 +257,8 @@ spec:
           find_copy() {
             copy=$folder/$COPY
             if [ ! -f "$copy" ]; then
-              echo "there is no copy $COPY; there are: $(copies | tr '\n' ' ')" >&2
+              names=$(copies | tr '\n' ' ')
+              echo "there is no copy $COPY; there are: ${names:-none}" >&2
               exit 3
             fi
           }
@@ -410,7 +412,8 @@ spec:
           find_copy() {
             copy=$folder/$COPY
             if [ ! -f "$copy" ]; then
-              echo "there is no copy $COPY; there are: $(copies | tr '\n' ' ')" >&2
+              names=$(copies | tr '\n' ' ')
+              echo "there is no copy $COPY; there are: ${names:-none}" >&2
               exit 3
             fi
           }

@@ -98,7 +98,8 @@ spec:
               find_copy() {
                 copy=$folder/$COPY
                 if [ ! -f "$copy" ]; then
-                  echo "there is no copy $COPY; there are: $(copies | tr '\n' ' ')" >&2
+                  names=$(copies | tr '\n' ' ')
+                  echo "there is no copy $COPY; there are: ${names:-none}" >&2
                   exit 3
                 fi
               }
@@ -276,7 +277,8 @@ spec:
           find_copy() {
             copy=$folder/$COPY
             if [ ! -f "$copy" ]; then
-              echo "there is no copy $COPY; there are: $(copies | tr '\n' ' ')" >&2
+              names=$(copies | tr '\n' ' ')
+              echo "there is no copy $COPY; there are: ${names:-none}" >&2
               exit 3
             fi
           }
@@ -450,7 +452,8 @@ spec:
           find_copy() {
             copy=$folder/$COPY
             if [ ! -f "$copy" ]; then
-              echo "there is no copy $COPY; there are: $(copies | tr '\n' ' ')" >&2
+              names=$(copies | tr '\n' ' ')
+              echo "there is no copy $COPY; there are: ${names:-none}" >&2
               exit 3
             fi
           }

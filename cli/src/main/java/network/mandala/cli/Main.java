@@ -1,5 +1,6 @@
 package network.mandala.cli;
 
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +14,7 @@ import network.mandala.cli.code.VoucherCommand;
 import network.mandala.cli.connection.DefaultProject;
 import network.mandala.cli.connection.FolderLinks;
 import network.mandala.cli.connection.WhoamiCommand;
+import network.mandala.cli.console.DecimalConverter;
 import network.mandala.cli.console.DurationConverter;
 import network.mandala.cli.console.FailureReport;
 import network.mandala.cli.data.DataCommand;
@@ -132,6 +134,7 @@ public final class Main {
     HelpLayout.install(line);
     // After the commands: they take what is set here too.
     return line.registerConverter(Duration.class, new DurationConverter())
+        .registerConverter(BigDecimal.class, new DecimalConverter())
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setDefaultValueProvider(
             new DefaultProject(System.getenv(), new FolderLinks(ConfigFolder.ofThisPerson())))

@@ -123,6 +123,8 @@ class MainTest {
         "agent deploy . | unknown command | Did you mean 'mandala agent push'?",
         "agent logs shop --porject demo | unknown option | Did you mean '--project'?",
         "agent list --zebra=1 | unknown option '--zebra' | See 'mandala agent list --help'.",
+        "offer --max-price 0.5 hello | '0.5' is not a whole number | See 'mandala offer --help'.",
+        "offer --max-tokens 1k hello | '1k' is not a whole number | See 'mandala offer --help'.",
         "nonsense | unknown command | See 'mandala --help'.",
         "runner | create, list, delete | See 'mandala runner --help'.",
         "agent push | Name either a folder | See 'mandala agent push --help'."

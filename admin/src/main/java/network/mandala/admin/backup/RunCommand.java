@@ -32,6 +32,7 @@ final class RunCommand implements Runnable {
     var name = job.getMetadata().getName();
     console.progress("started: kubectl -n %s logs -f job/%s".formatted(source.namespace(), name));
     schedule.await(job, timeout.duration());
-    console.answer(() -> "saved and verified: see 'mandala backup list'", Map.of("job", name));
+    var list = "mandala backup list" + (ledger ? " --ledger" : "");
+    console.answer(() -> "saved and verified: see '" + list + "'", Map.of("job", name));
   }
 }

@@ -58,7 +58,7 @@ public record V2Access(ProjectStore projects, Set<String> providerKeys) {
         throw Problem.of(
             ProblemType.FORBIDDEN,
             token == null
-                ? "The key %s is not %s of project %s: an owner or admin can add it"
+                ? "The key %s is not %s of project %s: an owner or admin can give it that role"
                     .formatted(call.actor(), words(least), id)
                 : "This needs the role %s, and the token has %s: use a key or token with that role"
                     .formatted(least, token.role()));

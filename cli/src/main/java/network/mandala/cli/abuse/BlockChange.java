@@ -23,7 +23,9 @@ final class BlockChange {
   void run(BiFunction<KubernetesClient, String, Project> change, String done) {
     try (var client = kubeconfig.client()) {
       if (client.resources(Project.class).withName(name).get() == null) {
-        throw new Failure("there is no project %s: see 'mandala project list'".formatted(name));
+        throw new Failure(
+            "there is no project %s: see the column PROJECT of 'mandala project list'"
+                .formatted(name));
       }
       var project = change.apply(client, name);
       output.console().answer(() -> "project " + name + " " + done, project);

@@ -111,7 +111,7 @@ public final class LedgerAccess implements AutoCloseable {
         .orElseThrow(
             () ->
                 new Failure(
-                    ("the ledger knows no project %s: see 'mandala project list'. A new one is"
+                    ("the ledger knows no project %s: see the column PROJECT of 'mandala project list'. A new one is"
                             + " known as soon as the operator has seen it")
                         .formatted(nameOrId)));
   }

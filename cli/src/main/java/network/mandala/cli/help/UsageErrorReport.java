@@ -22,7 +22,11 @@ public final class UsageErrorReport implements IParameterExceptionHandler {
             ? unknown.getUnmatched()
             : line.getUnmatchedArguments();
     var word = unmatched.isEmpty() ? "" : unmatched.getFirst().split("=", -1)[0];
-    var message = error.getMessage().replaceFirst("^Error: ", "");
+    var message =
+        error
+            .getMessage()
+            .replaceFirst("^Error: ", "")
+            .replaceFirst(" is not (a long|an int)$", " is not a whole number, or is too large");
     var suggestions = List.<String>of();
     if (word.startsWith("-")) {
       message = "unknown option '" + word + "'";

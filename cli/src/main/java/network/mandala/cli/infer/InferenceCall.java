@@ -169,16 +169,18 @@ final class InferenceCall {
     var word = json.path("error").asText("status " + status);
     var details = json.path("details");
     return new Failure(
-        "refused: " + word + (details.isMissingNode() ? "" : " " + details) + advice(word));
+        "refused: " + word + (details.isMissingNode() ? "" : " " + details) + advice(word, json));
   }
 
-  private static String advice(String word) {
+  private static String advice(String word, JsonNode json) {
     return switch (word) {
       case "payment-required" ->
-          ". Pay and attach the receipt (--receipts), or top up the project that pays for this key";
+          json.has("payment") || json.has("details")
+              ? ". Pay and attach the receipt (--receipts), or top up the project that pays for this key"
+              : ". It sent no payment request: get the price with fedai quote, pay the provider, and attach the receipt (--receipts)";
       case "router-not-allowed" ->
           ". The provider has to allow this key (gateway.router, or ROUTER_PUBLIC_KEY_PEM)";
-      case "model-not-found" -> ". Available models: mandala runner list";
+      case "model-not-found" -> ". Available models: mandala model list";
       case "ts-out-of-window" -> ". Is the clock of this machine right?";
       default -> "";
     };

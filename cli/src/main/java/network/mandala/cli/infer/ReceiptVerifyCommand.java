@@ -63,7 +63,7 @@ final class ReceiptVerifyCommand implements Runnable {
                     .formatted(
                         signer,
                         members.get("job_id"),
-                        members.get("tokens_processed"),
+                        String.valueOf(members.get("tokens_processed")).replaceFirst("\\.0$", ""),
                         members.get("outputs_hash")),
             members);
   }

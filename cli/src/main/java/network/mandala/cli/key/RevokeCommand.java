@@ -44,11 +44,15 @@ final class RevokeCommand implements Runnable {
         at -> {
           var owner = project == null ? owner(at) : project;
           var key = at.project(owner).credentials().revokeKey(id);
-          output
-              .console()
-              .answer(
-                  () -> "key %d (%s) of project %s is revoked".formatted(id, key.key(), owner),
-                  Map.of("id", id, "project", owner, "state", "revoked"));
+          var console = output.console();
+          if (key.name().startsWith("agent ")) {
+            console.progress(
+                "%s gets a new key when you push it with --no-models, then with --models"
+                    .formatted(key.name()));
+          }
+          console.answer(
+              () -> "key %d (%s) of project %s is revoked".formatted(id, key.key(), owner),
+              Map.of("id", id, "project", owner, "state", "revoked"));
         });
   }
 

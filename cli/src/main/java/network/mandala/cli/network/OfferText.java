@@ -107,7 +107,8 @@ final class OfferText {
           .formatted(order.model(), listings(all));
     }
     return ("nobody claimed the job for at most %s: raise --max-price or lower --max-tokens (%d);"
-            + " a provider may also be busy, or want a prepaid account for your key (mandala payer-key)\n%s")
+            + " a provider may also be busy, have too small a context for the prompt,"
+            + " or want a prepaid account for your key (mandala payer-key)\n%s")
         .formatted(satoshis(order.maxSatoshis()), order.maxTokens(), listings(wanted));
   }
 

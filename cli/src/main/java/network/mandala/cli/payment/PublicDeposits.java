@@ -37,7 +37,7 @@ record PublicDeposits(BridgeUrl bridge, String project) implements Deposits {
       throw new TenantError(
           code,
           code == ErrorCode.NOT_FOUND
-              ? "%s has no address for a project %s: see 'mandala project list', or ask its owner for its ID"
+              ? "%s has no address for a project %s: see 'mandala project list', or ask its owner for its ID. If that is right, ask the provider how to pay"
                   .formatted(bridge, project)
               : "%s answered %d".formatted(bridge, response.statusCode()));
     } catch (IOException e) {

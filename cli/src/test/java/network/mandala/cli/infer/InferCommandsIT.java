@@ -133,7 +133,7 @@ class InferCommandsIT {
               at("r.json"));
       var paid = infer(gateway, "--request-id", "req-7", "--receipts", at("r.json"), "hello");
 
-      assertThat(unpaid.err()).contains("payment-required");
+      assertThat(unpaid.err()).contains("payment-required", "sent no payment request");
       assertThat(receipt.exitCode()).as(receipt.err()).isZero();
       assertThat(paid.exitCode()).as(paid.err()).isZero();
       assertThat(paid.out()).contains("mock-response:hello");

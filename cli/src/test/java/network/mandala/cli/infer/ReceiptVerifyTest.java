@@ -32,7 +32,7 @@ class ReceiptVerifyTest {
   void aReceiptIsProvedByItself() throws IOException {
     assertThat(verify(RECEIPT)).isZero();
     assertThat(said.toString())
-        .contains("signed by fd1724385aa0", "job job-1", "42.0 tokens", "3c96baa113b8");
+        .contains("signed by fd1724385aa0", "job job-1", "42 tokens", "3c96baa113b8");
   }
 
   @Test

@@ -65,6 +65,7 @@ class OfferTest {
 
     assertThat(OfferText.noClaims(ORDER, List.of(tiny, large)))
         .contains("at most 1 satoshi: raise --max-price", "north", "2 sat/1000 output tokens")
+        .contains("too small a context for the prompt")
         .doesNotContain("south");
     assertThat(OfferText.noClaims(ORDER, List.of(large)))
         .contains("no provider announces the model tiny")

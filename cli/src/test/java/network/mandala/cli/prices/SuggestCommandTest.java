@@ -49,6 +49,7 @@ class SuggestCommandTest {
 
   @ParameterizedTest
   @CsvSource({
+    "'--rent 59,90', write for example 59.90",
     "--rent 0, --rent must be from 1",
     "--rent 1e999999999, --rent must be from 1",
     "--rent 60 --currency USD, --rate",

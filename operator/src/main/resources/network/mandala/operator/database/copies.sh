@@ -30,7 +30,8 @@ keep() {
 find_copy() {
   copy=$folder/$COPY
   if [ ! -f "$copy" ]; then
-    echo "there is no copy $COPY; there are: $(copies | tr '\n' ' ')" >&2
+    names=$(copies | tr '\n' ' ')
+    echo "there is no copy $COPY; there are: ${names:-none}" >&2
     exit 3
   fi
 }

@@ -2,6 +2,7 @@ package network.mandala.tenant.service;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import network.mandala.crds.project.Admin;
 import network.mandala.crds.project.Role;
 import network.mandala.tenant.api.error.ErrorCode;
@@ -53,6 +54,16 @@ public final class AdminChange {
     var more = new ArrayList<>(others);
     more.add(wanted);
     return List.copyOf(more);
+  }
+
+  /** Sets a key's role for someone who may change the Project itself. */
+  static List<Admin> putByProvider(List<Admin> admins, Admin wanted) {
+    var others = admins.stream().filter(admin -> !admin.identityKey().equals(wanted.identityKey()));
+    var all = Stream.concat(others, Stream.of(wanted)).toList();
+    TenantError.require(
+        all.stream().anyMatch(admin -> admin.role() == Role.OWNER),
+        "a project with members needs an owner: first add one, with --role owner");
+    return all;
   }
 
   /**

@@ -148,8 +148,9 @@ record ArtifactRegistry(Scope scope) {
             case UNAVAILABLE -> ErrorCode.UNAVAILABLE;
             case DENIED, CORRUPT, TOO_LARGE, UNEXPECTED -> ErrorCode.CONFLICT;
           };
-      throw new TenantError(
-          code, fault.getMessage() + ". Run this again, or ask the provider", fault);
+      var advice =
+          fault.kind() == RegistryFault.Kind.DENIED ? "" : ". Run this again, or ask the provider";
+      throw new TenantError(code, fault.getMessage() + advice, fault);
     }
   }
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import network.mandala.crds.format.Formats;
 import network.mandala.crds.project.Admin;
 import network.mandala.crds.project.Contacts;
 import network.mandala.crds.project.Project;
@@ -38,8 +39,7 @@ record ProjectService(Scope scope) implements Projects {
                 "admins",
                 scope.isBridged()
                     ? AdminChange.put(spec.admins(), member, scope.caller())
-                    : Stream.concat(without(spec, member.identityKey()), Stream.of(member))
-                        .toList()));
+                    : AdminChange.putByProvider(spec.admins(), member)));
   }
 
   @Override
@@ -65,6 +65,16 @@ record ProjectService(Scope scope) implements Projects {
 
   @Override
   public Contacts setContacts(Contacts contacts) {
+    for (var email : contacts.emails()) {
+      TenantError.require(
+          email.length() <= 254 && email.matches(Formats.EMAIL),
+          "that is not an email address: write it like billing@example.com");
+    }
+    for (var webhook : contacts.webhooks()) {
+      TenantError.require(
+          webhook.length() <= 500 && webhook.matches(Formats.HTTPS_URL),
+          "a webhook must be an https:// URL of at most 500 characters, without a password");
+    }
     return change(
             _ ->
                 Map.of(

@@ -105,7 +105,7 @@ record Scope(
             () ->
                 new TenantError(
                     ErrorCode.NOT_FOUND,
-                    "the ledger knows no project %s: see 'mandala project list'. A new one is known as soon as the operator has seen it"
+                    "the ledger knows no project %s: see the column PROJECT of 'mandala project list'. A new one is known as soon as the operator has seen it"
                         .formatted(project)));
   }
 

@@ -176,6 +176,8 @@ public record TenantService(
     var message =
         "the cluster refused: "
             + (e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage());
+    // The API server writes this before the message of each rule of a CRD.
+    message = message.replace(" Invalid value: \"object\":", "");
     if (Rejection.messageOf(e).isPresent() || Set.of(400, 413, 422).contains(e.getCode())) {
       return new TenantError(ErrorCode.INVALID, Rejection.messageOf(e).orElse(message), e);
     }

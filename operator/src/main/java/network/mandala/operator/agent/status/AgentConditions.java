@@ -194,7 +194,7 @@ final class AgentConditions {
     var stillServing = run == null ? "" : stillServing(run);
     if (fault != null) {
       return unmet(
-          AgentCondition.READY, new Problem(fault.reason(), fault.message() + stillServing));
+          AgentCondition.READY, new Problem(fault.reason(), joined(fault.message(), stillServing)));
     }
     boolean serving =
         run != null
@@ -220,7 +220,7 @@ final class AgentConditions {
                     AgentCondition.READY.word(),
                     step.getStatus(),
                     step.getReason(),
-                    step.getMessage() + stillServing))
+                    joined(step.getMessage(), stillServing)))
         .orElseGet(
             () ->
                 steps.stream()
@@ -320,7 +320,14 @@ final class AgentConditions {
                     || run.held() != null
                     || !(run.build() instanceof BuildStep.None
                         || run.build() instanceof BuildStep.Done))
-        .map(id -> " Release " + id + " is still serving.")
+        .map(id -> "Release " + id + " is still serving.")
         .orElse("");
+  }
+
+  /** A message of several lines ends with the program's log, which our sentence must not join. */
+  private static String joined(String message, String sentence) {
+    return sentence.isEmpty()
+        ? message
+        : message + (message.contains("\n") ? "\n" : " ") + sentence;
   }
 }
