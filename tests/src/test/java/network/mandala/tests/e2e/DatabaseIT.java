@@ -1,6 +1,7 @@
 package network.mandala.tests.e2e;
 
 import static network.mandala.tests.e2e.CommandLine.mandala;
+import static network.mandala.tests.e2e.CommandLine.mandalaProcess;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -157,7 +158,7 @@ class DatabaseIT {
 
     assertThat(password("mysql")).isNotEqualTo(before);
     TestCluster.await().until(() -> pods("agent").size() == 1);
-    assertThat(mandala("agent", "exec", "shop", "-p", PROJECT.name(), "--", "env").ok())
+    assertThat(mandalaProcess("agent", "exec", "shop", "-p", PROJECT.name(), "--", "env").ok())
         .contains(password("mysql"))
         .doesNotContain(before);
     Web.awaitWords(url + "mysql/read", "first");

@@ -36,7 +36,7 @@ class InferIT {
   void aModelThatNobodyServesIsRefusedInWords() {
     assertThat(mandala("infer", "--model", "nothing", "hello").failed())
         .contains("model-not-found")
-        .contains("mandala runner list");
+        .contains("mandala model list");
   }
 
   @Test

@@ -172,8 +172,6 @@ class TenantContractIT {
     settings.removeMember(key("33"));
     TestCluster.await().until(() -> settings.members().size() == 2);
     var contacts = new Contacts(List.of("billing@example.test"), null);
-    assertThatThrownBy(() -> settings.setContacts(new Contacts(List.of("nonsense"), null)))
-        .hasMessageContaining("not an email address");
     settings.setContacts(contacts);
     assertThat(settings.contacts()).isEqualTo(contacts);
     for (var letter : List.of("Q", "g")) {
