@@ -97,7 +97,7 @@ class OfferIT {
                     honest.publicKey().orElseThrow().hex(),
                     receipt.toString())
                 .ok())
-        .contains("8.0 tokens");
+        .contains("8 tokens");
     var payer = json(cli.run("payer-key -o json")).get("peerId").asText();
     assertThat(network.acknowledgments())
         .filteredOn(it -> it.author().text().equals(payer))
