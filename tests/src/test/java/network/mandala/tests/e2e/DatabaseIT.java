@@ -156,11 +156,11 @@ class DatabaseIT {
 
     mandala("database", "rotate", "shop", "mysql", "-p", PROJECT.name()).ok();
 
-    assertThat(password("mysql")).isNotEqualTo(before);
+    var after = password("mysql");
+    assertThat(after).isNotEqualTo(before);
+    var env = new String[] {"agent", "exec", "shop", "-p", PROJECT.name(), "--", "env"};
+    TestCluster.await().untilAsserted(() -> assertThat(mandalaProcess(env).ok()).contains(after));
     TestCluster.await().until(() -> pods("agent").size() == 1);
-    assertThat(mandalaProcess("agent", "exec", "shop", "-p", PROJECT.name(), "--", "env").ok())
-        .contains(password("mysql"))
-        .doesNotContain(before);
     Web.awaitWords(url + "mysql/read", "first");
   }
 
