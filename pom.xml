@@ -11,44 +11,44 @@
   <modules>
     <module>crds</module>
     <module>tests/fuzz</module>
-    <module>lib/http</module>
-    <module>lib/runtime</module>
-    <module>lib/domain-verification</module>
-    <module>lib/kubernetes</module>
-    <module>lib/prometheus</module>
-    <module>lib/lightning</module>
-    <module>lib/proxy</module>
-    <module>lib/access</module>
-    <module>lib/bucket</module>
-    <module>lib/source</module>
-    <module>lib/registry</module>
-    <module>lib/manifest</module>
-    <module>lib/model-files</module>
-    <module>lib/llama</module>
-    <module>lib/identity</module>
-    <module>lib/legacy-settings</module>
-    <module>lib/inference</module>
-    <module>lib/scheduler</module>
-    <module>lib/ledger</module>
-    <module>lib/tenant-api</module>
-    <module>lib/tenant-service</module>
-    <module>lib/tenant-client</module>
-    <module>lib/p2p</module>
-    <module>lib/network</module>
-    <module>builder</module>
+    <module>lib/base/http</module>
+    <module>lib/base/runtime</module>
+    <module>lib/traffic/domain-verification</module>
+    <module>lib/base/kubernetes</module>
+    <module>lib/base/prometheus</module>
+    <module>lib/money/lightning</module>
+    <module>lib/traffic/proxy</module>
+    <module>lib/traffic/access</module>
+    <module>lib/base/bucket</module>
+    <module>lib/deploy/source</module>
+    <module>lib/deploy/registry</module>
+    <module>lib/deploy/manifest</module>
+    <module>lib/models/model-files</module>
+    <module>lib/models/llama</module>
+    <module>lib/base/identity</module>
+    <module>lib/base/legacy-settings</module>
+    <module>lib/models/inference</module>
+    <module>lib/models/scheduler</module>
+    <module>lib/money/ledger</module>
+    <module>lib/tenant/api</module>
+    <module>lib/tenant/service</module>
+    <module>lib/tenant/client</module>
+    <module>lib/network/p2p-client</module>
+    <module>lib/network/protocol</module>
+    <module>services/builder</module>
     <module>webhook</module>
     <module>operator</module>
-    <module>activator</module>
+    <module>services/activator</module>
     <module>billing</module>
-    <module>bridge</module>
-    <module>gateway</module>
-    <module>market</module>
+    <module>services/bridge</module>
+    <module>services/gateway</module>
+    <module>services/market</module>
     <module>runner-image</module>
     <module>cluster</module>
-    <module>cli</module>
-    <module>mesh-host</module>
-    <module>admin</module>
-    <module>peer</module>
+    <module>cli/tenant</module>
+    <module>standalone/mesh-host</module>
+    <module>cli/admin</module>
+    <module>standalone/peer</module>
     <module>tests</module>
     <module>dev/suite</module>
     <module>dev/images</module>

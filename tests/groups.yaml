@@ -15,7 +15,7 @@ groups:
   - name: core
     about: Linters, unit tests, the ledger, each controller, one journey
     minutes: 20
-    sources: [crds, lib/ledger, operator]
+    sources: [crds, lib/money/ledger, operator]
     classes:
       - ledger.*
       - operator.*.{Projects,Agents,Spores,Runners,Jobs}OnTheApiServerIT
@@ -26,7 +26,7 @@ groups:
   - name: examples
     about: Every example, the demo, and images on demand
     minutes: 8
-    sources: [examples, admin, cluster, lib/model-files]
+    sources: [examples, cli/admin, cluster, lib/models/model-files]
     classes: ["tests.e2e.{Examples,Demo,Hello,Guestbook,ImageOnDemand}IT"]
     cluster: installed
     images: ["python:3.12-build"]
@@ -34,7 +34,7 @@ groups:
   - name: builds
     about: Source, Dockerfiles, buildpacks and frontends on the cluster
     minutes: 10
-    sources: [builder, lib/source, lib/registry, operator/src/main/java/network/mandala/operator/build]
+    sources: [services/builder, lib/deploy/source, lib/deploy/registry, operator/src/main/java/network/mandala/operator/build]
     classes: ["tests.e2e.{Builds,ChangedLine,Dockerfile,FirstPush,Frontend,BadInput,Images}IT"]
     cluster: installed
     images: ["node:22-build", "python:3.12-build", "nginx:1", "buildah:1", "buildpacks:1"]
@@ -42,7 +42,7 @@ groups:
   - name: applications
     about: Compose, PostgreSQL, release commands and Git with previews on the cluster
     minutes: 7
-    sources: [builder, lib/source, lib/tenant-service, operator]
+    sources: [services/builder, lib/deploy/source, lib/tenant/service, operator]
     classes: ["tests.e2e.{Compose,Postgres,Git}IT"]
     cluster: installed
     images: ["node:22-build", "buildah:1", "postgres:18", "mongo:8", "redis:8", "gitea:1"]
@@ -50,7 +50,7 @@ groups:
   - name: workloads
     about: Databases, releases, scaling, secrets, domains and isolation on the cluster
     minutes: 7
-    sources: [operator, activator, charts, crds]
+    sources: [operator, services/activator, charts, crds]
     classes: ["tests.e2e.{Database,Releases,Scaling,Secrets,Delete,Domains,OneDomain,NetworkIsolation,Spore,PortForward}IT"]
     cluster: installed
     images: ["node:22-build", "nginx:1", "mongo:8", "redis:8", "pebble:2"]
@@ -58,7 +58,7 @@ groups:
   - name: data
     about: Removed data, and backups of databases under writes
     minutes: 9
-    sources: [admin, lib/kubernetes, lib/tenant-service, operator]
+    sources: [cli/admin, lib/base/kubernetes, lib/tenant/service, operator]
     classes: ["tests.e2e.{RemovedData,VolumeBackup}IT"]
     cluster: installed
     images: ["postgres:18", "node:22-build", "mongo:8", "redis:8"]
@@ -66,7 +66,7 @@ groups:
   - name: tenants
     about: Tenants with keys, charges, models, jobs and the market on the cluster
     minutes: 7
-    sources: [bridge, billing, gateway, market, runner-image, cli, lib/ledger]
+    sources: [services/bridge, billing, services/gateway, services/market, runner-image, cli/tenant, lib/money/ledger]
     classes: ["tests.e2e.{Bridge,BridgeOperations,CarsCli,RemoteCli,Exec,Charges,Money,AgentModels,Infer,Jobs,Programs,OpenNetwork}IT"]
     cluster: installed
     images: ["node:22-build", "nginx:1", "mongo:8", "redis:8"]
@@ -74,16 +74,16 @@ groups:
   - name: strangers
     about: A new key pays an address, runs dry and pays again; a withdrawal; a block
     minutes: 4
-    sources: [bridge, lib/ledger, activator, operator/src/main/java/network/mandala/operator/funding]
+    sources: [services/bridge, lib/money/ledger, services/activator, operator/src/main/java/network/mandala/operator/funding]
     classes: ["tests.e2e.{Deposits,Block}IT"]
     cluster: installed
 
   - name: console
     about: A newcomer and the provider in Chromium, with axe and passkeys
     minutes: 8
-    sources: [console, bridge, lib/tenant-api, lib/tenant-service]
+    sources: [services/console, services/bridge, lib/tenant/api, lib/tenant/service]
     prepare: [cluster/packages.sh chromium]
-    script: console/test.sh
+    script: services/console/test.sh
     cluster: installed
     images: ["redis:8"]
 
@@ -97,14 +97,14 @@ groups:
   - name: access
     about: Agents for members, private ones, and paid calls from a balance and by BRC-105
     minutes: 6
-    sources: [activator, lib/access, bridge, lib/ledger, operator, charts]
+    sources: [services/activator, lib/traffic/access, services/bridge, lib/money/ledger, operator, charts]
     classes: [tests.e2e.AccessIT]
     cluster: installed
 
   - name: contract
     about: Every tenant operation with a key and with the role; tokens and MCP
     minutes: 7
-    sources: [lib/tenant-api, lib/tenant-service, lib/tenant-client, bridge, cli, charts]
+    sources: [lib/tenant/api, lib/tenant/service, lib/tenant/client, services/bridge, cli/tenant, charts]
     classes: ["tests.e2e.{TenantContract,TokenJourney}IT"]
     cluster: installed
     images: ["redis:8"]
@@ -112,7 +112,7 @@ groups:
   - name: day-two
     about: Logs, one-off pods, copies, dumps and tunnels, with a key and with the role
     minutes: 8
-    sources: [lib/tenant-service, lib/kubernetes, cli, operator]
+    sources: [lib/tenant/service, lib/base/kubernetes, cli/tenant, operator]
     classes: ["tests.e2e.{DayTwo,DatabaseDumps}IT"]
     cluster: installed
     images: ["node:22-build", "mongo:8", "redis:8"]
@@ -120,7 +120,7 @@ groups:
   - name: disruption
     about: Killed processes, and rollouts under load
     minutes: 6
-    sources: [operator, activator, charts]
+    sources: [operator, services/activator, charts]
     classes: ["tests.e2e.{Disturbed,ReleaseUnderLoad,SporeRollout}IT"]
     cluster: installed
 
@@ -135,7 +135,7 @@ groups:
   - name: doctor
     about: mandala doctor and helm test, also without Prometheus and without policy enforcement
     minutes: 10
-    sources: [admin/src/main/java/network/mandala/admin/doctor, charts/mandala/templates/tests]
+    sources: [cli/admin/src/main/java/network/mandala/admin/doctor, charts/mandala/templates/tests]
     classes: [tests.e2e.DoctorIT]
     cluster: installed
     images: ["node:22-build", "buildah:1", "redis:8"]
@@ -143,14 +143,14 @@ groups:
   - name: frameworks
     about: MCP servers and agent frameworks with a real model
     minutes: 5
-    sources: [tests/agents, lib/tenant-service/src/main/resources, gateway]
+    sources: [tests/agents, lib/tenant/service/src/main/resources, services/gateway]
     script: tests/agents/test.sh mcp frameworks
     cluster: installed
 
   - name: openclaw
     about: OpenClaw with a real model and a browser
     minutes: 13
-    sources: [tests/agents, lib/tenant-service/src/main/resources, lib/source/src/main/resources, gateway]
+    sources: [tests/agents, lib/tenant/service/src/main/resources, lib/deploy/source/src/main/resources, services/gateway]
     prepare: [cluster/packages.sh chromium]
     classes: [tests.e2e.OpenClawIT]
     script: tests/agents/test.sh openclaw
@@ -159,14 +159,14 @@ groups:
   - name: n8n
     about: n8n, built from its package
     minutes: 10
-    sources: [tests/agents, lib/tenant-service/src/main/resources]
+    sources: [tests/agents, lib/tenant/service/src/main/resources]
     script: tests/agents/test.sh n8n
     cluster: installed
 
   - name: restore
     about: The package, a backup, and its restore into an empty cluster
     minutes: 17
-    sources: [admin, dev/package, charts, tests/release]
+    sources: [cli/admin, dev/package, charts, tests/release]
     script: tests/release/test-restore.sh
     cluster: replaced
 
@@ -188,14 +188,14 @@ groups:
   - name: upgrade
     about: Upgrade from 4ab611b0, rollback and restore
     minutes: 15
-    sources: [admin, charts, crds, lib/ledger, tests/release]
+    sources: [cli/admin, charts, crds, lib/money/ledger, tests/release]
     script: tests/release/test-upgrade.sh 4ab611b0
     cluster: replaced
 
   - name: upgrade-first
     about: Upgrade from 45642b3, rollback and restore
     minutes: 15
-    sources: [admin, charts, crds, lib/ledger, tests/release]
+    sources: [cli/admin, charts, crds, lib/money/ledger, tests/release]
     script: tests/release/test-upgrade.sh 45642b3
     cluster: replaced
 
@@ -209,64 +209,64 @@ groups:
   - name: server
     about: Installation, reboot, upgrade and removal of a server in a container
     minutes: 12
-    sources: [cluster, admin, dev/package, tests/release]
+    sources: [cluster, cli/admin, dev/package, tests/release]
     prepare: [tests/cluster/fill-cache.sh, mandala package]
     script: tests/release/test-server.sh
 
   - name: operator
     about: The controllers' other cases, the CRDs and the chart on an API server
     minutes: 9
-    sources: [operator, webhook, activator, crds, charts, lib/kubernetes]
+    sources: [operator, webhook, services/activator, crds, charts, lib/base/kubernetes]
     classes: ["{operator,activator,crds}.*"]
 
   - name: payments
     about: Deposits, payments, wallets, metering and alerts with their servers
     minutes: 5
-    sources: [bridge, billing, lib/ledger, lib/prometheus]
+    sources: [services/bridge, billing, lib/money/ledger, lib/base/prometheus]
     classes: ["bridge.{deposit,payment,wallet}.*", "billing.*"]
 
   - name: bridge
     about: The signed API and the console's sessions with their servers
     minutes: 6
-    sources: [bridge, lib/ledger, lib/identity, lib/manifest, lib/runtime, lib/http, lib/domain-verification]
+    sources: [services/bridge, lib/money/ledger, lib/base/identity, lib/deploy/manifest, lib/base/runtime, lib/base/http, lib/traffic/domain-verification]
     classes: ["{bridge,identity,runtime}.*"]
 
   - name: models
     about: Published agent clients with a real model, and a GPU in software
     minutes: 4
-    sources: [gateway, runner-image, lib/llama]
-    prepare: [gateway/src/test/clients/model.sh granite, cluster/service-images.sh llama-gpu]
+    sources: [services/gateway, runner-image, lib/models/llama]
+    prepare: [services/gateway/src/test/clients/model.sh granite, cluster/service-images.sh llama-gpu]
     classes: [gateway.AgentClientsIT, runner.ServedOnGpuIT]
 
   - name: lightning
     about: Invoices and keysends between two LND daemons on a simulated chain
     minutes: 8
-    sources: [lib/lightning, bridge/src/main/java/network/mandala/bridge/lightning, gateway/src/main/java/network/mandala/gateway/payment, cluster/programs/lightning]
+    sources: [lib/money/lightning, services/bridge/src/main/java/network/mandala/bridge/lightning, services/gateway/src/main/java/network/mandala/gateway/payment, cluster/programs/lightning]
     prepare: [cluster/programs.sh lightning]
     classes: [gateway.LightningIT, cli.payment.LightningTopUpIT]
 
   - name: soak
     about: fedai-node under timeouts, backpressure, required payment and kills
     minutes: 3
-    sources: [gateway, lib/inference]
+    sources: [services/gateway, lib/models/inference]
     classes: [gateway.standalone.SoakIT]
 
   - name: inference
     about: The gateway, runners, the queue and the open network with their servers
     minutes: 6
-    sources: [gateway, runner-image, market, peer, p2p, lib/inference, lib/llama, lib/scheduler, lib/network, lib/p2p]
+    sources: [services/gateway, runner-image, services/market, standalone/peer, services/p2p, lib/models/inference, lib/models/llama, lib/models/scheduler, lib/network/protocol, lib/network/p2p-client]
     classes: ["{gateway,runner,inference,scheduler,market,peer,network,p2p}.*"]
 
   - name: mesh
     about: Spores as processes, on one machine and on several
     minutes: 3
-    sources: [mesh-host, lib/proxy, lib/p2p, p2p]
+    sources: [standalone/mesh-host, lib/traffic/proxy, lib/network/p2p-client, services/p2p]
     classes: ["mesh.*"]
 
   - name: commands
     about: The command line, the builder and the manual with their servers
     minutes: 8
-    sources: [cli, admin, builder, docs, lib/bucket, lib/legacy-settings, lib/registry, lib/source, lib/model-files]
+    sources: [cli/tenant, cli/admin, services/builder, docs, lib/base/bucket, lib/base/legacy-settings, lib/deploy/registry, lib/deploy/source, lib/models/model-files]
     classes: ["{cli,admin,bucket,builder,registry,source,tests.docs}.*"]
 
   - name: fuzz

@@ -3,7 +3,7 @@
 # Usage: dev/benchmarks/chat.sh [FILE.gguf]; without a file it makes SmolLM2-135M-Instruct. Needs Node.js, no cluster. Asserts nothing.
 set -euo pipefail
 CHECKOUT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
-model=${1:-$("$CHECKOUT/gateway/src/test/clients/model.sh" smol)}
+model=${1:-$("$CHECKOUT/services/gateway/src/test/clients/model.sh" smol)}
 model=$(realpath "$model")
 cd "$CHECKOUT"
 echo "load of the machine before: $(cut -d' ' -f1-3 /proc/loadavg), $(nproc) cores"

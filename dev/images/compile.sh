@@ -30,8 +30,8 @@ maven_problem() { # log: what went wrong, for a person
 }
 
 jars_of() { # module: its own jar, then those that it needs
-  local module=$REPOSITORY/$1
-  [ ! -d "$REPOSITORY/dev/$1" ] || module=$REPOSITORY/dev/$1
+  local module
+  for module in "$REPOSITORY"/{services/,dev/,}"$1"; do [ ! -f "$module/pom.xml" ] || break; done
   find "$module/target/packaged" -maxdepth 1 -name "mandala-$1-*.jar" ! -name '*-tests.jar'
   tr ':' '\n' <"$module/target/packaged/class-path.txt"; echo
 }

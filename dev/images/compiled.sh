@@ -2,11 +2,12 @@
 # that our images are made of. Sourced after lib.sh and java.sh, not run.
 # shellcheck shell=bash disable=SC2034
 REPOSITORY=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
-LIBRARIES=("$REPOSITORY"/lib/*)
+LIBRARIES=("$REPOSITORY"/lib/*/*/pom.xml)
+LIBRARIES=("${LIBRARIES[@]%/pom.xml}")
 LIBRARIES=(crds "${LIBRARIES[@]#"$REPOSITORY"/}")
 PROCESSES=(operator builder activator billing bridge gateway market runner-image images) # images: the program that writes the images
-CLI_MODULES=(cli admin mesh-host peer dev/suite cluster "${LIBRARIES[@]}")
-PROCESS_MODULES=("${PROCESSES[@]/#images/dev/images}" webhook "${LIBRARIES[@]}")
+CLI_MODULES=(cli/{tenant,admin} standalone/{mesh-host,peer} dev/suite cluster "${LIBRARIES[@]}")
+PROCESS_MODULES=(operator billing runner-image services/{builder,activator,bridge,gateway,market} dev/images webhook "${LIBRARIES[@]}")
 
 MAIN=network.mandala.suite.CheckoutMain
 JAVA_FLAGS=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dmandala.home="$REPOSITORY" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)

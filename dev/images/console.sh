@@ -11,14 +11,14 @@ done
 [[ $* =~ ^(--push)?$ ]] || die "usage: dev/images/console.sh [--push]"
 BUNDLES=$CACHE/console
 
-hash_of() { # files and folders of console/
-  (cd "$REPOSITORY/console" && find "$@" ../cluster/packages/nodejs.lock -type f -print0 | LC_ALL=C sort -z | xargs -0 sha256sum | sha256sum | cut -c1-12)
+hash_of() { # files and folders of services/console/
+  (cd "$REPOSITORY/services/console" && find "$@" ../../cluster/packages/nodejs.lock -type f -print0 | LC_ALL=C sort -z | xargs -0 sha256sum | sha256sum | cut -c1-12)
 }
 
 # In the cache, so that the checkout's node_modules keeps the tools for development.
 install_packages() { # folder
   rm -rf "$1.new"; mkdir "$1.new"
-  cp "$REPOSITORY"/console/package{,-lock}.json "$1.new"
+  cp "$REPOSITORY"/services/console/package{,-lock}.json "$1.new"
   (cd "$1.new" && npm ci --omit=dev --ignore-scripts --no-audit --no-fund) || die "npm cannot install the console's packages: check the network and npm's registry, then run this again"
   mv "$1.new" "$1"
 }
@@ -30,8 +30,8 @@ bundle() { # folder
   PATH=$node/bin:$PATH
   [ -d "$work" ] || install_packages "$work"
   rm -rf "$work/src" "$1.new"
-  cp -r "$REPOSITORY"/console/{src,build.mjs,tsconfig.json} "$work"
-  (cd "$work" && node build.mjs "$1.new") || die "the console does not compile: 'node build.mjs OUTDIR' in console/ shows why"
+  cp -r "$REPOSITORY"/services/console/{src,build.mjs,tsconfig.json} "$work"
+  (cd "$work" && node build.mjs "$1.new") || die "the console does not compile: 'node build.mjs OUTDIR' in services/console/ shows why"
   mv "$1.new" "$1"
   touch "$node" "$work"
   find "$BUNDLES" -mindepth 1 -maxdepth 1 -type d -mtime +7 -exec rm -rf {} +

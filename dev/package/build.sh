@@ -66,7 +66,7 @@ add_fedai_node() {
     cp "$jar" "$stage/gateway"
     [[ $name != mandala-* ]] || repack_jar "$stage/gateway/$name"
   done < <(tr ':' '\n' <"$(processes_folder)/gateway.classpath")
-  cp "$REPOSITORY/gateway/fedai-node.options" "$stage/gateway"
+  cp "$REPOSITORY/services/gateway/fedai-node.options" "$stage/gateway"
   install -m 755 "$HERE/fedai-node.sh" "$stage/fedai-node"
 }
 
@@ -127,7 +127,7 @@ pack_everything() {
   pack "$stage/charts/mandala" mandala | gzip -n >"$out/mandala-chart-$version.tgz"
   pack "$stage" "mandala-$version" >"$out/mandala-$version-linux-x64.tar" # most of it is compressed already
   "$JDK/bin/java" -cp "$(cat "$(cli_folder)/cli.classpath")" network.mandala.suite.SystemSbom "$stage" "$out/mandala-$version-linux-x64.tar" "$version" \
-    "$REPOSITORY/console/package-lock.json" >"$out/mandala-$version-system.cdx.json"
+    "$REPOSITORY/services/console/package-lock.json" >"$out/mandala-$version-system.cdx.json"
 }
 
 [ -z "$key" ] || openssl dgst -sha256 -sign "$key" </dev/null >/dev/null 2>&1 || die "$key is not an unencrypted ECDSA or RSA private key in PEM form"
@@ -137,9 +137,9 @@ if [ "$scope" = all ]; then
   "$HERE/../../cluster/programs.sh" kubernetes
   images=$(IMAGES_PREFIX="" "$HERE/../images/build.sh" --layouts "${gpu_images[@]}")
 fi
-p2p=$("$REPOSITORY/p2p/build.sh" amd64)
-p2p_macos_arm64=$("$REPOSITORY/p2p/build.sh" arm64 darwin)
-p2p_macos_x64=$("$REPOSITORY/p2p/build.sh" amd64 darwin)
+p2p=$("$REPOSITORY/services/p2p/build.sh" amd64)
+p2p_macos_arm64=$("$REPOSITORY/services/p2p/build.sh" arm64 darwin)
+p2p_macos_x64=$("$REPOSITORY/services/p2p/build.sh" amd64 darwin)
 "$HERE/../images/compile.sh" cli gateway
 mkdir -p "$REPOSITORY/target"
 need_free_space "$REPOSITORY/target" "$gibibytes" "for the packages"

@@ -45,7 +45,7 @@ prepare() {
 serve_model() {
   local file
   [ -z "$has_model" ] || return 0
-  file=$("$CHECKOUT/gateway/src/test/clients/model.sh" granite) && has_model=yes &&
+  file=$("$CHECKOUT/services/gateway/src/test/clients/model.sh" granite) && has_model=yes &&
     mandala runner create granite --project models --model-id granite --model "$file" --cpu 1900m --callers 1 --context-window 32768 --price-in 100 --price-out 500 &&
     "$BIN/kubectl" -n mandala-project-models patch runner granite --type merge --patch '{"spec": {"limits": {"timeout": "5m"}}}' &&
     "$BIN/kubectl" -n mandala-project-models wait runner/granite --for condition=Ready --timeout 3m

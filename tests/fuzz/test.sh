@@ -39,12 +39,12 @@ fuzz_java() ( # module, class, method
   return 1
 )
 
-fuzz_go() (cd p2p && PATH=$(find_go):$PATH CGO_ENABLED=0 GOTOOLCHAIN=local go test -trimpath -vet=off -run '^$' -fuzz "^$1\$" -fuzztime "${SECONDS_EACH}s" .)
+fuzz_go() (cd services/p2p && PATH=$(find_go):$PATH CGO_ENABLED=0 GOTOOLCHAIN=local go test -trimpath -vet=off -run '^$' -fuzz "^$1\$" -fuzztime "${SECONDS_EACH}s" .)
 
 if targets=$(java_targets | grep -E -- "${1:-.}"); then
   require "the targets pass their saved inputs" replay
   while read -r module class method; do check "${class#network.mandala.} $method" fuzz_java "$module" "$class" "$method"; done <<<"$targets"
 fi
-while read -r name; do check "p2p $name" fuzz_go "$name"; done < <(grep -ohP '^func \KFuzz\w+' p2p/*_test.go | grep -E -- "${1:-.}")
+while read -r name; do check "p2p $name" fuzz_go "$name"; done < <(grep -ohP '^func \KFuzz\w+' services/p2p/*_test.go | grep -E -- "${1:-.}")
 [ "${checks:-0}" -gt 0 ] || die "no fuzz target matches '$1'"
 end_checks

@@ -60,7 +60,7 @@ signed_post() { # path, JSON
 pay() { signed_post "/api/v1/project/$(cat payer.project)/pay" "{\"amount\": $1}"; }
 
 create_payer() {
-  mkdir clients && cp "$CHECKOUT"/bridge/src/test/clients/{*.mjs,package*.json} clients && npm ci --prefix clients --ignore-scripts &&
+  mkdir clients && cp "$CHECKOUT"/services/bridge/src/test/clients/{*.mjs,package*.json} clients && npm ci --prefix clients --ignore-scripts &&
     signed_post /api/v1/register '{"email": "payer@example.com"}' &&
     signed_post /api/v1/project/create '{"name": "payer", "network": "testnet"}' | jq -er .projectId >payer.project && eventually pay 1234
 }

@@ -44,8 +44,9 @@ class LauncherTest {
     }
     for (var module :
         """
-        cli admin mesh-host peer crds builder lib/ledger cluster dev/suite operator activator billing
-        bridge gateway market webhook runner-image dev/images
+        cli/tenant cli/admin standalone/mesh-host standalone/peer crds lib/money/ledger cluster dev/suite
+        services/builder services/activator services/bridge services/gateway services/market
+        operator billing webhook runner-image dev/images
         """
             .strip()
             .split("\\s+")) {

@@ -70,7 +70,8 @@ final class Steps {
                       "compose",
                       "gateway-api"));
           runner.lines(
-              Program.of("compiling p2p", checkout.root(), PROGRAMS, "bash", "p2p/build.sh"));
+              Program.of(
+                  "compiling p2p", checkout.root(), PROGRAMS, "bash", "services/p2p/build.sh"));
           runner.follow(
               script(
                       "making the images of the servers that tests start",

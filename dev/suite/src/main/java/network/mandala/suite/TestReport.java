@@ -173,7 +173,7 @@ record TestReport(
   }
 
   private static List<Path> files(Path checkout) {
-    try (Stream<Path> modules = Files.walk(checkout, 2)) {
+    try (Stream<Path> modules = Files.walk(checkout, 3)) {
       var files = new ArrayList<Path>();
       for (Path module : modules.filter(Files::isDirectory).sorted().toList()) {
         for (String folder : List.of("surefire-reports", "failsafe-reports")) {

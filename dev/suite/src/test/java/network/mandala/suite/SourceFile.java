@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * A file of main code, without comments and literals. Class files would not do: the compiler
  * inlines constants and hides who uses them.
  *
- * @param module its module's folder, such as {@code lib/ledger}
+ * @param module its module's folder, such as {@code lib/money/ledger}
  */
 record SourceFile(String module, String packageName, String name, String code) {
   private static final Path CHECKOUT = Path.of("../..");

@@ -105,11 +105,11 @@ class StructureTest {
         .isNotEmpty()
         .isSubsetOf(
             "operator -> webhook",
-            "cli -> cluster",
-            "admin -> cluster",
-            "mesh-host -> cli",
-            "admin -> cli",
-            "peer -> cli");
+            "cli/tenant -> cluster",
+            "cli/admin -> cluster",
+            "standalone/mesh-host -> cli/tenant",
+            "cli/admin -> cli/tenant",
+            "standalone/peer -> cli/tenant");
   }
 
   @Test

@@ -18,7 +18,7 @@ class TestNamesTest {
 
   @Test
   void whatStartsAServerIsNamedIT() throws IOException {
-    try (var modules = Files.walk(Path.of("../..").toRealPath(), 2)) {
+    try (var modules = Files.walk(Path.of("../..").toRealPath(), 3)) {
       assertThat(modules.flatMap(TestNamesTest::unitTests).filter(TestNamesTest::startsAServer))
           .as("rename these from ...Test to ...IT")
           .isEmpty();

@@ -436,7 +436,7 @@ class ChartIT {
   /** The bridge's own tests read the file; {@code -Dgolden.write} rewrites it. */
   @Test
   void writesTheConfigurationThatTheBridgeReads() throws Exception {
-    var file = Path.of("..", "bridge", "src", "test", "resources", "chart", "bridge.yaml");
+    var file = Path.of("../services/bridge/src/test/resources/chart/bridge.yaml");
     var config =
         find("ConfigMap", "mandala-bridge", Installation.EVERYTHING.arguments)
             .at("/data/bridge.yaml")
@@ -452,7 +452,7 @@ class ChartIT {
   /** The gateway's own tests read the file; {@code -Dgolden.write} rewrites it. */
   @Test
   void writesTheConfigurationThatTheGatewayReads() throws Exception {
-    var file = Path.of("..", "gateway", "src", "test", "resources", "chart", "gateway.yaml");
+    var file = Path.of("../services/gateway/src/test/resources/chart/gateway.yaml");
     var config =
         find("ConfigMap", "mandala-gateway", Installation.EVERYTHING.arguments)
             .at("/data/gateway.yaml")

@@ -101,7 +101,7 @@ class MarketChartIT {
   /** The market's own tests read the file; {@code -Dgolden.write} rewrites it. */
   @Test
   void writesTheConfigurationThatTheMarketReads() throws Exception {
-    var file = Path.of("..", "market", "src", "test", "resources", "chart", "market.yaml");
+    var file = Path.of("../services/market/src/test/resources/chart/market.yaml");
     var config = Helm.named(objects, "ConfigMap", MARKET).at("/data/market.yaml").asText();
     if (System.getProperty("golden.write") != null) {
       Files.createDirectories(file.getParent());

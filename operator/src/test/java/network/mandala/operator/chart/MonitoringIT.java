@@ -120,7 +120,9 @@ class MonitoringIT {
   void theRulesUseMetersThatTheCodeRegisters() throws IOException {
     var meters = new TreeSet<String>();
     var literal = Pattern.compile("\"((?:mandala|node)\\.[a-z.]+)\"");
-    for (var module : List.of("operator", "activator", "billing", "bridge", "gateway")) {
+    for (var module :
+        List.of(
+            "operator", "billing", "services/activator", "services/bridge", "services/gateway")) {
       try (var files = Files.walk(Path.of("..", module, "src/main/java"))) {
         for (var file : files.filter(Files::isRegularFile).toList()) {
           literal

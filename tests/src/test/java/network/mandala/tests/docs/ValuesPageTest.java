@@ -22,7 +22,7 @@ class ValuesPageTest {
   private static final int LONGEST_DEFAULT = 200;
   private static final String INTRODUCTION =
       """
-    <!-- Generated from values.yaml: mvn -pl cli test -Dtest=ValuesPageTest -Ddocs.write -->
+    <!-- Generated from values.yaml: mvn -pl tests test -Dtest=ValuesPageTest -Ddocs.write -->
     # Chart values
 
     %s

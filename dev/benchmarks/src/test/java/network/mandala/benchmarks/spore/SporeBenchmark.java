@@ -96,7 +96,7 @@ class SporeBenchmark {
     var program = folder.resolve("mesh");
     var build =
         new ProcessBuilder("go", "build", "-o", program.toString(), ".")
-            .directory(Path.of("../../lib/identity/src/test/go/mesh").toFile())
+            .directory(Path.of("../../lib/base/identity/src/test/go/mesh").toFile())
             .inheritIO();
     build.environment().put("GOTOOLCHAIN", "local");
     if (build.start().waitFor() != 0) {

@@ -1,0 +1,222 @@
+package network.mandala.cli.agent;
+
+import static network.mandala.p2p.testing.Hosts.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import network.mandala.bridge.BridgeProcess;
+import network.mandala.bridge.config.BridgeConfig;
+import network.mandala.bridge.config.BridgeSecrets;
+import network.mandala.bridge.session.SessionKeys;
+import network.mandala.bridge.testing.SwallowingRegistry;
+import network.mandala.cli.network.CliProcesses;
+import network.mandala.cli.network.Offerings;
+import network.mandala.cli.network.TestNetwork;
+import network.mandala.crds.agent.Agent;
+import network.mandala.crds.project.Admin;
+import network.mandala.crds.project.Namespaces;
+import network.mandala.crds.project.Project;
+import network.mandala.crds.project.ProjectStatus;
+import network.mandala.crds.project.Role;
+import network.mandala.crds.testing.ApiServer;
+import network.mandala.http.Json;
+import network.mandala.identity.bsv.WalletKey;
+import network.mandala.ledger.Ledger;
+import network.mandala.ledger.database.DatabaseSettings;
+import network.mandala.ledger.money.Satoshis;
+import network.mandala.ledger.project.Contacts;
+import network.mandala.ledger.project.LedgerProject;
+import network.mandala.ledger.testing.MySqlServer;
+import network.mandala.registry.PushAccess;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A push to announced providers, at real bridges. The test plays their operators. */
+class ProviderPushIT {
+  private static final WalletKey BRIDGE_KEY = WalletKey.parse("11".repeat(32));
+  private static final String PROJECT = "found-on-the-network";
+
+  @RegisterExtension static final ApiServer api = ApiServer.shared();
+  @RegisterExtension static final ApiServer otherApi = ApiServer.alone();
+  @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
+
+  @TempDir Path home;
+
+  @Test
+  void eachProviderGetsItsTurnAndLaterCommandsFindTheBridge() throws IOException {
+    try (var bridge = bridge(BRIDGE_KEY, api, mysql.settings());
+        var network = new TestNetwork(home);
+        var cli = new CliProcesses(home)) {
+      bridge.start();
+      var url = "http://127.0.0.1:" + bridge.port();
+      var otherKey = WalletKey.parse("22".repeat(32)).publicKey().hex();
+      network.add(Offerings.ofModel("laptop", "tiny"));
+      network.add(Offerings.ofBridge("mistaken", url, otherKey));
+      network.add(Offerings.ofBridge("north", url, BRIDGE_KEY.publicKey().hex()));
+
+      var push =
+          cli.start(
+              "",
+              "agent push ../../examples/hello-node -o json --provider laptop --provider mistaken --provider north",
+              "--project=" + PROJECT,
+              "--bootstrap=" + network.address());
+      var id = makeProjectReady(api, PROJECT);
+      var run = push.end();
+
+      assertThat(run.failed())
+          .containsSubsequence(
+              "made a new key",
+              "the push failed at 3 of 3 providers",
+              "laptop: it hosts no agents",
+              "mistaken: " + url + " has the identity key " + BRIDGE_KEY.publicKey().hex(),
+              "but the provider announces " + otherKey,
+              "north: project " + PROJECT + " has 0 satoshis there",
+              url + "/api/v1/project/" + id + "/pay");
+      assertThat(Json.PLAIN.readTree(run.out()).findValuesAsText("provider"))
+          .containsExactly("laptop", "mistaken", "north");
+      assertThat(cli.run("project delete --provider mistaken", PROJECT).failed())
+          .contains("you have not pushed to a provider mistaken");
+      assertThat(
+              Json.PLAIN
+                  .readTree(cli.config().resolve("logins.json").toFile())
+                  .hasNonNull("current"))
+          .as("other commands go where they went before")
+          .isFalse();
+      cli.run("project delete --provider north", PROJECT).ok();
+      assertThat(project(api, PROJECT)).isEmpty();
+    }
+  }
+
+  @Test
+  void oneKeyDeploysAtTwoProvidersOnceItsProjectsThereHaveFunds() throws IOException {
+    var southKey = WalletKey.parse("33".repeat(32));
+    var southDatabase = mysql.another();
+    try (var north = bridge(BRIDGE_KEY, api, mysql.settings());
+        var south = bridge(southKey, otherApi, southDatabase);
+        var southLedger = Ledger.open(southDatabase);
+        var northRegistry = SwallowingRegistry.start();
+        var southRegistry = SwallowingRegistry.start();
+        var network = new TestNetwork(home);
+        var cli = new CliProcesses(home)) {
+      north.start();
+      south.start();
+      network.add(
+          Offerings.ofBridge(
+              "north", "http://127.0.0.1:" + north.port(), BRIDGE_KEY.publicKey().hex()));
+      network.add(
+          Offerings.ofBridge(
+              "south", "http://127.0.0.1:" + south.port(), southKey.publicKey().hex()));
+
+      var push =
+          cli.start(
+              "",
+              "agent push ../../examples/hello-node --project twice --no-wait --provider north --provider south",
+              "--bootstrap=" + network.address());
+      var atNorth = fundProject(api, mysql.ledger(), northRegistry);
+      var atSouth = fundProject(otherApi, southLedger, southRegistry);
+
+      assertThat(push.end().ok().lines())
+          .satisfiesExactly(
+              line -> assertThat(line).endsWith("--provider north"),
+              line -> assertThat(line).endsWith("--provider south"));
+      assertThat(source(api, atNorth)).startsWith(northRegistry.host());
+      assertThat(source(otherApi, atSouth)).startsWith(southRegistry.host());
+      var key =
+          WalletKey.parse(Files.readString(cli.config().resolve("key")).strip()).publicKey().hex();
+      for (var project : List.of(atNorth, atSouth)) {
+        assertThat(project.getSpec().admins()).containsExactly(new Admin(key, Role.OWNER));
+      }
+    }
+  }
+
+  private static String source(ApiServer cluster, Project project) {
+    var agents =
+        cluster
+            .client()
+            .resources(Agent.class)
+            .inNamespace(Namespaces.ofProject(project.getMetadata().getName()));
+    return agents.withName("hello-node").require().getSpec().source().artifact();
+  }
+
+  /** Gives the project that a push has created what an upload needs. */
+  private static Project fundProject(
+      ApiServer cluster, Ledger ledger, SwallowingRegistry registry) {
+    var project =
+        eventually().until(() -> project(cluster, "twice"), Optional::isPresent).orElseThrow();
+    var id = project.getMetadata().getName();
+    var namespace = Namespaces.ofProject(id);
+    var client = cluster.client();
+    client
+        .resource(new NamespaceBuilder().withNewMetadata().withName(namespace).and().build())
+        .create();
+    var access =
+        Map.of("host", registry.host(), "insecure", "true", "username", "u", "password", "p");
+    client
+        .resource(
+            new SecretBuilder()
+                .withNewMetadata()
+                .withName(PushAccess.SECRET)
+                .withNamespace(namespace)
+                .and()
+                .withStringData(access)
+                .build())
+        .create();
+    ledger
+        .projects()
+        .register(
+            new LedgerProject(
+                id, id, namespace, id, project.getSpec().network(), List.of(), Contacts.NONE));
+    ledger.journal().credit(id, Satoshis.of(1000), "test-" + id, "test", "test");
+    makeProjectReady(cluster, "twice");
+    return project;
+  }
+
+  private BridgeProcess bridge(WalletKey key, ApiServer cluster, DatabaseSettings database)
+      throws IOException {
+    var file =
+        Files.writeString(
+            home.resolve("bridge.yaml"),
+            "{http: {host: 127.0.0.1, port: 0, drain: 0s}, health: {port: 0}, domain: node.test}");
+    return new BridgeProcess(
+        BridgeConfig.load(file, Map.of()),
+        new BridgeSecrets(key, List.of(), SessionKeys.parse("ab".repeat(32)), database),
+        new KubernetesClientBuilder().withConfig(cluster.config()).build(),
+        Clock.systemUTC());
+  }
+
+  /** As the operator does. */
+  private static String makeProjectReady(ApiServer cluster, String name) {
+    var project =
+        eventually().until(() -> project(cluster, name), Optional::isPresent).orElseThrow();
+    var id = project.getMetadata().getName();
+    var ready =
+        new ConditionBuilder()
+            .withType("Ready")
+            .withStatus("True")
+            .withReason("Ready")
+            .withMessage("")
+            .withLastTransitionTime("2026-01-01T00:00:00Z")
+            .build();
+    project.setStatus(
+        new ProjectStatus(1L, id, Namespaces.ofProject(id), null, null, null, List.of(ready)));
+    cluster.client().resource(project).updateStatus();
+    return id;
+  }
+
+  private static Optional<Project> project(ApiServer cluster, String name) {
+    return cluster.client().resources(Project.class).list().getItems().stream()
+        .filter(it -> name.equals(it.getSpec().displayName()))
+        .findFirst();
+  }
+}

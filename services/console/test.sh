@@ -1,0 +1,15 @@
+#!/usr/bin/env bash
+# Uses the console of the local cluster in Chromium. Needs ./mandala up. Prints one line per check.
+# Usage: services/console/test.sh [PLAYWRIGHT OPTION...]      With SCREENSHOTS=FOLDER, it also saves a picture of each screen.
+set -euo pipefail
+CHECKOUT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+HERE=$CHECKOUT/cluster
+for part in lib conda settings; do
+  # shellcheck source=/dev/null
+  . "$HERE/$part.sh"
+done
+command -v npm >/dev/null || { conda_install nodejs "$CACHE/packages/nodejs"; PATH=$PATH:$CACHE/packages/nodejs/bin; }
+export KUBECONFIG=$KUBECONFIG_FILE CONSOLE_URL=http://console.localhost:$HTTP_PORT FORCE_COLOR=0
+cd "$CHECKOUT/services/console"
+./install.sh >&2
+node_modules/.bin/playwright test --project "${PROJECT:-browser}" "$@"

@@ -1,0 +1,124 @@
+import { type Browser, expect, type Locator, type Page, test } from '@playwright/test';
+import axe from 'axe-core';
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
+
+const WIDE = { width: 1280, height: 800 };
+const NARROW = { width: 360, height: 740 };
+
+/** The provider's command line. */
+export async function mandala(...words: string[]): Promise<string> {
+  return (await promisify(execFile)('../../mandala', words)).stdout.trim();
+}
+
+/** A person with a browser of their own, whose device makes passkeys. */
+export class Visitor {
+  clicks = 0;
+  /** Script errors, breaches of the page's policy, dialogs that a script opened, and requests to other hosts. */
+  readonly faults: string[] = [];
+  /** Where the page may send requests. */
+  readonly origins = new Set([process.env.CONSOLE_URL]);
+
+  private constructor(readonly page: Page) {}
+
+  static async open(browser: Browser): Promise<Visitor> {
+    const context = await browser.newContext({
+      viewport: WIDE,
+      reducedMotion: 'reduce',
+      deviceScaleFactor: Number(process.env.SCREENSHOT_SCALE ?? 1),
+    });
+    const visitor = new Visitor(await context.newPage());
+    const { page, faults } = visitor;
+    page.on('pageerror', (error) => faults.push(error.stack ?? error.message));
+    page.on('dialog', (dialog) => void (faults.push(`dialog ${dialog.message()}`), dialog.dismiss()));
+    page.on('console', (message) => /Content Security Policy|Trusted/.test(message.text()) && faults.push(message.text()));
+    page.on('request', (request) => !visitor.origins.has(new URL(request.url()).origin) && faults.push(request.url()));
+    const devTools = await context.newCDPSession(page);
+    await devTools.send('WebAuthn.enable');
+    const options = {
+      protocol: 'ctap2',
+      transport: 'internal',
+      hasResidentKey: true,
+      hasUserVerification: true,
+      isUserVerified: true,
+    } as const;
+    await devTools.send('WebAuthn.addVirtualAuthenticator', { options });
+    return visitor;
+  }
+
+  /** The topmost dialog if one is open, else the page. */
+  private async scope(): Promise<Locator> {
+    const dialogs = this.page.locator('dialog[open]');
+    return (await dialogs.count()) ? dialogs.last() : this.page.locator('body');
+  }
+
+  async control(name: string | RegExp): Promise<Locator> {
+    const scope = await this.scope();
+    return scope
+      .getByRole('button', { name, exact: true })
+      .or(scope.getByRole('link', { name, exact: true }))
+      .first();
+  }
+
+  async click(...names: (string | RegExp)[]): Promise<void> {
+    for (const name of names) {
+      await (await this.control(name)).click();
+      this.clicks++;
+    }
+  }
+
+  /** Counts as a click, into the field. */
+  async type(label: string, text: string): Promise<void> {
+    await (await this.scope()).getByLabel(label, { exact: true }).fill(text);
+    this.clicks++;
+  }
+
+  async sees(text: string | RegExp, timeout?: number): Promise<void> {
+    await expect(this.page.getByText(text).filter({ visible: true }).first()).toBeVisible({ timeout });
+  }
+
+  /** Confirms the open dialog, with the passkey again if the sign-in is too old. */
+  async confirm(name: string, done: Locator): Promise<void> {
+    await this.click(name);
+    const again = this.page.getByRole('heading', { name: 'Confirm that it is you' });
+    await expect(again.or(done).first()).toBeVisible();
+    if (await again.isVisible()) await this.click('Use a passkey');
+    await expect(done).toBeVisible();
+  }
+
+  /** Checks the current screen with axe, wide and light, then narrow and dark. */
+  async inspect(name: string): Promise<void> {
+    const { page } = this;
+    await expect(page.locator('.placeholder:visible')).toHaveCount(0);
+    if (!(await page.evaluate('"axe" in window'))) await page.evaluate(axe.source);
+    for (const [colorScheme, size] of [
+      ['dark', NARROW],
+      ['light', WIDE],
+    ] as const) {
+      await page.emulateMedia({ colorScheme });
+      await page.setViewportSize(size);
+      const { violations } = await page.evaluate<axe.AxeResults>(
+        'axe.run({ iframes: false, preload: false, resultTypes: ["violations"] })',
+      );
+      const found = violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html.slice(0, 200)}`));
+      if (await page.evaluate('document.documentElement.scrollWidth > innerWidth')) found.push('wider than the screen');
+      expect.soft(found, `${name}, ${colorScheme}`).toEqual([]);
+      await this.screenshot(`${name}-${size.width}-${colorScheme}`);
+    }
+    if (process.env.SCREENSHOTS) {
+      await page.emulateMedia({ colorScheme: 'dark' });
+      await this.screenshot(`${name}-${WIDE.width}-dark`);
+    }
+  }
+
+  private async screenshot(name: string): Promise<void> {
+    if (process.env.SCREENSHOTS)
+      await this.page.screenshot({ path: `${process.env.SCREENSHOTS}/${name}.png`, fullPage: true, caret: 'initial' });
+  }
+
+  async assertNoFaults(): Promise<void> {
+    if (test.info().status !== 'passed')
+      await this.page.screenshot({ path: test.info().outputPath(`failure-${this.clicks}.png`), fullPage: true, caret: 'initial' });
+    expect(this.faults.splice(0)).toEqual([]);
+  }
+}

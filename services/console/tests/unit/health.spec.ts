@@ -1,0 +1,57 @@
+import { expect, test } from '@playwright/test';
+import { readFileSync } from 'node:fs';
+import { byUrgency, health, lastGoodRelease } from '../../src/agent/health';
+
+function agent(reason: string, status = 'False', observedGeneration = 2) {
+  return {
+    metadata: { name: reason, generation: 2 },
+    spec: {},
+    status: { observedGeneration, conditions: [{ type: 'Ready', status, reason }] },
+  };
+}
+
+test('an agent is green only when the operator reports its current spec as ready', () => {
+  const agents = [
+    agent('Running', 'True'),
+    agent('Running', 'True', 1),
+    agent('New', 'Unknown'),
+    agent('New'),
+    { ...agent(''), status: undefined },
+  ];
+  expect(agents.map((one) => health(one).word)).toEqual(['Running', 'Applying', 'Unknown', 'Failing', 'Applying']);
+});
+
+test('no temporary reason of the reference is shown as a failure', () => {
+  const healthy = readFileSync(new URL('../../../../docs/reference/conditions.md', import.meta.url), 'utf8').split(
+    '## Healthy or temporary reasons',
+  )[1];
+  const ofOtherConditions = [
+    'AnswersInTime',
+    'Built',
+    'CertificatePending',
+    'Certified',
+    'DatabasesAnswer',
+    'DomainsVerified',
+    'Fetched',
+    'ImageGiven',
+    'Routed',
+    'Running',
+  ];
+  const reasons = [...healthy.matchAll(/^- `(\w+)` \([^)]*Agent/gm)]
+    .map(([, reason]) => reason)
+    .filter((reason) => !ofOtherConditions.includes(reason));
+  expect(reasons).toContain('Building');
+  expect(reasons.filter((reason) => health(agent(reason)).tone === 'bad')).toEqual([]);
+});
+
+test('agents in trouble come first', () => {
+  const agents = [agent('Sleeping', 'True'), agent('Running', 'True'), agent('Building'), agent('OutOfMemory'), agent('Suspended')];
+  expect(byUrgency(agents)).toEqual(['OutOfMemory', 'Suspended', 'Building', 'Running', 'Sleeping']);
+});
+
+test('the offered rollback skips the wanted release and failed ones', () => {
+  const releases = ['Failed', 'Failed', 'Active', 'Superseded'].map((state, index) => ({ id: `r${index}`, state }));
+  expect(lastGoodRelease({ ...agent(''), status: { releases } })).toBe('r2');
+  expect(lastGoodRelease({ ...agent(''), spec: { release: 'r2' }, status: { releases } })).toBe('r3');
+  expect(lastGoodRelease({ ...agent(''), status: { releases: releases.slice(0, 2) } })).toBeUndefined();
+});
