@@ -64,6 +64,8 @@
     <test.jvm.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.options>
     <!-- Saved inputs are replayed without Jazzer's instrumentation, which takes 8 s in each module and slows all later tests. -->
     <jazzer.hooks>false</jazzer.hooks>
+    <!-- Tests look here for logins, keys and a cluster, so that they never reach those of the developer. -->
+    <test.folder>${project.build.directory}/test-home</test.folder>
 
     <acme4j.version>4.0.0</acme4j.version>
     <angus-mail.version>2.0.5</angus-mail.version>
@@ -728,6 +730,11 @@
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <argLine>${test.jvm.options} -Djazzer.hooks=${jazzer.hooks}</argLine>
+            <environmentVariables>
+              <XDG_CONFIG_HOME>${test.folder}/config</XDG_CONFIG_HOME>
+              <MANDALA_STATE>${test.folder}/cluster</MANDALA_STATE>
+              <KUBECONFIG>${test.folder}/cluster/pki/admin.kubeconfig</KUBECONFIG>
+            </environmentVariables>
             <properties>
               <!-- A test that hangs fails alone, and its log says where. -->
               <configurationParameters>
@@ -746,6 +753,11 @@
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <argLine>${test.jvm.options} -Djazzer.hooks=${jazzer.hooks}</argLine>
+            <environmentVariables>
+              <XDG_CONFIG_HOME>${test.folder}/config</XDG_CONFIG_HOME>
+              <MANDALA_STATE>${test.folder}/cluster</MANDALA_STATE>
+              <KUBECONFIG>${test.folder}/cluster/pki/admin.kubeconfig</KUBECONFIG>
+            </environmentVariables>
             <properties>
               <!-- A test that hangs fails alone, and its log says where. -->
               <configurationParameters>
@@ -756,14 +768,6 @@
               </configurationParameters>
             </properties>
           </configuration>
-          <executions>
-            <execution>
-              <goals>
-                <goal>integration-test</goal>
-                <goal>verify</goal>
-              </goals>
-            </execution>
-          </executions>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -859,6 +863,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
       </plugin>
       <plugin>
+        <!-- It is bound to no phase, because its tests need programs. ./mandala test gets them and calls its goals. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
@@ -932,6 +937,64 @@
                   <goal>check</goal>
                 </goals>
                 <phase>verify</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- A Maven on an older JDK names the JDK that it looks for, and leaves the format check to a second Maven on that one. -->
+      <id>older-jdk</id>
+      <activation>
+        <jdk>(,25)</jdk>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>name-the-jdk</id>
+                <inherited>false</inherited>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireJavaVersion>
+                      <version>25</version>
+                      <level>WARN</level>
+                      <message>Mandala needs JDK 25, and Maven runs on ${java.version}. If Maven finds no JDK 25 on this machine, install one and set JAVA_HOME to it, or run "./mandala test --unit", which downloads one.</message>
+                    </requireJavaVersion>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <version>3.5.1</version>
+            <inherited>false</inherited>
+            <executions>
+              <execution>
+                <id>format-check</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <skip>${spotless.check.skip}</skip>
+                  <executable>${maven.home}/bin/mvn</executable>
+                  <toolchainJavaHomeEnvName>JAVA_HOME</toolchainJavaHomeEnvName>
+                  <arguments>
+                    <argument>--quiet</argument>
+                    <argument>-Dmaven.repo.local=${settings.localRepository}</argument>
+                    <argument>spotless:check</argument>
+                  </arguments>
+                </configuration>
               </execution>
             </executions>
           </plugin>

@@ -51,6 +51,8 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
+              <!-- They use the cluster and the configuration folder that ./mandala test installed with. -->
+              <environmentVariables combine.self="override"/>
               <systemPropertyVariables>
                 <mandala.home>${mandala.home}</mandala.home>
                 <mandala.imageBuilder>${mandala.home}/dev/images/build.sh</mandala.imageBuilder>
