@@ -11,6 +11,7 @@
 #   pebble          an ACME server, for tests
 #   lightning       lnd and btcd, for tests
 #   lifecycle       what runs Cloud Native Buildpacks, for tests
+#   mysql           the server of the MySQL image, which tests run without root
 #   seaweedfs       S3-compatible storage, for tests
 #   compose         Docker Compose, which tests compare our reader with
 #   linters         ShellCheck, Ruff, Staticcheck and actionlint
@@ -26,7 +27,7 @@ FIRST=(kubernetes containerd registry pause gateway-api node)
 title() {
   case $1 in
     kubernetes) echo "getting Kubernetes, etcd, Traefik and Helm" ;;
-    containerd | registry | prometheus | linters | seaweedfs | compose) echo "getting $1" ;;
+    containerd | registry | prometheus | linters | seaweedfs | compose | mysql) echo "getting $1" ;;
     node) echo "compiling what enforces network policies" ;;
     gateway-api) echo "getting the Gateway API's definitions" ;;
     *) echo "compiling $1" ;;
@@ -35,7 +36,7 @@ title() {
 
 version() { # name: what its files depend on
   case $1 in
-    kubernetes | prometheus | linters | seaweedfs | compose) cat "$HERE/packages/$1.lock" ;;
+    kubernetes | prometheus | linters | seaweedfs | compose | mysql) cat "$HERE/packages/$1.lock" ;;
     containerd) pinned_version containerd ;;
     registry) cat /etc/os-release 2>/dev/null || true ;; # the release of Debian or Ubuntu decides the version
     *) find "$HERE/programs/$1" -type f -print0 | LC_ALL=C sort -z | xargs -0 cat ;;
@@ -97,6 +98,12 @@ get_static_programs() { # lock file, folder, the folder that it will be, program
   find "$2" -mindepth 1 ! -path "$2/bin" "${others[@]}" -delete
 }
 
+get_mysql() { # folder, the folder that it will be
+  conda_install mysql "$1" "$2"
+  find "$1/bin" -mindepth 1 ! -name mysqld -delete
+  rm -rf "$1"/{include,man,conda-meta}
+}
+
 get_gateway_api() { # target
   go_environment
   mkdir -p "$1/bin"
@@ -115,6 +122,7 @@ get() ( # name, folder: nothing half-made is left under the final name
     linters) get_static_programs linters "$work" "$2" shellcheck ruff staticcheck actionlint ;;
     seaweedfs) get_static_programs seaweedfs "$work" "$2" weed ;;
     compose) get_static_programs compose "$work" "$2" docker-compose ;;
+    mysql) get_mysql "$work" "$2" ;;
     containerd | registry) get_debian "$1" "$work" ;;
     gateway-api) get_gateway_api "$work" ;;
     *) need_free_space "$CACHE" 3 "to compile $1"; go_build "$1" "$work" ;;
@@ -143,7 +151,7 @@ mkdir -p "$CACHE/packages"
 wanted=("${@:-${FIRST[@]}}"); [ "$#" -gt 0 ] || wanted=("${FIRST[@]}")
 for name in "${wanted[@]}"; do
   case $name in
-    kubernetes | containerd | registry | prometheus | linters | seaweedfs | compose) ;;
+    kubernetes | containerd | registry | prometheus | linters | seaweedfs | compose | mysql) ;;
     *) [ -f "$HERE/programs/$name/go.mod" ] || die "there is no program '$name': see the first lines of programs.sh" ;;
   esac
 done

@@ -6,8 +6,3 @@ KEEP=(share/mysql/{charsets,english,messages_to_error_log.txt,messages_to_client
 CONFIG='"Cmd":["mysqld"]'
 # Debian's MySQL 9.7, which earlier releases had: an older server refuses its data.
 DATA_NEEDS=network.mandala.mysql-server-core
-# The tests run it without /proc, where it would not find its libraries.
-finish() {
-  mkdir -p "$1/usr/sbin"
-  printf '#!/bin/sh\nLD_LIBRARY_PATH=/opt/mysql/lib exec /opt/mysql/bin/mysqld "$@"\n' >"$1/usr/sbin/mysqld"; chmod 755 "$1/usr/sbin/mysqld"
-}

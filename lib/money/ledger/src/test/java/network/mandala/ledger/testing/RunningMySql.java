@@ -59,9 +59,9 @@ final class RunningMySql implements AutoCloseable {
   }
 
   static RunningMySql start(boolean durable) {
-    var root = ServiceImage.root("mysql");
-    var folder = root.resolve("data");
     try {
+      var root = installation();
+      var folder = Files.createDirectories(root.resolve("data"));
       removeLeftOvers(folder);
       var data =
           Files.createTempDirectory(folder, ProcessHandle.current().pid() + "-").resolve("mysql");
@@ -72,6 +72,16 @@ final class RunningMySql implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** It has the same packages as the cluster's image, but getting it needs no root. */
+  private static Path installation() throws IOException {
+    var script = ServiceImage.checkout().resolve("cluster/programs.sh");
+    var link = ServiceImage.cache().resolve("packages/mysql");
+    if (!Files.exists(link)) {
+      ServiceImage.run(List.of("bash", script.toString(), "mysql"));
+    }
+    return link.toRealPath();
   }
 
   String url(String database) {
@@ -89,8 +99,9 @@ final class RunningMySql implements AutoCloseable {
   /** Starts it with the data that it has, and waits until it answers. */
   void start() {
     var arguments = new ArrayList<>(List.of("--port=" + port, "--bind-address=127.0.0.1"));
-    arguments.add("--socket=" + inside("mysqld.sock"));
-    arguments.add("--pid-file=" + inside("mysqld.pid"));
+    // It is relative to the data, because a socket's path may have only 107 bytes.
+    arguments.add("--socket=../mysqld.sock");
+    arguments.add("--pid-file=" + data.resolveSibling("mysqld.pid"));
     arguments.add("--default-time-zone=+00:00");
     process = run(arguments);
     awaitAnswer();
@@ -101,7 +112,7 @@ final class RunningMySql implements AutoCloseable {
     destroy();
   }
 
-  /** Making the system tables takes mysqld many seconds: that is done once for each image. */
+  /** Making the system tables takes mysqld many seconds: that is done once for each version. */
   private void copyEmptyData() throws IOException {
     var empty = root.resolve("empty-data");
     if (Files.exists(empty)) {
@@ -140,14 +151,11 @@ final class RunningMySql implements AutoCloseable {
   }
 
   private Process run(List<String> arguments) {
-    var command = new ArrayList<String>();
-    if (!"root".equals(System.getProperty("user.name"))) {
-      command.addAll(List.of("unshare", "--user", "--map-root-user"));
-    }
-    command.addAll(
-        List.of("chroot", root.toString(), "/usr/sbin/mysqld", "--no-defaults", "--user=root"));
-    command.add("--datadir=" + inside("mysql"));
-    command.add("--tmpdir=" + inside(""));
+    var command = new ArrayList<>(List.of(root.resolve("bin/mysqld").toString(), "--no-defaults"));
+    command.add("--user=" + System.getProperty("user.name"));
+    command.add("--basedir=" + root);
+    command.add("--datadir=" + data);
+    command.add("--tmpdir=" + data.getParent());
     command.addAll(durable ? DURABLE : FAST);
     command.addAll(SMALL);
     command.addAll(arguments);
@@ -228,11 +236,6 @@ final class RunningMySql implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  /** As mysqld sees it. */
-  private String inside(String name) {
-    return "/data/" + data.getParent().getFileName() + "/" + name;
   }
 
   private Path logFile() {

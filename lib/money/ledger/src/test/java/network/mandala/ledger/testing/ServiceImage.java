@@ -24,7 +24,7 @@ public final class ServiceImage {
   /**
    * The folder that looks like the container's.
    *
-   * @param name of the recipe, such as mysql
+   * @param name of the recipe, such as llama
    */
   public static Path root(String name) {
     var images = cache().resolve("images");
@@ -82,7 +82,6 @@ public final class ServiceImage {
                 "--numeric-owner",
                 "--exclude=./dev/*"));
       }
-      Files.createDirectories(unpacked.resolve("data"));
       Files.move(unpacked, root);
     } finally {
       run(List.of("rm", "-rf", work.toString()));
@@ -123,7 +122,7 @@ public final class ServiceImage {
     }
   }
 
-  private static Path checkout() {
+  static Path checkout() {
     var folder = Path.of("").toAbsolutePath();
     while (folder != null && !Files.isDirectory(folder.resolve("cluster"))) {
       folder = folder.getParent();
