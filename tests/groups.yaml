@@ -1,6 +1,6 @@
-# The groups of ./mandala test, in the order of --all. The first runs without options, with the unit tests and linters.
+# The groups of ./mandala test. The first runs without options, with the unit tests and linters.
 #
-#   minutes   what it takes on two cores with full caches; --changed starts a group only if that much time is left
+#   minutes   what it takes on two cores with full caches; --within starts a group only if that much time is left
 #   sources   the folders that it tests; --changed also counts its own classes and script
 #   classes   patterns of *IT classes, after "network.mandala."; a class belongs to the first group that matches
 #   script    prints one line per check
@@ -9,13 +9,34 @@
 #   images    what the local cluster gets first
 
 # In CI any other skipped test fails. One of these two needs a Docker daemon, and the other its absence.
-maySkip: [K3sInDockerTest]
+maySkip: [K3sInDockerIT]
+
+# These run before every group but the core, which must work without root.
+prepare:
+  - cluster/packages.sh jq
+  - cluster/programs.sh kubernetes mysql registry prometheus pebble seaweedfs compose gateway-api
+  - services/p2p/build.sh
+  - cluster/service-images.sh mysql llama
+
+# Every group but core and first-cluster is in one shard of about 30 minutes. Groups without a script share one run of Maven.
+shards:
+  - [data, gpu, contract, day-two]
+  - [examples, builds, applications, access]
+  - [workloads, tenants, strangers, console, languages]
+  - [disruption, nodes, doctor, clone]
+  - [frameworks, openclaw, n8n]
+  - [operator, payments, bridge, commands]
+  - [models, lightning, soak, inference, mesh, fuzz]
+  - [restore, helm, lifecycle]
+  - [server, upgrade]
+  - [upgrade-second, upgrade-first]
 
 groups:
   - name: core
     about: Linters, unit tests, the ledger, each controller, one journey
     minutes: 20
     sources: [crds, lib/money/ledger, operator]
+    prepare: [cluster/programs.sh kubernetes mysql]
     classes:
       - ledger.*
       - operator.*.{Projects,Agents,Spores,Runners,Jobs}OnTheApiServerIT
@@ -186,6 +207,13 @@ groups:
     cluster: replaced
 
   - name: upgrade
+    about: Upgrade from aafff766, rollback and restore
+    minutes: 18
+    sources: [cli/admin, charts, crds, lib/money/ledger, tests/release]
+    script: tests/release/test-upgrade.sh aafff766
+    cluster: replaced
+
+  - name: upgrade-second
     about: Upgrade from 4ab611b0, rollback and restore
     minutes: 15
     sources: [cli/admin, charts, crds, lib/money/ledger, tests/release]
@@ -267,11 +295,11 @@ groups:
     about: The command line, the builder and the manual with their servers
     minutes: 8
     sources: [cli/tenant, cli/admin, services/builder, docs, lib/base/bucket, lib/base/legacy-settings, lib/deploy/registry, lib/deploy/source, lib/models/model-files]
-    classes: ["{cli,admin,bucket,builder,registry,source,tests.docs}.*"]
+    classes: ["{cli,admin,cluster,bucket,builder,registry,source,tests.docs}.*"]
 
   - name: fuzz
     about: Every fuzz target, guided by coverage
-    minutes: 12
+    minutes: 7
     sources: [tests/fuzz]
     script: tests/fuzz/test.sh
 

@@ -8,8 +8,12 @@ jobs:
     uses: ./.github/workflows/k3s.yaml
     permissions:
       contents: read
+  tests:
+    uses: ./.github/workflows/tests.yaml
+    permissions:
+      contents: read
   publish:
-    needs: smoke
+    needs: [smoke, tests]
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     permissions:

@@ -11,7 +11,9 @@ if is_server || is_of_earlier_release; then exit 0; fi # their caches hold other
 renice --priority 19 --pid $$ >/dev/null
 
 # In the order in which they are needed.
+"$HERE/packages.sh"
 "$HERE/programs.sh"
 make_node_image
+"$HERE/service-images.sh" mysql llama
 "$HERE/programs.sh" metrics-server
 "$HERE/base-images.sh" node python

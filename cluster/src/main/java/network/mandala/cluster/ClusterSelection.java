@@ -81,10 +81,9 @@ public final class ClusterSelection {
     return provider.running();
   }
 
-  /** Whether it is the local cluster, on a machine that can run it. */
+  /** Whether it is the local cluster, even on a machine that cannot run it. */
   public boolean isLocal() {
-    return provider instanceof LocalPrograms
-        && provider.availability() instanceof Availability.Available;
+    return provider instanceof LocalPrograms;
   }
 
   /** For tests: which kind it is. */

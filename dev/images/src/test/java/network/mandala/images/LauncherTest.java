@@ -178,6 +178,17 @@ class LauncherTest {
     assertThat(ProcessHandle.of(Long.parseLong(pidOfCompiler()))).isEmpty();
   }
 
+  @Test
+  void testsGetTheirOwnKeysAndTheMirrorsOfTheDeveloper() throws Exception {
+    script("config/mandala/key", "");
+    script("config/pip/pip.conf", "");
+    script("jdk/bin/java", "#!/bin/sh\ncd \"$XDG_CONFIG_HOME\" && echo files: */*\n");
+    var environment = Map.of("XDG_CONFIG_HOME", checkout.resolve("config").toString());
+
+    assertThat(run(environment, "test").text()).endsWith("files: pip/pip.conf\n");
+    assertThat(run(environment, "status").text()).endsWith("files: mandala/key pip/pip.conf\n");
+  }
+
   private record Run(int exitCode, String text) {}
 
   private Run run(Map<String, String> environment, String... arguments) throws Exception {

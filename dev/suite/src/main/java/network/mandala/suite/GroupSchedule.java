@@ -2,43 +2,77 @@ package network.mandala.suite;
 
 import java.time.Duration;
 import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import network.mandala.cli.console.Console;
+import network.mandala.suite.GroupResult.Verdict;
 
-/** Runs groups in order while their time fits, and says how each ended and which were left. */
-record GroupSchedule(Console console, InstantSource clock) {
-  static final Duration UNLIMITED = ChronoUnit.FOREVER.getDuration();
+/**
+ * Runs groups in batches while their time fits, and says how each ended and which were left.
+ *
+ * @param recorder gets each group's result as soon as its batch has ended
+ */
+record GroupSchedule(
+    Console console, InstantSource clock, List<String> maySkip, Consumer<GroupResult> recorder) {
 
-  /** A failed group does not stop the later ones. */
+  /**
+   * Sorts groups into stages: those that failed last time, then the others. In both, those that
+   * delete the cluster come last, so that it is installed once.
+   */
+  static List<List<TestGroup>> stages(List<TestGroup> groups, Map<String, GroupResult> latest) {
+    Function<TestGroup, Integer> stage =
+        group -> {
+          var last = latest.get(group.name());
+          return (last != null && last.verdict() == Verdict.FAILED ? 0 : 2)
+              + (group.cluster() == TestGroup.ClusterUse.REPLACED ? 1 : 0);
+        };
+    return List.copyOf(
+        groups.stream()
+            .distinct()
+            .collect(Collectors.groupingBy(stage, TreeMap::new, Collectors.toList()))
+            .values());
+  }
+
+  /** A failed group does not stop the later ones. No batch has groups of two stages. */
   Summary run(
-      List<TestGroup> groups, Duration budget, Function<TestGroup, List<StepResult>> runner) {
-    var start = clock.instant();
+      List<List<TestGroup>> stages, Duration budget, Function<Batch, List<StepResult>> runner) {
+    var end = clock.instant().plus(budget);
     var results = new ArrayList<StepResult>();
     var left = new ArrayList<String>();
-    for (var group : groups) {
-      var begun = clock.instant();
-      if (start.until(begun).plusMinutes(group.minutes()).compareTo(budget) > 0) {
-        left.add(group.name());
-        continue;
+    var time = budget;
+    for (var stage : stages) {
+      var waiting = new ArrayList<>(stage);
+      for (var next = Batch.next(waiting, time);
+          next.isPresent();
+          next = Batch.next(waiting, time)) {
+        results.addAll(runBatch(next.get(), runner));
+        waiting.removeAll(next.get().groups());
+        time = clock.instant().until(end);
       }
-      console.progress("group %s begins".formatted(group.name()));
-      var summary = Summary.of(runner.apply(group));
-      summary.report().failures().forEach(failure -> console.progress("FAILED " + failure));
-      console.progress(
-          "group %s %s after %d s: %s"
-              .formatted(
-                  group.name(),
-                  summary.ok() ? "passed" : "FAILED",
-                  begun.until(clock.instant()).toSeconds(),
-                  summary.report().count()));
-      results.addAll(summary.steps());
+      waiting.forEach(group -> left.add(group.name()));
     }
     if (!left.isEmpty()) {
       console.progress("no time was left for: ./mandala test --group " + String.join(",", left));
     }
     return Summary.of(results);
+  }
+
+  private List<StepResult> runBatch(Batch batch, Function<Batch, List<StepResult>> runner) {
+    console.progress("starting " + String.join(", ", batch.names()));
+    var begun = clock.instant();
+    var steps = runner.apply(batch);
+    var time = begun.until(clock.instant());
+    Summary.of(steps).report().failures().forEach(failure -> console.progress("FAILED " + failure));
+    for (var group : batch.names()) {
+      var result = GroupResult.of(group, steps, time, maySkip);
+      recorder.accept(result);
+      console.progress("group %s: %s in %d s".formatted(group, result.verdict(), result.seconds()));
+    }
+    return steps;
   }
 }

@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** What Maven said. Reports tell of tests; this tells of what left none. */
@@ -22,10 +23,36 @@ final class MavenLog {
   private static final Pattern BEGUN = Pattern.compile("\\[INFO] Running \\S*\\.([\\w$]+)");
   private static final Pattern ENDED = Pattern.compile("Tests run: .* -- in \\S*\\.([\\w$]+)");
 
+  /** Maven names each thread after the module that it builds. */
+  static final String SHOW_MODULES = "-Dorg.slf4j.simpleLogger.showThreadName=true";
+
+  private static final String COUNTS =
+      "Tests run: (?<run>\\d+), Failures: (?<failures>\\d+), Errors: (?<errors>\\d+), Skipped: (?<skipped>\\d+)";
+  private static final List<Pattern> FINISHED =
+      List.of(
+          Pattern.compile("^\\[mvn-builder-\\S*?mandala-(?<name>[\\w-]+)\\S* \\S+ " + COUNTS + "$"),
+          Pattern.compile(COUNTS + ".* -- in \\S*\\.(?<name>\\w+IT)$"));
+
   private final Path file;
 
   MavenLog(Path file) {
     this.file = file;
+  }
+
+  /** Returns name and count if the line ends the tests of a module, or of a class with servers. */
+  static Optional<String> progress(String line) {
+    return FINISHED.stream()
+        .map(pattern -> pattern.matcher(line))
+        .filter(Matcher::find)
+        .findFirst()
+        .map(match -> match.group("name") + ": " + count(match));
+  }
+
+  private static TestCount count(Matcher match) {
+    int failed =
+        Integer.parseInt(match.group("failures")) + Integer.parseInt(match.group("errors"));
+    int skipped = Integer.parseInt(match.group("skipped"));
+    return new TestCount(Integer.parseInt(match.group("run")) - failed - skipped, failed, skipped);
   }
 
   /** Of why it ended. */

@@ -2,29 +2,42 @@ package network.mandala.suite;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * How one step of a test run ended.
  *
+ * @param groups the groups that fail if it does
  * @param problem why it failed, for a person; empty when it did not
  * @param report the tests that it ran
  * @param log where its output is; null when it has none
  */
-record StepResult(String name, String problem, TestReport report, Duration duration, Path log) {
-  static StepResult passed(String name, TestReport report, Duration duration, Path log) {
-    return new StepResult(name, "", report, duration, log);
+record StepResult(
+    String name,
+    List<String> groups,
+    String problem,
+    TestReport report,
+    Duration duration,
+    Path log) {
+  static StepResult ended(
+      List<String> groups, String step, TestReport report, Duration duration, Path log) {
+    return new StepResult(name(groups, step), groups, "", report, duration, log);
   }
 
   static StepResult failed(
-      String name, String problem, TestReport report, Duration duration, Path log) {
-    return new StepResult(name, problem, report, duration, log);
+      List<String> groups, String step, String problem, Duration duration, Path log) {
+    return new StepResult(name(groups, step), groups, problem, TestReport.EMPTY, duration, log);
+  }
+
+  static StepResult notRun(List<String> groups, String why) {
+    return failed(groups, "not run", why, Duration.ZERO, null);
+  }
+
+  private static String name(List<String> groups, String step) {
+    return String.join(",", groups) + ": " + step;
   }
 
   boolean ok() {
     return problem.isEmpty() && report.count().failed() == 0;
-  }
-
-  static StepResult skipped(String name, String why) {
-    return new StepResult(name, "not run: " + why, TestReport.EMPTY, Duration.ZERO, null);
   }
 }

@@ -38,7 +38,7 @@ record Summary(List<StepResult> steps, TestReport report) {
     for (StepResult step : steps) {
       table.row(
           step.name(),
-          step.ok() ? "ok" : "FAILED",
+          result(step),
           String.valueOf(step.duration().toSeconds()),
           step.log() == null ? null : relative(step.log()));
     }
@@ -54,6 +54,14 @@ record Summary(List<StepResult> steps, TestReport report) {
     lines.add("");
     lines.add(report.count().toString());
     return String.join(System.lineSeparator(), lines);
+  }
+
+  private static String result(StepResult step) {
+    var count = step.report().count();
+    if (!step.ok()) {
+      return "FAILED";
+    }
+    return count.passed() == 0 && count.skipped() > 0 ? "left out" : "ok";
   }
 
   private static void addSlowest(

@@ -2,7 +2,8 @@ package network.mandala.suite;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -14,6 +15,11 @@ final class TapReport {
   private static final Pattern CHECK = Pattern.compile("(not )?ok \\d+ - (.*)");
 
   private TapReport() {}
+
+  /** Returns the line if it is a check. */
+  static Optional<String> progress(String line) {
+    return Optional.of(line).filter(CHECK.asMatchPredicate());
+  }
 
   static TestReport parse(String script, Stream<String> lines) {
     int passed = 0;
@@ -37,6 +43,6 @@ final class TapReport {
         failures,
         SlowestTests.NONE,
         skips,
-        Set.of());
+        Map.of());
   }
 }

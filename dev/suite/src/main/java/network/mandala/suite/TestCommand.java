@@ -3,8 +3,11 @@ package network.mandala.suite;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import network.mandala.cli.connection.ClusterOption;
+import network.mandala.cli.console.Console;
+import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.process.Checkout;
 import picocli.CommandLine.ArgGroup;
@@ -28,6 +31,12 @@ final class TestCommand implements Callable<Integer> {
   @Mixin private ClusterOption cluster;
   @ArgGroup private Choice choice = new Choice();
 
+  @Option(
+      names = "--within",
+      paramLabel = "MINUTES",
+      description = "Start no group that would end after this time, and name those that are left.")
+  private int withinMinutes = Integer.MAX_VALUE;
+
   /** Without any: the core. */
   private static final class Choice {
     @Option(names = "--unit", description = "Only the tests that start no server: the short loop.")
@@ -42,6 +51,16 @@ final class TestCommand implements Callable<Integer> {
 
     @Option(names = "--list", description = "List the groups.")
     private boolean list;
+
+    @Option(names = "--status", description = "Show which groups pass with this commit's files.")
+    private boolean status;
+
+    @Option(
+        names = "--shard",
+        paramLabel = "N",
+        arity = "0..1",
+        description = "Only the groups of this shard. Without N, the commit's hash selects one.")
+    private List<Integer> shards;
 
     @Option(names = "--group", paramLabel = "NAME", split = ",", description = "Only these groups.")
     private List<String> groups;
@@ -61,7 +80,8 @@ final class TestCommand implements Callable<Integer> {
     @Option(
         names = "--all",
         required = true,
-        description = "All groups. Some delete the local cluster.")
+        description =
+            "All groups that lack a pass with this commit's files, failures first. Some delete the local cluster.")
     private boolean all;
 
     @Option(names = "--from", paramLabel = "NAME", description = "Resume --all at this group.")
@@ -77,33 +97,72 @@ final class TestCommand implements Callable<Integer> {
       console.answer(groups::table, groups.groups());
       return ExitCode.OK;
     }
-    var summary =
-        run(
-            new TestRun(checkout, console, cluster, groups),
-            groups,
-            new GroupSchedule(console, InstantSource.system()));
+    if (choice.status) {
+      var status = new RecordedRun(checkout, groups).loadStatus();
+      console.answer(status::text, status);
+      return ExitCode.OK;
+    }
+    var summary = run(checkout, console, groups);
     console.answer(summary::text, summary);
     return summary.ok() ? ExitCode.OK : ExitCode.SOFTWARE;
   }
 
-  private Summary run(TestRun run, TestGroups groups, GroupSchedule schedule) {
+  private Summary run(Checkout checkout, Console console, TestGroups groups) {
+    var run = new TestRun(checkout, console, cluster, groups);
     if (choice.only != null) {
       return run.only(choice.only);
     }
     if (choice.unit) {
       return run.unit();
     }
-    return choice.minutes == null
-        ? schedule.run(named(groups), GroupSchedule.UNLIMITED, run::group)
-        : schedule.run(run.groupsByLastChange(), Duration.ofMinutes(choice.minutes), run::group);
+    int minutes = choice.minutes == null ? withinMinutes : Math.min(withinMinutes, choice.minutes);
+    if (minutes < 0) {
+      throw new Failure(
+          "the tests cannot run within %d minutes: give 0 or more".formatted(minutes));
+    }
+    var recorded = new RecordedRun(checkout, groups);
+    var stages =
+        choice.minutes == null
+            ? stages(groups, recorded, console)
+            : List.of(run.groupsByLastChange());
+    if (!recorded.revision().isClean()) {
+      console.progress("this run will not count for --status, which needs committed files");
+    }
+    var summary =
+        new GroupSchedule(console, InstantSource.system(), groups.maySkip(), recorded::append)
+            .run(stages, Duration.ofMinutes(minutes), run::batch);
+    console.progress(recorded.loadStatus().sentence());
+    return summary;
   }
 
-  private List<TestGroup> named(TestGroups groups) {
+  private List<List<TestGroup>> stages(TestGroups groups, RecordedRun recorded, Console console) {
     if (choice.all != null) {
-      return choice.all.from == null ? groups.groups() : groups.from(choice.all.from);
+      var wanted = choice.all.from == null ? groups.groups() : groups.from(choice.all.from);
+      return GroupSchedule.stages(recorded.loadStatus().withoutPass(wanted), recorded.loadLatest());
+    }
+    if (choice.shards != null) {
+      return GroupSchedule.stages(inShards(groups, recorded.revision(), console), Map.of());
     }
     return choice.groups == null
-        ? List.of(groups.core())
-        : choice.groups.stream().map(groups::get).toList();
+        ? List.of(List.of(groups.core()))
+        : GroupSchedule.stages(choice.groups.stream().map(groups::get).toList(), Map.of());
+  }
+
+  private List<TestGroup> inShards(TestGroups groups, Revision revision, Console console) {
+    if (!choice.shards.isEmpty()) {
+      return choice.shards.stream().map(groups::shard).flatMap(List::stream).toList();
+    }
+    if (revision.commit().isEmpty()) {
+      throw new Failure("Git knows no commit here that could select a shard: use --shard N");
+    }
+    int number = groups.shardOf(revision.commit());
+    console.progress(
+        "commit %s selects shard %d of %d: %s"
+            .formatted(
+                revision.describe(),
+                number,
+                groups.shards().size(),
+                String.join(", ", groups.shards().get(number - 1))));
+    return groups.shard(number);
   }
 }

@@ -45,6 +45,15 @@ record TestGroup(
     return script.isEmpty() ? Optional.empty() : Optional.of(script.replaceFirst(" .*", ""));
   }
 
+  boolean isCore() {
+    return name.equals("core");
+  }
+
+  /** The core also has unit tests and linters. */
+  boolean hasOnlyClasses() {
+    return script.isEmpty() && !isCore();
+  }
+
   boolean needsLocalCluster() {
     return !script.isEmpty() && cluster != ClusterUse.NONE;
   }

@@ -3,6 +3,7 @@ package network.mandala.suite;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,6 +12,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.Table;
 
@@ -18,8 +21,11 @@ import network.mandala.cli.console.Table;
  * The content of {@code tests/groups.yaml}.
  *
  * @param maySkip the classes whose tests may be skipped in CI
+ * @param prepare the scripts that run before every group but the core
+ * @param shards the names of the groups in each shard; the first shard has the number 1
  */
-record TestGroups(List<String> maySkip, List<TestGroup> groups) {
+record TestGroups(
+    List<String> maySkip, List<String> prepare, List<List<String>> shards, List<TestGroup> groups) {
   static final String FILE = "tests/groups.yaml";
 
   static TestGroups load(Path checkout) {
@@ -46,6 +52,24 @@ record TestGroups(List<String> maySkip, List<TestGroup> groups) {
             () ->
                 new Failure(
                     "there is no test group '%s': see ./mandala test --list".formatted(name)));
+  }
+
+  List<TestGroup> shard(int number) {
+    if (number < 1 || number > shards.size()) {
+      throw new Failure(
+          "there is no shard %d: give a number from 1 to %d".formatted(number, shards.size()));
+    }
+    return shards.get(number - 1).stream().map(this::get).toList();
+  }
+
+  /** Returns the number of the shard that a commit's hash selects. */
+  int shardOf(String commit) {
+    return new BigInteger(commit, 16).mod(BigInteger.valueOf(shards.size())).intValue() + 1;
+  }
+
+  List<String> preparationOf(Batch batch) {
+    var own = batch.all(TestGroup::prepare);
+    return batch.first().isCore() ? own : Stream.concat(prepare.stream(), own.stream()).toList();
   }
 
   /** That group and all after it. */
@@ -88,10 +112,15 @@ record TestGroups(List<String> maySkip, List<TestGroup> groups) {
   }
 
   String table() {
-    var table = new Table("GROUP", "MINUTES", "CLUSTER", "TESTS");
+    var table = new Table("GROUP", "SHARD", "MINUTES", "CLUSTER", "TESTS");
     for (var group : groups) {
       table.row(
           group.name(),
+          IntStream.rangeClosed(1, shards.size())
+              .filter(number -> shard(number).contains(group))
+              .mapToObj(String::valueOf)
+              .findFirst()
+              .orElse(null),
           String.valueOf(group.minutes()),
           group.cluster().name().toLowerCase(Locale.ROOT),
           group.about());

@@ -8,9 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.xml.stream.XMLInputFactory;
@@ -24,14 +25,14 @@ import javax.xml.stream.XMLStreamReader;
  * @param failures one line each: class, test, the message or its beginning and end
  * @param slowest where the time went
  * @param skips one line each: class, test and reason
- * @param classes the full names of the classes that reported a test
+ * @param classes the seconds of the tests of each class that reported one, by its full name
  */
 record TestReport(
     TestCount count,
     List<String> failures,
     SlowestTests slowest,
     List<String> skips,
-    @JsonIgnore Set<String> classes) {
+    @JsonIgnore Map<String, Double> classes) {
   private static final int LONGEST_MESSAGE = 1000;
 
   static final TestReport EMPTY = new TestReport(TestCount.NONE, List.of());
@@ -41,19 +42,19 @@ record TestReport(
   }
 
   TestReport(TestCount count, List<String> failures) {
-    this(count, failures, SlowestTests.NONE, List.of(), Set.of());
+    this(count, failures, SlowestTests.NONE, List.of(), Map.of());
   }
 
   /** Counts a class without any result as skipped: a skip in its set-up leaves no other trace. */
   TestReport expecting(List<TestClass> expected) {
-    var silent =
-        expected.stream()
-            .filter(test -> !classes.contains(test.name()))
-            .map(test -> test.simpleName() + ": none of its tests ran")
-            .toList();
-    return plus(
-        new TestReport(
-            new TestCount(0, 0, silent.size()), List.of(), SlowestTests.NONE, silent, Set.of()));
+    var silent = expected.stream().filter(test -> !classes.containsKey(test.name())).toList();
+    return plus(skipped(silent, "none of its tests ran"));
+  }
+
+  static TestReport skipped(List<TestClass> tests, String why) {
+    var skips = tests.stream().map(test -> test.simpleName() + ": " + why).toList();
+    return new TestReport(
+        new TestCount(0, 0, skips.size()), List.of(), SlowestTests.NONE, skips, Map.of());
   }
 
   /** Turns skipped tests into failures, except those of the named classes. */
@@ -75,18 +76,21 @@ record TestReport(
 
   /**
    * Reads every {@code TEST-*.xml} below the report folders of the modules in {@code checkout} that
-   * was written after {@code start}.
+   * was written after {@code start}, and keeps the tests of the wanted classes.
    */
-  static TestReport read(Path checkout, Instant start) {
+  static TestReport read(Path checkout, Instant start, Predicate<String> wanted) {
     var sum = EMPTY;
     for (Path file : files(checkout)) {
       try (InputStream in = Files.newInputStream(file)) {
         if (!Files.getLastModifiedTime(file).toInstant().isBefore(start)) {
-          sum = sum.plus(parse(in));
+          sum = sum.plus(parse(in, wanted));
         }
       } catch (XMLStreamException e) {
-        var cutOff = List.of(file + " is cut off: its tests were killed");
-        sum = sum.plus(new TestReport(new TestCount(0, 1, 0), cutOff));
+        if (wanted.test(
+            outerClass(file.getFileName().toString().replaceAll("^TEST-|\\.xml$", "")))) {
+          var cutOff = List.of(file + " is cut off: its tests were killed");
+          sum = sum.plus(new TestReport(new TestCount(0, 1, 0), cutOff));
+        }
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
@@ -94,19 +98,14 @@ record TestReport(
     return sum;
   }
 
-  /** Of tests that began and never reported. */
-  static TestReport lost(String why) {
-    return new TestReport(
-        new TestCount(0, 1, 0), List.of("tests that began have no result: " + why));
-  }
-
-  static TestReport parse(InputStream in) throws XMLStreamException {
+  /** Classes that run at once may share a file, so each test is judged by its own class. */
+  static TestReport parse(InputStream in, Predicate<String> wanted) throws XMLStreamException {
     var factory = XMLInputFactory.newFactory();
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
     XMLStreamReader xml = factory.createXMLStreamReader(in);
     int passed = 0;
     var skips = new ArrayList<String>();
-    var reported = new HashSet<String>();
+    var reported = new HashMap<String, Double>();
     var failures = new ArrayList<String>();
     var tests = new ArrayList<SlowestTests.Time>();
     var classes = new ArrayList<SlowestTests.Time>();
@@ -116,20 +115,20 @@ record TestReport(
       switch (xml.next()) {
         case XMLStreamConstants.START_ELEMENT -> {
           switch (xml.getLocalName()) {
-            case "testsuite" ->
-                classes.add(
-                    new SlowestTests.Time(
-                        simpleName(xml.getAttributeValue(null, "name")), seconds(xml)));
+            case "testsuite" -> {
+              var name = xml.getAttributeValue(null, "name");
+              if (wanted.test(outerClass(name))) {
+                classes.add(new SlowestTests.Time(simpleName(name), seconds(xml)));
+              }
+            }
             case "testcase" -> {
-              test =
-                  simpleName(xml.getAttributeValue(null, "classname"))
-                      + "."
-                      + xml.getAttributeValue(null, "name");
-              tests.add(new SlowestTests.Time(test, seconds(xml)));
-              reported.add(
-                  String.valueOf(xml.getAttributeValue(null, "classname"))
-                      .replaceFirst("[$\\[].*", ""));
-              ok = true;
+              var name = xml.getAttributeValue(null, "classname");
+              if (wanted.test(outerClass(name))) {
+                test = simpleName(name) + "." + xml.getAttributeValue(null, "name");
+                tests.add(new SlowestTests.Time(test, seconds(xml)));
+                reported.merge(outerClass(name), seconds(xml), Double::sum);
+                ok = true;
+              }
             }
             case "failure", "error" -> {
               if (test != null && ok) {
@@ -148,7 +147,7 @@ record TestReport(
         }
         case XMLStreamConstants.END_ELEMENT -> {
           if (xml.getLocalName().equals("testcase")) {
-            passed += ok ? 1 : 0;
+            passed += test != null && ok ? 1 : 0;
             test = null;
           }
         }
@@ -169,7 +168,8 @@ record TestReport(
         Stream.concat(failures.stream(), other.failures.stream()).toList(),
         slowest.plus(other.slowest),
         Stream.concat(skips.stream(), other.skips.stream()).toList(),
-        Stream.concat(classes.stream(), other.classes.stream()).collect(Collectors.toSet()));
+        Stream.concat(classes.entrySet().stream(), other.classes.entrySet().stream())
+            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Double::sum)));
   }
 
   private static List<Path> files(Path checkout) {
@@ -198,6 +198,10 @@ record TestReport(
   private static double seconds(XMLStreamReader element) {
     var time = element.getAttributeValue(null, "time");
     return time == null ? 0 : Double.parseDouble(time.replace(",", ""));
+  }
+
+  private static String outerClass(String name) {
+    return String.valueOf(name).replaceFirst("[$\\[].*", "");
   }
 
   private static String simpleName(String className) {

@@ -1,12 +1,18 @@
 package network.mandala.suite;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.admin.install.Installation;
 import network.mandala.cli.connection.ClusterOption;
@@ -17,8 +23,9 @@ import network.mandala.cli.process.Program;
 import network.mandala.cli.process.ProgramRunner;
 import network.mandala.cluster.Cluster;
 import network.mandala.cluster.ClusterSelection;
+import network.mandala.suite.TestGroup.ClusterUse;
 
-/** Which steps a group of tests has, and in which order. */
+/** Which steps a batch of groups has, and in which order. */
 final class TestRun {
   private final Checkout checkout;
   private final Console console;
@@ -36,63 +43,125 @@ final class TestRun {
     this.classes = TestClass.loadAll(checkout.root());
   }
 
-  List<StepResult> group(TestGroup group) {
+  List<StepResult> batch(Batch batch) {
     // First: a wrong name would else be told after all modules.
     var selection = option.select(checkout);
+    var steps = steps(batch.names());
+    var scripts = new ScriptSteps(checkout.root(), steps);
+    var group = batch.first();
     if (group.needsLocalCluster() && !selection.isLocal()) {
-      return List.of(StepResult.skipped(group.name(), "it needs --cluster local"));
+      return List.of(StepResult.notRun(batch.names(), "it needs --cluster local"));
     }
-    var steps = steps(group.name());
-    var results = new ArrayList<StepResult>();
+    var obstacle =
+        group.cluster() != ClusterUse.NONE && selection.isLocal()
+            ? scripts.findClusterObstacle()
+            : Optional.<String>empty();
+    if (obstacle.isPresent() && !group.isCore()) {
+      return List.of(StepResult.notRun(batch.names(), obstacle.get()));
+    }
+    if (group.cluster() != ClusterUse.NONE) {
+      forgetLogins();
+    }
     // Unit tests need no program, so they run while programs and images arrive.
     var programs =
         CompletableFuture.supplyAsync(
-            () -> steps.programs(group.prepare()), Thread::startVirtualThread);
-    boolean installs = group.cluster() == TestGroup.ClusterUse.INSTALLED;
+            () -> scripts.prepare(groups.preparationOf(batch)), Thread::startVirtualThread);
+    boolean installs = group.cluster() == ClusterUse.INSTALLED && obstacle.isEmpty();
     var cache =
         programs.thenAcceptAsync(
             result -> {
               if (result.ok() && installs && selection.isLocal()) {
-                steps.fillCache();
+                scripts.fillCache();
               }
             },
             Thread::startVirtualThread);
-    if (group.equals(groups.core())) {
-      results.add(steps.unitTests(List.of("spotless:check")));
-      results.add(steps.linters());
+    var maven = new MavenSteps(checkout.root(), steps);
+    var results = new ArrayList<StepResult>();
+    if (group.isCore()) {
+      results.addAll(maven.unitTests("spotless:check"));
+      results.add(scripts.linters());
     }
     results.add(programs.join());
     if (!results.getLast().ok()) {
       return results;
     }
-    var tests =
-        groups.classesOf(group, classes).stream()
-            .collect(Collectors.partitioningBy(TestClass::needsCluster));
-    if (!tests.get(false).isEmpty()) {
-      results.add(steps.serverTests(tests.get(false), ""));
+    var withServers = classesOf(batch, test -> !test.needsCluster());
+    if (!withServers.isEmpty()) {
+      results.addAll(maven.serverTests(withServers, ""));
     }
     cache.join(); // the installation removes the cache of Go's compiler
-    if (installs) {
-      results.add(steps.install("installation", () -> install(selection, group, steps)));
-      if (!results.getLast().ok()) {
-        return results;
-      }
-    }
-    if (!tests.get(true).isEmpty()) {
-      results.add(steps.endToEnd(running(selection), tests.get(true), ""));
-    }
-    if (group.cluster() == TestGroup.ClusterUse.REPLACED) {
-      results.addAll(List.of(steps.deleteCluster(), steps.script(group), steps.deleteCluster()));
+    if (obstacle.isPresent()) {
+      var left = classesOf(batch, TestClass::needsCluster).get(group.name());
+      results.add(steps.test("end to end", null, () -> TestReport.skipped(left, obstacle.get())));
+    } else if (installs) {
+      results.addAll(onCluster(batch, selection, steps));
+    } else if (group.cluster() == ClusterUse.REPLACED) {
+      results.addAll(
+          List.of(scripts.deleteCluster(), scripts.checksOf(group), scripts.deleteCluster()));
     } else if (!group.script().isEmpty()) {
-      results.add(steps.script(group));
+      results.add(scripts.checksOf(group));
     }
     return results;
   }
 
-  private void install(ClusterSelection selection, TestGroup group, Steps steps) {
-    var cluster = installation.cluster(selection);
-    installation.install(cluster, testValues(cluster));
-    steps.prepareForTests(cluster, group.images());
+  private List<StepResult> onCluster(Batch batch, ClusterSelection selection, StepRunner steps) {
+    var scripts = new ScriptSteps(checkout.root(), steps);
+    var before = new AtomicReference<ClusterInventory>();
+    var installed =
+        steps.run(
+            "installation",
+            () -> {
+              var cluster = installation.cluster(selection);
+              installation.install(cluster, testValues(cluster));
+              scripts.prepareCluster(cluster, batch);
+              before.set(ClusterInventory.load(cluster));
+            });
+    var results = new ArrayList<>(List.of(installed));
+    if (!installed.ok()) {
+      return results;
+    }
+    var cluster = running(selection);
+    var tests = classesOf(batch, TestClass::needsCluster);
+    if (!tests.isEmpty()) {
+      results.addAll(new MavenSteps(checkout.root(), steps).endToEnd(cluster, tests, ""));
+    }
+    if (!batch.first().script().isEmpty()) {
+      results.add(scripts.checksOf(batch.first()));
+    }
+    // On a provider's cluster, tenants create projects meanwhile.
+    if (!cluster.isGiven()) {
+      results.add(
+          steps.run(
+              "clean-up",
+              () -> ClusterInventory.load(cluster).requireNothingAddedSince(before.get())));
+    }
+    return results;
+  }
+
+  private Map<String, List<TestClass>> classesOf(Batch batch, Predicate<TestClass> wanted) {
+    var byGroup = new TreeMap<String, List<TestClass>>();
+    for (var group : batch.groups()) {
+      byGroup.put(group.name(), groups.classesOf(group, classes).stream().filter(wanted).toList());
+    }
+    byGroup.values().removeIf(List::isEmpty);
+    return byGroup;
+  }
+
+  /**
+   * Empties the configuration folder that the launcher gives to tests, because a login pins the key
+   * of an earlier installation. The tests' own keys stay, so that the installation need not change.
+   */
+  private void forgetLogins() {
+    var folder = checkout.cache().resolve("tests/config/mandala");
+    if (Files.isDirectory(folder)) {
+      try (var files = Files.newDirectoryStream(folder, "*.json")) {
+        for (var file : files) {
+          Files.delete(file);
+        }
+      } catch (IOException e) {
+        throw new Failure("the tests' logins cannot be deleted: remove " + folder, e);
+      }
+    }
   }
 
   /** Set from the start, so that no test upgrades the release. A provider's is left as it is. */
@@ -104,7 +173,7 @@ final class TestRun {
 
   /** Surefire's tests alone. */
   Summary unit() {
-    return Summary.of(List.of(steps("unit").unitTests(List.of())));
+    return Summary.of(new MavenSteps(checkout.root(), steps(List.of("unit"))).unitTests());
   }
 
   /** One class, or CLASS#method, in the module that has it. */
@@ -119,17 +188,29 @@ final class TestRun {
                 () ->
                     new Failure(
                         "there is no test class " + className + " in any module's src/test/java"));
-    var steps = steps("only");
-    if (test.needsCluster()) {
-      var cluster = running(option.select(checkout));
-      steps.prepareForTests(cluster, groups.find(test).map(TestGroup::images).orElse(List.of()));
-      return Summary.of(List.of(steps.endToEnd(cluster, List.of(test), method)));
+    var steps = steps(List.of("only"));
+    var maven = new MavenSteps(checkout.root(), steps);
+    if (!test.needsServers()) {
+      return Summary.of(maven.unitTest(test, method));
     }
-    return Summary.of(
-        List.of(
-            test.needsServers()
-                ? steps.serverTests(List.of(test), method)
-                : steps.unitTest(test, method)));
+    var scripts = new ScriptSteps(checkout.root(), steps);
+    var batch = new Batch(List.of(groups.find(test).orElse(groups.core())));
+    var prepared = scripts.prepare(groups.preparationOf(batch));
+    if (!prepared.ok()) {
+      return Summary.of(List.of(prepared));
+    }
+    var tests = Map.of("only", List.of(test));
+    if (!test.needsCluster()) {
+      return Summary.of(maven.serverTests(tests, method));
+    }
+    var selection = option.select(checkout);
+    var cluster = running(selection);
+    // After "up", the installation knows the developer's keys and not those of the tests.
+    if (selection.isLocal()) {
+      installation.install(cluster, testValues(cluster));
+    }
+    scripts.prepareCluster(cluster, batch);
+    return Summary.of(maven.endToEnd(cluster, tests, method));
   }
 
   List<TestGroup> groupsByLastChange() {
@@ -155,11 +236,12 @@ final class TestRun {
         .orElseThrow(() -> new Failure("these tests need the cluster: start it with ./mandala up"));
   }
 
-  private Steps steps(String group) {
-    return new Steps(
-        checkout,
+  private StepRunner steps(List<String> names) {
+    var logs = checkout.root().resolve("target/test-logs", String.join("+", names));
+    return new StepRunner(
         console,
-        group,
+        new ProgramRunner(console, logs),
+        names,
         Boolean.parseBoolean(System.getenv("CI"))
             ? report -> report.failingSkips(groups.maySkip())
             : UnaryOperator.identity());

@@ -55,6 +55,23 @@ class MavenLogTest {
         .containsExactly("TwoIT");
   }
 
+  @Test
+  void modulesAndClassesWithServersAreShownAsTheyFinish() {
+    var log =
+        """
+        [ThreadedStreamConsumer] [INFO] Tests run: 2, Failures: 0, Errors: 0, Skipped: 0, Time elapsed: 1 s -- in a.OneTest
+        [ThreadedStreamConsumer] [ERROR] Tests run: 3, Failures: 0, Errors: 1, Skipped: 0, Time elapsed: 1 s <<< FAILURE! -- in a.TwoIT
+        [mvn-builder-mandala-tenant-api] [ERROR] Tests run: 9, Failures: 1, Errors: 1, Skipped: 3
+        [mvn-builder-network.mandala:mandala-crds] [INFO] Tests run: 5, Failures: 0, Errors: 0, Skipped: 0
+        """;
+
+    assertThat(log.lines().flatMap(line -> MavenLog.progress(line).stream()))
+        .containsExactly(
+            "TwoIT: 2 passed, 1 failed, 0 skipped",
+            "tenant-api: 4 passed, 2 failed, 3 skipped",
+            "crds: 5 passed, 0 failed, 0 skipped");
+  }
+
   private MavenLog log(String text) throws IOException {
     return new MavenLog(Files.writeString(folder.resolve("log"), text));
   }

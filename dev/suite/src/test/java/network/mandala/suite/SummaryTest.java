@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -43,7 +43,7 @@ class SummaryTest {
             List.of(),
             new SlowestTests(times, List.of()),
             List.of(),
-            Set.of());
+            Map.of());
 
     var text = Summary.of(List.of(passed("modules", report))).text();
 
@@ -55,20 +55,33 @@ class SummaryTest {
   @Test
   void aStepThatFailsWithoutATestIsAFailure() {
     var broken =
-        StepResult.failed("modules", "did not compile", TestReport.EMPTY, Duration.ZERO, null);
+        StepResult.failed(List.of("core"), "modules", "did not compile", Duration.ZERO, null);
 
     var summary = Summary.of(List.of(broken, passed("e2e", ONE_FAILED)));
 
     assertThat(summary.report().count().failed()).isEqualTo(2);
-    assertThat(summary.text()).contains("FAILED  modules: did not compile");
+    assertThat(summary.text()).contains("FAILED  core: modules: did not compile");
   }
 
   @Test
   void aStepThatWasNotRunIsAFailure() {
-    var summary = Summary.of(List.of(StepResult.skipped("e2e", "there is no cluster")));
+    var summary = Summary.of(List.of(StepResult.notRun(List.of("e2e"), "there is no cluster")));
 
     assertThat(summary.ok()).isFalse();
     assertThat(summary.text()).contains("e2e: not run: there is no cluster");
+  }
+
+  @Test
+  void endsByNamingWhatWasLeftOutAndWhy() {
+    var left = TestReport.skipped(List.of(new TestClass("tests", "a.JourneyIT")), "it needs root");
+
+    var summary = Summary.of(List.of(passed("modules", THREE_PASSED), passed("end to end", left)));
+
+    assertThat(summary.ok()).isTrue();
+    assertThat(summary.text()).containsPattern("end to end +left out");
+    assertThat(summary.text().lines().toList())
+        .endsWith("SKIPPED JourneyIT: it needs root", "", "3 passed, 0 failed, 2 skipped");
+    assertThat(left.failingSkips(List.of()).count()).isEqualTo(new TestCount(0, 1, 0));
   }
 
   @Test
@@ -88,6 +101,6 @@ class SummaryTest {
   }
 
   private static StepResult passed(String name, TestReport report) {
-    return StepResult.passed(name, report, Duration.ofSeconds(2), null);
+    return StepResult.ended(List.of("core"), name, report, Duration.ofSeconds(2), null);
   }
 }

@@ -5,19 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.xml.stream.XMLStreamException;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.OutputFormat;
 import org.junit.jupiter.api.Test;
 
 class TestGroupsTest {
@@ -83,25 +79,56 @@ class TestGroupsTest {
   }
 
   @Test
-  void groupsThatDoNotFitAreNamedAndAFailureStopsNoOther() {
-    var now = new AtomicReference<>(Instant.EPOCH);
-    var said = new StringWriter();
-    var console =
-        new Console(new PrintWriter(said), new PrintWriter(said), OutputFormat.TEXT, now::get);
+  void everyGroupButTheCoreAndTheFirstClusterIsInOneShard() {
+    assertThat(GROUPS.core().isCore()).isTrue();
+    assertThat(GROUPS.shards().stream().flatMap(List::stream))
+        .containsExactlyInAnyOrderElementsOf(
+            GROUPS.groups().stream()
+                .map(TestGroup::name)
+                .filter(name -> !name.matches("core|first-cluster"))
+                .toList());
+  }
 
-    var summary =
-        new GroupSchedule(console, now::get)
-            .run(
-                List.of(group("a", 5), group("b", 4), group("c", 3), group("d", 1)),
-                Duration.ofMinutes(10),
-                group -> {
-                  now.updateAndGet(time -> time.plus(Duration.ofMinutes(7)));
-                  return List.of(StepResult.skipped(group.name(), "broken"));
-                });
+  @Test
+  void aShardTakesAboutHalfAnHour() {
+    for (int number : shardNumbers()) {
+      assertThat(GROUPS.shard(number).stream().mapToInt(TestGroup::minutes).sum())
+          .as("the minutes of shard %d", number)
+          .isBetween(20, Batch.MOST_MINUTES);
+    }
+  }
 
-    assertThat(summary.steps()).extracting(StepResult::name).containsExactly("a", "c");
-    assertThat(summary.ok()).isFalse();
-    assertThat(said.toString()).contains("--group b,d");
+  @Test
+  void hashesSelectEveryShardAndNoOther() {
+    var random = new Random(1);
+
+    assertThat(
+            Stream.generate(() -> "%040x".formatted(new BigInteger(160, random)))
+                .limit(200)
+                .map(GROUPS::shardOf))
+        .hasSameElementsAs(shardNumbers());
+    assertThatThrownBy(() -> GROUPS.shard(0)).hasMessageContaining("from 1 to");
+    assertThatThrownBy(() -> GROUPS.shard(GROUPS.shards().size() + 1))
+        .hasMessageContaining("from 1 to");
+  }
+
+  @Test
+  void theWorkflowRunsEveryShard() {
+    assertThat(CHECKOUT.resolve(".github/workflows/tests.yaml"))
+        .content()
+        .contains("shard: " + shardNumbers());
+  }
+
+  @Test
+  void everyPreparingScriptExists() {
+    assertThat(GROUPS.groups())
+        .flatMap(group -> GROUPS.preparationOf(new Batch(List.of(group))))
+        .allSatisfy(
+            command -> assertThat(CHECKOUT.resolve(command.replaceFirst(" .*", ""))).exists());
+  }
+
+  private static List<Integer> shardNumbers() {
+    return IntStream.rangeClosed(1, GROUPS.shards().size()).boxed().toList();
   }
 
   @Test
@@ -116,7 +143,7 @@ class TestGroupsTest {
         """;
 
     var report =
-        TestReport.parse(new ByteArrayInputStream(xml.getBytes(StandardCharsets.UTF_8)))
+        TestReport.parse(new ByteArrayInputStream(xml.getBytes(StandardCharsets.UTF_8)), _ -> true)
             .expecting(
                 List.of(
                     new TestClass("m", "p.HelmIT"),
@@ -132,7 +159,8 @@ class TestGroupsTest {
   }
 
   private static TestGroups groups(String... names) {
-    return new TestGroups(List.of(), Stream.of(names).map(name -> group(name, 1)).toList());
+    return new TestGroups(
+        List.of(), List.of(), List.of(), Stream.of(names).map(name -> group(name, 1)).toList());
   }
 
   private static TestGroup group(String name, int minutes) {

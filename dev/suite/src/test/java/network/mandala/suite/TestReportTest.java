@@ -84,17 +84,20 @@ class TestReportTest {
   @Test
   void addsUpTheReportsOfAllModules(@TempDir Path checkout) throws IOException {
     write(checkout.resolve("crds/target/surefire-reports/TEST-a.xml"), MIXED);
-    write(checkout.resolve("cli/target/failsafe-reports/TEST-b.xml"), MIXED);
-    write(checkout.resolve("cli/target/failsafe-reports/failsafe-summary.xml"), "<other/>");
+    write(checkout.resolve("lib/money/ledger/target/failsafe-reports/TEST-b.xml"), MIXED);
+    write(
+        checkout.resolve("lib/money/ledger/target/failsafe-reports/failsafe-summary.xml"),
+        "<other/>");
 
-    assertThat(TestReport.read(checkout, Instant.EPOCH).count()).isEqualTo(new TestCount(2, 4, 2));
+    assertThat(TestReport.read(checkout, Instant.EPOCH, _ -> true).count())
+        .isEqualTo(new TestCount(2, 4, 2));
   }
 
   @Test
   void takesAReportThatIsCutOffAsAFailure(@TempDir Path checkout) throws IOException {
     write(checkout.resolve("crds/target/surefire-reports/TEST-a.xml"), MIXED.substring(0, 150));
 
-    var report = TestReport.read(checkout, Instant.EPOCH);
+    var report = TestReport.read(checkout, Instant.EPOCH, _ -> true);
 
     assertThat(report.count().failed()).isEqualTo(1);
     assertThat(report.failures()).singleElement().asString().contains("TEST-a.xml is cut off");
@@ -104,12 +107,13 @@ class TestReportTest {
   void leavesTheReportsOfEarlierRunsOut(@TempDir Path checkout) throws IOException {
     write(checkout.resolve("crds/target/surefire-reports/TEST-a.xml"), MIXED);
 
-    assertThat(TestReport.read(checkout, Instant.now().plusSeconds(60)))
+    assertThat(TestReport.read(checkout, Instant.now().plusSeconds(60), _ -> true))
         .isEqualTo(TestReport.EMPTY);
   }
 
   private static TestReport parse(String xml) throws XMLStreamException {
-    return TestReport.parse(new ByteArrayInputStream(xml.getBytes(StandardCharsets.UTF_8)));
+    return TestReport.parse(
+        new ByteArrayInputStream(xml.getBytes(StandardCharsets.UTF_8)), _ -> true);
   }
 
   private static void write(Path file, String content) throws IOException {

@@ -10,7 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class K3sInDockerTest {
+class K3sInDockerIT {
   @TempDir Path cache;
 
   @Test

@@ -1,0 +1,51 @@
+name: Tests
+on:
+  pull_request:
+  push:
+    branches: [main]
+  workflow_call:
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  without-root:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+        with:
+          persist-credentials: false
+      - name: Check the format and run the unit tests
+        run: JAVA_HOME=$JAVA_HOME_25_X64 mvn -T1C verify
+  core:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+        with:
+          persist-credentials: false
+      - name: Run the core
+        run: sudo env CI=true PATH="$PATH" ./mandala test
+      - name: Show what failed
+        if: failure()
+        run: sudo find target/test-logs -type f -exec tail --lines 100 {} +
+  shard:
+    if: github.event_name != 'pull_request'
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+        with:
+          persist-credentials: false
+          fetch-depth: 0 # The upgrades install earlier commits.
+      - name: Run the shard
+        run: |
+          sudo git config --system --add safe.directory '*'
+          sudo env CI=true PATH="$PATH" ./mandala test --shard ${{ matrix.shard }}
+      - name: Show what failed
+        if: failure()
+        run: sudo find target/test-logs -type f -exec tail --lines 100 {} +
