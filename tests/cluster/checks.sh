@@ -3,12 +3,18 @@
 checks=0 failed=0
 
 check() { # title, command...
-  local title=$1 output; shift
-  checks=$((checks + 1)) output=$(mktemp)
-  if "$@" >"$output" 2>&1; then echo "ok $checks - $title"; else
-    failed=$((failed + 1)); echo "not ok $checks - $title"; sed 's/^/    /' "$output"
-  fi
+  local title=$1 output check_started=$SECONDS check_status=0; shift
+  output=$(mktemp)
+  "$@" >"$output" 2>&1 || check_status=$?
+  report_check "$title" "$check_status" $((SECONDS - check_started)) "$output"
   rm "$output"
+}
+
+report_check() { # title, exit code, seconds, file with the output
+  checks=$((checks + 1))
+  if [ "$2" = 0 ]; then echo "ok $checks - $1 # $3 s"; else
+    failed=$((failed + 1)); echo "not ok $checks - $1 # $3 s"; sed 's/^/    /' "$4"
+  fi
 }
 
 # A check that the later ones depend on: if it fails, the script ends.
