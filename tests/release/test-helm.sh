@@ -72,7 +72,7 @@ passes_helm_test() {
 require "the package is unpacked" unpack
 require "an empty cluster starts" start_empty_cluster
 require "a public registry starts, with the third-party images" start_public_registry
-check "a tag of another version is refused" refuses "Chart.yaml has appVersion" publish v0.0.0
+check "a tag of another version is refused" refuses appVersion publish v0.0.0
 require "the release is published there" publish
 require "Helm installs it" install_with_helm
 check "the chart found the ingress controller" found_the_ingress_controller

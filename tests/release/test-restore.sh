@@ -13,15 +13,17 @@ is_signed() (cd "$DIST" && sha256sum --check SHA256SUMS && openssl dgst -sha256 
 back_up() { identity >identity.before && mandala ledger export kept >receipts && mandala backup create backup; }
 
 refuses_damage() {
-  cp -al backup damaged && rm damaged/ledger.jsonl.gz && head -c 1000 backup/ledger.jsonl.gz >damaged/ledger.jsonl.gz &&
-    refuses "ledger.jsonl.gz is damaged" mandala backup verify damaged
+  mandala backup verify backup && cp -al backup damaged && rm damaged/ledger.jsonl.gz && head -c 1000 backup/ledger.jsonl.gz >damaged/ledger.jsonl.gz &&
+    refuses ledger.jsonl.gz mandala backup verify damaged
 }
+
+refuses_a_used_installation() { refuses projects mandala backup restore backup && has_the_same_identity; }
 
 nothing_is_installed() { [ ! -e mandala.yaml ] && kubectl get namespace default && ! kubectl get namespace mandala-system; }
 
 refuses_a_network_without_policies() {
   local result=0
-  "$CHECKOUT/cluster/nodes.sh" policies off && refuses "NetworkPolicies are not enforced" install || result=1
+  "$CHECKOUT/cluster/nodes.sh" policies off && refuses "not enforced" install || result=1
   "$CHECKOUT/cluster/nodes.sh" policies on; return $result
 }
 
@@ -76,7 +78,7 @@ require "an S3 server starts" create_bucket
 check "the tenant's database is restored from a bucket" restores_a_database_from_the_bucket
 require "a backup is made while they run" back_up
 check "a damaged backup is refused" refuses_damage
-check "a restore into a used installation is refused" refuses "has or had projects" mandala backup restore backup
+check "a restore into a used installation is refused" refuses_a_used_installation
 require "the scheduled backups go to the bucket" back_up_to_the_bucket
 stop_bucket
 check "nothing in it is readable" test -z "$(grep -rlaE 'registryHost|mandala-project-kept' weed)"

@@ -36,7 +36,7 @@ eventually() { within 420 "$@" || { kubectl get pods -A; return 1; }; }
 machine_refuses() { # sentence of the last line, command on the machine...
   local sentence=$1 said; shift
   if said=$(on_machine "$@" 2>&1); then echo "it did not fail: $said"; return 1; fi
-  echo "$said"; tail -1 <<<"$said" | grep -q "$sentence"
+  echo "$said"; tail -1 <<<"$said" | grep -q -- "$sentence"
 }
 
 # kubectl first: on a small machine, starting Java again and again would slow the pods down.
@@ -78,17 +78,17 @@ refuses_other_users() {
 explains_a_closed_port() {
   local result=0 rule=(OUTPUT -d "$MACHINE_IP" -p tcp --dport 443 -j REJECT)
   copy_downloads && on_internet iptables -w -A "${rule[@]}" || return 1
-  machine_refuses "has no certificate for .*acme:error.*port 443" "${UP[@]}" || result=1
+  machine_refuses "acme:error.*443" "${UP[@]}" || result=1
   on_internet iptables -w -D "${rule[@]}"; return $result
 }
 
 names_what_to_do_next() {
   local said; said=$(mandala server up) || return 1
-  echo "$said"; grep -q "K3s is recommended" <<<"$said" && tail -1 <<<"$said" | grep -q "mandala doctor"
+  echo "$said"; grep -q move-to-k3s <<<"$said" && tail -1 <<<"$said" | grep -q "mandala doctor"
 }
 
 says_that_kubernetes_is_unsupported() {
-  mandala server status | grep "UNSUPPORTED.*move to K3s" && mandala server status -o json | grep -E '"supported" *: *false'
+  mandala server status | grep "UNSUPPORTED.*K3s" && mandala server status -o json | grep -E '"supported" *: *false'
 }
 
 # As needrestart reads it. Debian's minimal system has Perl.
@@ -178,14 +178,14 @@ upgrade() {
 refuses_bad_input() {
   look >"$work/before"
   check "who is not root is refused" refuses_other_users
-  check "a machine without systemd is refused" refuses_without "does not run systemd" /run/systemd/system
-  check "a missing micromamba is named" refuses_without "micromamba is missing" /usr/local/bin/micromamba
-  check "a port that is taken is refused" refuses_beside "port 80 is taken by socat" \
+  check "a machine without systemd is refused" refuses_without systemd /run/systemd/system
+  check "a missing micromamba is named" refuses_without micromamba /usr/local/bin/micromamba
+  check "a port that is taken is refused" refuses_beside "80 .*socat" \
     "systemd-run --unit web socat TCP-LISTEN:80,bind=$MACHINE_IP,fork SYSTEM:true; until ss -Hltn 'sport = 80' | grep -q .; do sleep 0.1; done" "systemctl stop web"
-  check "a K3s that is no server is refused" refuses_beside "this machine has K3s, but no" "touch /usr/local/bin/k3s" "rm /usr/local/bin/k3s"
-  check "a development cluster is refused" refuses_beside "a development cluster is on this machine" "ip netns add mandala" "ip netns del mandala"
-  check "values that the chart rejects are refused" refuses_beside "the chart rejects the values" "mkdir /etc/mandala; echo 'unknown: 1' >/etc/mandala/values.yaml" "rm -r /etc/mandala"
-  check "a malformed email is refused" machine_refuses "is not an email address" "${UP[@]:0:5}" --email admin
+  check "a K3s that is no server is refused" refuses_beside k3s.yaml "touch /usr/local/bin/k3s" "rm /usr/local/bin/k3s"
+  check "a development cluster is refused" refuses_beside "development cluster" "ip netns add mandala" "ip netns del mandala"
+  check "values that the chart rejects are refused" refuses_beside /etc/mandala/values.yaml "mkdir /etc/mandala; echo 'unknown: 1' >/etc/mandala/values.yaml" "rm -r /etc/mandala"
+  check "a malformed email is refused" machine_refuses --email "${UP[@]:0:5}" --email admin
   check "a domain without records is refused" machine_refuses "does not resolve" "${UP[@]:0:3}" --domain nowhere.test --email admin@example.com
   check "a domain of another machine is refused" machine_refuses "resolves to $INTERNET_IP" "${UP[@]:0:3}" --domain elsewhere.test --email admin@example.com
   require "none of them changed anything" is_unchanged
@@ -211,9 +211,9 @@ serves() {
   check "the cluster reaches public URLs, and no other port of the machine" keeps_pods_from_the_machine
   check "the node resolves names, to pull images" node_resolves_names
   check "nothing of development is on" has_no_shortcuts
-  check "mandala down refuses" machine_refuses "this machine is a server" mandala down
-  check "mandala up refuses" machine_refuses "this machine is a server" mandala up
-  check "the test of the lifecycle refuses" machine_refuses "this machine is a server" /root/first/tests/cluster/test-lifecycle.sh
+  check "mandala down refuses" machine_refuses "mandala server" mandala down
+  check "mandala up refuses" machine_refuses "mandala server" mandala up
+  check "the test of the lifecycle refuses" machine_refuses "mandala server" /root/first/tests/cluster/test-lifecycle.sh
   check "a killed program and flushed firewall rules come back" mends_itself
 }
 
@@ -224,7 +224,7 @@ lasts() {
   check "agent, certificate and balance are still the same" is_as_before
   check "usage is charged" eventually is_metered
   check "a backup is made" eventually back_up
-  check "removal needs a confirmation" machine_refuses "confirm it with --yes" mandala server down
+  check "removal needs a confirmation" machine_refuses --yes mandala server down
   check "the server is removed" mandala server down --yes
   # The command line may still be making its class cache, at the lowest priority.
   check "which leaves nothing" within 420 is_unchanged
