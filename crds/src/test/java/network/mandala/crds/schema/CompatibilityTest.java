@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.client.CustomResource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import network.mandala.crds.testing.Compatibility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,7 +23,7 @@ class CompatibilityTest {
       throws IOException {
     var crd = Crds.generate(kind);
 
-    for (var release : List.of("45642b3", "4ab611b0")) {
+    for (var release : List.of("45642b3", "4ab611b0", "aafff766")) {
       var before =
           (ObjectNode)
               Crds.YAML.readTree(RELEASED.resolve(release).resolve(Crds.fileName(crd)).toFile());
@@ -46,12 +47,24 @@ class CompatibilityTest {
           {properties: {a: {pattern: x}}}             | {properties: {a: {pattern: y}}}              | a: values must match "y" now
           {properties: {a: {}}}                       | {required: [a], properties: {a: {}}}         | : "a" is required now
           {properties: {a: {items: {type: string}}}}  | {properties: {a: {items: {type: integer}}}}  | a[]: type was "string" and is "integer"
+          {properties: {a: {$ref: x}}}                | {properties: {a: {$ref: z}}}                 | a: $ref was "x" and is "z"
+          {properties: {a: {allOf: [{type: object}]}}} | {properties: {a: {type: string}}}           | a: type was "object" and is "string"
           """)
   void findsWhatWouldBreakObjects(String before, String after, String found) throws IOException {
     assertThat(
             Compatibility.breaks(
                 (ObjectNode) Crds.YAML.readTree(before), (ObjectNode) Crds.YAML.readTree(after)))
         .containsExactly(found);
+  }
+
+  @Test
+  void aReplyMayGainARequiredFieldButNotLoseOne() throws IOException {
+    var optional = (ObjectNode) Crds.YAML.readTree("{properties: {a: {}}}");
+    var required = (ObjectNode) Crds.YAML.readTree("{required: [a], properties: {a: {}}}");
+
+    assertThat(Compatibility.breaksForReaders(optional, required)).isEmpty();
+    assertThat(Compatibility.breaksForReaders(required, optional))
+        .containsExactly(": \"a\" may be absent now");
   }
 
   @Test

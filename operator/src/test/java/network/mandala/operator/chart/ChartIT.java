@@ -166,7 +166,7 @@ class ChartIT {
       })
   void isUpgradedWithTheReusedValuesOfEveryRelease(String set, @TempDir Path folder)
       throws Exception {
-    for (var release : List.of("45642b3", "4ab611b0")) {
+    for (var release : List.of("45642b3", "4ab611b0", "aafff766")) {
       assertRendersWith(
           RELEASED.resolve("values-" + release + ".yaml"), set, folder.resolve(release));
     }

@@ -1,4 +1,4 @@
-package network.mandala.crds.schema;
+package network.mandala.crds.testing;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,20 +10,38 @@ import java.util.stream.StreamSupport;
  * Finds what a new schema refuses, loses or means anew that the old one accepted: objects in the
  * cluster of a provider must stay valid when the chart is upgraded. Rules in CEL are not compared.
  */
-final class Compatibility {
+public final class Compatibility {
+  private enum Client {
+    WRITES,
+    READS
+  }
+
+  private final Client client;
   private final List<String> breaks = new ArrayList<>();
 
-  private Compatibility() {}
+  private Compatibility(Client client) {
+    this.client = client;
+  }
 
   /** One sentence for each breaking change between two schemas; empty when there is none. */
-  static List<String> breaks(ObjectNode before, ObjectNode after) {
-    var comparison = new Compatibility();
+  public static List<String> breaks(ObjectNode before, ObjectNode after) {
+    return breaks(Client.WRITES, before, after);
+  }
+
+  /** Compares the schemas of a reply, which may gain required fields but must not lose one. */
+  public static List<String> breaksForReaders(ObjectNode before, ObjectNode after) {
+    return breaks(Client.READS, before, after);
+  }
+
+  private static List<String> breaks(Client client, ObjectNode before, ObjectNode after) {
+    var comparison = new Compatibility(client);
     comparison.compare("", before, after);
     return comparison.breaks;
   }
 
   private void compare(String path, JsonNode before, JsonNode after) {
     same(path, "type", before, after);
+    same(path, "$ref", before, after);
     same(path, "format", before, after);
     same(path, "x-kubernetes-list-type", before, after);
     same(path, "default", before, after);
@@ -35,7 +53,10 @@ final class Compatibility {
     for (String bound : List.of("minimum", "minLength", "minItems")) {
       bound(path, bound, before, after, -1);
     }
-    required(path, before, after);
+    switch (client) {
+      case WRITES -> required(path, before, after);
+      case READS -> alwaysSent(path, before, after);
+    }
     for (var property : before.path("properties").properties()) {
       String name = path.isEmpty() ? property.getKey() : path + "." + property.getKey();
       JsonNode now = after.path("properties").path(property.getKey());
@@ -47,6 +68,12 @@ final class Compatibility {
     }
     inner(path + "[]", before.path("items"), after.path("items"));
     inner(path + "{}", before.path("additionalProperties"), after.path("additionalProperties"));
+    for (int i = 0; i < before.path("allOf").size(); i++) {
+      compare(
+          path,
+          before.get("allOf").get(i),
+          after.has("allOf") ? after.get("allOf").path(i) : after);
+    }
   }
 
   private void inner(String path, JsonNode before, JsonNode after) {
@@ -91,6 +118,15 @@ final class Compatibility {
     double then = before.has(key) ? before.get(key).asDouble() * direction : Double.MAX_VALUE;
     if (now < then) {
       breaks.add("%s: %s is %s now".formatted(path, key, after.get(key)));
+    }
+  }
+
+  private void alwaysSent(String path, JsonNode before, JsonNode after) {
+    var now = StreamSupport.stream(after.path("required").spliterator(), false).toList();
+    for (JsonNode name : before.path("required")) {
+      if (!now.contains(name)) {
+        breaks.add("%s: %s may be absent now".formatted(path, name));
+      }
     }
   }
 
