@@ -8,12 +8,16 @@ for part in lib settings ../tests/cluster/checks; do
   . "$CHECKOUT/cluster/$part.sh"
 done
 export KUBECONFIG=$KUBECONFIG_FILE MANDALA_PROJECT=agents-$$ CHROMIUM=${CHROMIUM:-/usr/bin/chromium}
-has_model=""
+has_model="" prepared=""
 
 mandala() { "$CHECKOUT/mandala" "$@"; }
 
 clean_up() {
   [ -z "$has_model" ] || mandala runner delete granite --project models --yes || true
+  if [ -n "$prepared" ]; then
+    mandala agent delete "$prepared" --project demo --yes || true
+    mandala data purge "$prepared" --project demo --yes || true
+  fi
   mandala project delete "$MANDALA_PROJECT" --yes || true
   rm -rf "$work"
 }
@@ -37,8 +41,7 @@ timed() { # title, command...
 }
 
 prepare() {
-  cp -R "$CHECKOUT"/tests/agents/{clients,langgraph} . && npm ci --prefix clients --ignore-scripts && mandala project create "$MANDALA_PROJECT" --cpu 4 --memory 8Gi &&
-    mandala project create models && mandala project create demo
+  cp -R "$CHECKOUT"/tests/agents/{clients,langgraph} . && npm ci --prefix clients --ignore-scripts && mandala project create "$MANDALA_PROJECT" --cpu 4 --memory 8Gi
 }
 
 # A longer timeout replaces the pod, and the quota must hold both.
@@ -90,13 +93,14 @@ visit_claw() { # command that approves the browser...
     node clients/openclaw.mjs "$(url_of claw)/" browser marigold "$@"
 }
 
-is_charged() { mandala key list -o json | jq -e '.[] | select(.name == "agent claw") | .spentMsat > 0' && says tokens mandala ledger entries "$MANDALA_PROJECT"; }
+is_charged() { mandala key list -o json | jq -e '.[] | select(.name == "agent claw") | .spentMsat > 0' && says granite mandala ledger entries "$MANDALA_PROJECT" --kind capture; }
 
 test_openclaw() {
   require "Chromium is at $CHROMIUM" test -x "$CHROMIUM"
   require "a model is served" serve_model
-  timed "the provider prepares OpenClaw" push_template openclaw prepared --project demo
-  require "and deletes the agent" mandala agent delete prepared --project demo --yes
+  prepared=prepared-$$
+  timed "the provider prepares OpenClaw" push_template openclaw "$prepared" --project demo
+  require "and deletes the agent" mandala agent delete "$prepared" --project demo --yes
   timed "another project pushes it" push_template openclaw claw
   check "without installing again" says "Dependencies that the provider has prepared" mandala agent build-log claw
   require "it is set up for a small model" shorten_prompt

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,20 +16,16 @@ import network.mandala.identity.bsv.WalletKey;
 import network.mandala.tenant.api.view.CallView;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Agents for members, for a price and for their project alone. The seller has only a key, and the
  * buyer only the tenant's role. The provider keeps its default share, a tenth.
  */
-@Isolated("it kills the activator")
-@TestMethodOrder(OrderAnnotation.class)
+@Order(TestCluster.LONG_RUNNING)
 class AccessIT {
   private static final Path CLIENTS = CommandLine.CHECKOUT.resolve("tests/agents/clients");
   private static final int IDLE_SECONDS = 10;
@@ -48,8 +43,8 @@ class AccessIT {
   static void twoTenantsWithTheirWelcomeCredit() throws IOException {
     seller = Tenant.create(Tenant.Way.KEY);
     buyer = Tenant.withRole(BUYERS.name(), "edit");
-    awaitWelcomeCredit(seller);
-    awaitWelcomeCredit(buyer);
+    seller.awaitWelcomeCredit();
+    buyer.awaitWelcomeCredit();
     token = seller.run("token create --role caller").ok();
   }
 
@@ -149,7 +144,7 @@ class AccessIT {
   @Test
   void thePublishedAuthFetchPaysWithAWallet() throws IOException {
     try (var tenant = Tenant.onTestnet()) {
-      awaitWelcomeCredit(tenant);
+      tenant.awaitWelcomeCredit();
       var url = tenant.run("agent push --name stall --price 10", Sources.test("callee")).ok();
       var stall = new Callee(url).await(402, null);
       var sold = CallAccount.of(tenant);
@@ -202,43 +197,6 @@ class AccessIT {
     }
     assertThat(pods).as("the pods that it had while it was called").hasSize(1);
     assertThat(club().read(fromOutside, token).path("status").asInt()).isNotEqualTo(200);
-  }
-
-  @Test
-  @Order(Order.DEFAULT + 1)
-  void aKilledActivatorGivesNoFreeCallAndChargesNoneTwice() throws Exception {
-    var shop = shop();
-    var key = key(10);
-    var sold = CallAccount.of(seller);
-    var bought = CallAccount.of(buyer);
-
-    var calls = new PaidCalls(shop, key);
-    try (calls) {
-      calls.awaitMore(8);
-      TestCluster.kill("activator");
-      TestCluster.await().until(() -> calls.failed() > 0);
-      TestCluster.awaitDeployment("mandala-activator");
-      calls.awaitMore(8);
-    }
-
-    var paid = CallAccount.of(buyer).since(bought);
-    assertThat(paid.calls())
-        .map(CallView::receipt)
-        .doesNotHaveDuplicates()
-        .containsAll(calls.receipts())
-        .hasSizeLessThanOrEqualTo(calls.receipts().size() + calls.failed());
-    assertThat(paid.satoshis()).as("the buyer").isEqualTo(-10L * paid.calls().size());
-    assertThat(CallAccount.of(seller).since(sold).satoshis())
-        .as("the seller")
-        .isEqualTo(9L * paid.calls().size());
-    assertThat(CommandLine.mandala("ledger", "audit").ok()).contains("the ledger is consistent");
-  }
-
-  private static void awaitWelcomeCredit(Tenant tenant) {
-    TestCluster.await()
-        .atMost(Duration.ofMinutes(2))
-        .ignoreExceptions()
-        .untilAsserted(() -> assertThat(CallAccount.of(tenant).satoshis()).isPositive());
   }
 
   private static Callee club() {

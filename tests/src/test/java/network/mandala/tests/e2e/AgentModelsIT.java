@@ -12,11 +12,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** An agent thinks with a model of the installation, and its project pays for both. */
-@ResourceLock(value = TestCluster.BRIDGE, mode = ResourceAccessMode.READ)
 class AgentModelsIT {
   @RegisterExtension static final TinyModel TINY = new TinyModel();
   @RegisterExtension static final TestProject PROJECT = new TestProject("thinks");

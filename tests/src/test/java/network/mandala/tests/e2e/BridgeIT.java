@@ -17,21 +17,22 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import network.mandala.bridge.testing.RawClient;
+import network.mandala.crds.project.Admin;
 import network.mandala.crds.project.Project;
 import network.mandala.identity.bsv.WalletKey;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** The installed bridge, asked by somebody who has a key and nothing else. */
-@ResourceLock(TestCluster.BRIDGE)
+@Isolated("it ends the replicas of the bridge, which most classes use")
 class BridgeIT {
   private static final int CALLERS = 5;
   private static final int CALLS = 100;
   private static final Duration BETWEEN_CALLS = Duration.ofMillis(300);
 
-  private static final List<String> MADE = new ArrayList<>();
+  private static final List<String> OWNERS = new ArrayList<>();
   private static String url;
 
   @BeforeAll
@@ -48,7 +49,13 @@ class BridgeIT {
   @AfterAll
   static void leaveNothing() {
     var projects = TestCluster.client().resources(Project.class);
-    MADE.forEach(id -> projects.withName(id).delete());
+    projects.list().getItems().stream()
+        .filter(
+            project ->
+                project.getSpec().admins().stream()
+                    .map(Admin::identityKey)
+                    .anyMatch(OWNERS::contains))
+        .forEach(project -> projects.resource(project).delete());
   }
 
   @Test
@@ -118,7 +125,7 @@ class BridgeIT {
             });
 
     var mine = ok(new RawClient(owner, url).shakeHands(), "/api/v1/project/list", "{}");
-    mine.path("projects").forEach(project -> MADE.add(project.path("id").asText()));
+
     assertThat(mine.path("projects").findValuesAsText("name"))
         .containsExactlyInAnyOrder("shared", "of 0", "of 1", "of 2", "of 3", "of 4");
     // Each change is written down once; the first two are to register and to make the project.
@@ -190,18 +197,16 @@ class BridgeIT {
   }
 
   private static RawClient register(WalletKey key) {
+    OWNERS.add(key.publicKey().hex());
     var client = new RawClient(key, url).shakeHands();
     ok(client, "/api/v1/register", "{}");
     return client;
   }
 
   private static String create(RawClient client, String name) {
-    var id =
-        ok(client, "/api/v1/project/create", "{\"name\": \"" + name + "\"}")
-            .path("projectId")
-            .asText();
-    MADE.add(id);
-    return id;
+    return ok(client, "/api/v1/project/create", "{\"name\": \"" + name + "\"}")
+        .path("projectId")
+        .asText();
   }
 
   private static JsonNode ok(RawClient client, String path, String body) {

@@ -18,6 +18,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A pod that burns a fifth of a core is billed what the kernel accounted for in the same time, each
  * window once, though billing dies twice. Beside other tests: it waits most of its time.
  */
+@Order(TestCluster.LONG_RUNNING)
 class ChargesIT {
   private static final Duration BETWEEN_QUESTIONS = Duration.ofSeconds(12);
 

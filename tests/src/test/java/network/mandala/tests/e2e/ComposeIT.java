@@ -7,14 +7,11 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * A Compose application of a tenant with only a key: two services, a database, a volume and a
  * migration.
  */
-@ResourceLock(value = TestCluster.BRIDGE, mode = ResourceAccessMode.READ)
 class ComposeIT {
   private static final String COMPOSE =
       """

@@ -11,15 +11,14 @@ import java.nio.file.Path;
 import java.util.Map;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.kubernetes.tenant.OneOff;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Dumps go in and out, and a bad one changes nothing. */
-@ResourceLock(value = TestCluster.BRIDGE, mode = ResourceAccessMode.READ)
+@Order(TestCluster.LONG_RUNNING)
 class DatabaseDumpsIT {
   private static final String DUMP =
       """

@@ -5,14 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What tenants do after the first push, with the command line. */
-@ResourceLock(value = TestCluster.BRIDGE, mode = ResourceAccessMode.READ)
+@Order(TestCluster.LONG_RUNNING)
 class DayTwoIT {
   @TempDir private Path folder;
 

@@ -12,9 +12,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** With the smallest model of the demo's family. */
 @Order(TestCluster.LONG_RUNNING)
+@ResourceLock(TinyModel.PAYER)
 class DemoIT {
   private static final String MODEL = "HuggingFaceTB/SmolLM2-135M-Instruct";
 
@@ -30,7 +32,7 @@ class DemoIT {
         .getItems()
         .stream()
         .filter(runner -> runner.getSpec().model().id().equals(MODEL))
-        .forEach(runner -> TestCluster.client().resource(runner).delete());
+        .forEach(runner -> TestCluster.delete(TestCluster.client().resource(runner)));
   }
 
   @Test

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,6 +75,12 @@ class ExamplesIT {
             .ok();
 
     assertThat(output).containsPattern(OUTPUTS.get(example));
+  }
+
+  /** The examples together would request a large part of the node's CPUs. */
+  @AfterEach
+  void deleteTheProjectsOfTheExample() {
+    TestProject.delete(PROJECT.name() + "-");
   }
 
   /**

@@ -20,13 +20,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Commands in the pod of an agent, by its owner with a kubeconfig and by its owner with a key. */
-@ResourceLock(value = TestCluster.BRIDGE, mode = ResourceAccessMode.READ)
 class ExecIT {
   private static final String NODE =
       System.getenv().getOrDefault("MANDALA_NODE", "http://localhost:7777");

@@ -10,14 +10,13 @@ import java.nio.file.Path;
 import java.util.Map;
 import network.mandala.http.Json;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Agents that follow a repository of a real Git server, with only the tenant's role. */
-@ResourceLock(value = TestCluster.BRIDGE, mode = ResourceAccessMode.READ)
+@Order(TestCluster.LONG_RUNNING)
 class GitIT {
   @RegisterExtension static final TestProject PROJECT = new TestProject("git");
   private static Gitea gitea;

@@ -25,14 +25,18 @@ import network.mandala.crds.condition.StatusConditions;
 import network.mandala.crds.runner.Runner;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Two projects share two GPUs that the node advertises and does not have. Scheduler, quota, kubelet
  * and billing cannot tell the difference; the mock backend uses none.
  */
+@Order(TestCluster.LONG_RUNNING)
+@ResourceLock(TestCluster.GPUS)
 class GpusIT {
   private static final String GPU = "nvidia.com/gpu";
   private static final Duration BETWEEN_QUESTIONS = Duration.ofSeconds(10);

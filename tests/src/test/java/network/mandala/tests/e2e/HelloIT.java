@@ -8,6 +8,9 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.nio.file.Path;
+import network.mandala.crds.agent.Agent;
+import network.mandala.crds.project.Namespaces;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
@@ -30,7 +33,7 @@ class HelloIT {
 
   @BeforeAll
   static void prepareTheDependenciesOfOneExample() {
-    mandala("project", "create", SHARED).ok();
+
     mandala(
             "agent",
             "push",
@@ -38,9 +41,18 @@ class HelloIT {
             "-p",
             SHARED,
             "-n",
-            "prepared")
+            PROJECT.name())
         .ok();
-    mandala("agent", "delete", "prepared", "-p", SHARED).ok();
+    mandala("agent", "delete", PROJECT.name(), "-p", SHARED).ok();
+  }
+
+  @AfterAll
+  static void deleteWhatAFailedPreparationLeft() {
+    TestCluster.client()
+        .resources(Agent.class)
+        .inNamespace(Namespaces.ofProject(SHARED))
+        .withName(PROJECT.name())
+        .delete();
   }
 
   @Test

@@ -10,8 +10,10 @@ import java.io.IOException;
 import network.mandala.crds.runner.Runner;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Who has just installed a cluster asks a model, and sees what it cost. */
+@ResourceLock(TinyModel.PAYER)
 class InferIT {
   @RegisterExtension static final TinyModel TINY = new TinyModel();
 
@@ -73,11 +75,11 @@ class InferIT {
       assertThat(vector.isArray()).isTrue();
       assertThat(vector).hasSize(384);
     } finally {
-      TestCluster.client()
-          .resources(Runner.class)
-          .inNamespace("mandala-project-" + TinyModel.PROJECT)
-          .withName("hub-minilm")
-          .delete();
+      TestCluster.delete(
+          TestCluster.client()
+              .resources(Runner.class)
+              .inNamespace("mandala-project-" + TinyModel.PROJECT)
+              .withName("hub-minilm"));
     }
   }
 

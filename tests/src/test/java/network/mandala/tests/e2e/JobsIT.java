@@ -70,7 +70,7 @@ class JobsIT {
 
   @AfterAll
   static void theRunnerGoes() {
-    runner().delete();
+    TestCluster.delete(runner());
   }
 
   @Test

@@ -65,7 +65,7 @@ class NodesIT {
   @AfterAll
   static void removeThem() {
     for (var project : List.of(PROJECT, OTHER)) {
-      kubectl("delete", "project", project.name(), "--wait=false");
+      kubectl("delete", "project", project.name(), "--wait=false", "--ignore-not-found");
     }
     for (var node : added) {
       Nodes.script("start", node);
@@ -76,6 +76,8 @@ class NodesIT {
       Nodes.drain(node);
       Nodes.script("remove", node);
     }
+    TestCluster.awaitDeployment("mandala-operator");
+    TestCluster.awaitDeployment("mandala-billing");
   }
 
   @Test

@@ -80,14 +80,14 @@ class OpenNetworkIT {
     address = settings.at("/announceAddresses/0").asText();
 
     deletePrepaidProject();
-    TestCluster.await().until(() -> prepaidProject().get() == null);
+
     mandala("project", "create", PREPAID).ok();
     TestCluster.awaitDeployment("mandala-market");
   }
 
   @AfterAll
   static void deletePrepaidProject() {
-    prepaidProject().delete();
+    TestCluster.delete(prepaidProject());
   }
 
   @Test

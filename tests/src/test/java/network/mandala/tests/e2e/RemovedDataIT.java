@@ -15,14 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.ReleaseState;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** A shop's note and rows outlive a careless push, kubectl, and the deletion of its agent. */
-@ResourceLock(value = TestCluster.BRIDGE, mode = ResourceAccessMode.READ)
+@Order(TestCluster.LONG_RUNNING)
 class RemovedDataIT {
   private static final String DATA =
       "'agent': {}, 'storage': {'enabled': true, 'size': '1Gi'}, 'databases': {'mysql': true}";

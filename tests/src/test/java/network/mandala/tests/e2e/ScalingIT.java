@@ -16,9 +16,11 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** How many pods an agent has, when it has none, and what a GPU needs. */
 @TestMethodOrder(OrderAnnotation.class)
+@ResourceLock(TestCluster.GPUS)
 class ScalingIT {
   private static final String GPU = "nvidia.com/gpu";
 

@@ -116,6 +116,12 @@ record Tenant(Way way, String project, List<String> options) implements AutoClos
         .start();
   }
 
+  void awaitWelcomeCredit() {
+    TestCluster.await()
+        .ignoreExceptions()
+        .untilAsserted(() -> assertThat(CallAccount.of(this).satoshis()).isPositive());
+  }
+
   Target open() {
     return picocli.CommandLine.populateCommand(new TargetOption(), options.toArray(String[]::new))
         .open();

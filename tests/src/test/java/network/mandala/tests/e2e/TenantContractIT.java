@@ -71,13 +71,12 @@ import network.mandala.tenant.api.view.Variable;
 import network.mandala.tenant.client.BridgeClient;
 import network.mandala.tenant.client.BridgeUrl;
 import network.mandala.tenant.client.TokenConnection;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Every operation of the catalog gives a key holder and a tenant with the role the same. */
-@ResourceLock(value = TestCluster.BRIDGE, mode = ResourceAccessMode.READ)
+@Order(TestCluster.LONG_RUNNING)
 class TenantContractIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
   private static final Console CONSOLE =

@@ -4,9 +4,11 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import java.io.File;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
@@ -14,8 +16,8 @@ import org.awaitility.core.ConditionFactory;
 final class TestCluster {
   static final String SYSTEM = "mandala-system";
 
-  /** What is locked by the class that kills the bridge, and shared by those that need it. */
-  static final String BRIDGE = "the bridge";
+  /** A class locks this while it changes the GPUs that the node advertises. */
+  static final String GPUS = "the GPUs";
 
   /**
    * The order of classes that take longest: they begin first, so that none runs alone at the end.
@@ -73,6 +75,12 @@ final class TestCluster {
             .toList();
     tired.forEach(pod -> CLIENT.pods().resource(pod).delete());
     await().until(() -> tired.stream().allMatch(pod -> CLIENT.pods().resource(pod).get() == null));
+  }
+
+  /** Deletes an object, if it exists, and waits until it is gone. */
+  static void delete(Resource<?> resource) {
+    resource.delete();
+    await().until(resource::get, Objects::isNull);
   }
 
   static List<Pod> operatorPods() {

@@ -45,12 +45,24 @@ final class TestProject implements BeforeAllCallback, AfterAllCallback {
 
   @Override
   public void afterAll(ExtensionContext context) {
-    projects().forEach(project -> TestCluster.client().resource(project).delete());
+    delete(name);
+    // JUnit closes the store after all callbacks, so the projects of a class go at the same time.
+    AutoCloseable deletion =
+        () ->
+            TestCluster.await()
+                .alias(name + " is deleted")
+                .until(() -> projects(name), List::isEmpty);
+    context.getStore(ExtensionContext.Namespace.create(TestProject.class)).put(name, deletion);
   }
 
-  private List<Project> projects() {
+  /** Starts the deletion of the projects whose names begin with the prefix. */
+  static void delete(String prefix) {
+    projects(prefix).forEach(project -> TestCluster.client().resource(project).delete());
+  }
+
+  private static List<Project> projects(String prefix) {
     return TestCluster.client().resources(Project.class).list().getItems().stream()
-        .filter(project -> project.getMetadata().getName().startsWith(name))
+        .filter(project -> project.getMetadata().getName().startsWith(prefix))
         .toList();
   }
 

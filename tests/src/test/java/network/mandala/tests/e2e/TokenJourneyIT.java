@@ -19,13 +19,10 @@ import java.util.stream.Stream;
 import network.mandala.http.Json;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** CI and a coding assistant, with nothing but a token. */
-@ResourceLock(value = TestCluster.BRIDGE, mode = ResourceAccessMode.READ)
 class TokenJourneyIT {
   private static final String REMOTE = "--remote=" + Tenant.BRIDGE;
 

@@ -13,6 +13,7 @@ import network.mandala.admin.backup.SavedVolume;
 import network.mandala.crds.project.Project;
 import network.mandala.kubernetes.FieldManager;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an installation's backup takes from a running agent comes back. */
+@Order(TestCluster.LONG_RUNNING)
 class VolumeBackupIT {
   @RegisterExtension static final TestProject PROJECT = new TestProject("dumps");
   private static String url;
