@@ -16,6 +16,7 @@ import network.mandala.bridge.testing.NodeProgram;
 import network.mandala.bridge.testing.RawClient;
 import network.mandala.bridge.testing.WalletStub;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
 import network.mandala.identity.bsv.WalletKey;
 import org.junit.jupiter.api.AfterAll;
@@ -101,14 +102,9 @@ class CarsCliIT {
     assertThat(cars.run("release", "now", "0").said())
         .contains("✅ Artifact uploaded successfully.");
 
-    TestCluster.await()
+    TestCluster.await(() -> agent(project))
         .until(() -> info().at("/status/online").booleanValue(), Boolean.TRUE::equals);
-    var agent =
-        TestCluster.client()
-            .resources(Agent.class)
-            .inNamespace("mandala-project-" + project)
-            .withName("agent")
-            .get();
+    var agent = agent(project);
     Web.awaitWords(agent.getStatus().url(), "Hello from cars");
     assertThat(cars.run("project", "info", "0").said())
         .containsPattern("Online +│ Yes")
@@ -236,15 +232,9 @@ class CarsCliIT {
     app.build();
     assertThat(app.run("release", "now", "0").said()).contains("✅ Artifact uploaded successfully.");
 
-    TestCluster.await()
+    TestCluster.await(() -> agent(site))
         .until(() -> info(site).at("/status/online").booleanValue(), Boolean.TRUE::equals);
-    var status =
-        TestCluster.client()
-            .resources(Agent.class)
-            .inNamespace("mandala-project-" + site)
-            .withName("agent")
-            .get()
-            .getStatus();
+    var status = agent(site).getStatus();
     assertThat(status.frontendUrl()).contains("frontend." + site + ".");
     Web.awaitWords(status.frontendUrl(), "made by cars");
     assertThat(info(site).at("/status/domains/frontend").textValue())
@@ -269,6 +259,14 @@ class CarsCliIT {
         .isNull();
     TestCluster.await()
         .until(() -> cars.run("project", "ls", "0").said(), said -> !said.contains(project));
+  }
+
+  private static Agent agent(String id) {
+    return TestCluster.client()
+        .resources(Agent.class)
+        .inNamespace(Namespaces.ofProject(id))
+        .withName("agent")
+        .get();
   }
 
   private static JsonNode info() {

@@ -67,11 +67,11 @@ class DisturbedIT {
     awaitRunning("rollout");
     var calm = kinds("rollout");
     pushWithoutWaiting("rollout", "second");
-    TestCluster.await().until(() -> pods("rollout") > 1);
+    TestCluster.await(PROJECT.agent("rollout")::get).until(() -> pods("rollout") > 1);
 
     TestCluster.killOperator();
 
-    Web.awaitWords(url, "second");
+    PROJECT.awaitWords("rollout", url, "second");
     awaitRunning("rollout");
     TestCluster.await().untilAsserted(() -> assertThat(kinds("rollout")).isEqualTo(calm));
     assertThat(PROJECT.agent("rollout").get().getStatus().releases()).hasSize(2);
@@ -249,7 +249,7 @@ class DisturbedIT {
   /** Returns the URL. */
   private static String awaitRunning(String agent) {
     var resource = PROJECT.agent(agent);
-    return TestCluster.await()
+    return TestCluster.await(resource::get)
         .alias(agent + " runs what it was asked for")
         .until(
             resource::get,

@@ -166,7 +166,7 @@ class DockerfileIT {
         "slow",
         "source: {artifact: '%s'}\nruntime: docker"
             .formatted(Registry.push(PROJECT, "slow", source)));
-    TestCluster.await().until(() -> jobs("slow"), count -> count == 1);
+    TestCluster.await(PROJECT.agent("slow")::get).until(() -> jobs("slow"), count -> count == 1);
 
     PROJECT.agent("slow").delete();
 

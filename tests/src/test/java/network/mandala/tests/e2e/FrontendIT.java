@@ -143,7 +143,7 @@ class FrontendIT {
     Sources.write(folder.resolve("web/.notes"), "for nobody");
     var source = Registry.push(PROJECT, "book", folder);
     PROJECT.apply("book", spec(source));
-    TestCluster.await()
+    TestCluster.await(PROJECT.agent("book")::get)
         .alias("the new source runs")
         .until(
             () -> {

@@ -36,7 +36,7 @@ class GitIT {
     gitea.push(Sources.answering(folder, "first"), "ada/open", "main");
 
     PROJECT.apply("open", "source: {git: {url: 'http://gitea/ada/open', pollSeconds: 10}}");
-    Web.awaitWords(urlOf("open"), "first");
+    PROJECT.awaitWords("open", urlOf("open"), "first");
     PROJECT.awaitReason("open-clock", "Ready", "Running");
     PROJECT
         .agent("open-store")
@@ -46,7 +46,7 @@ class GitIT {
     Files.delete(folder.resolve("Procfile"));
     var commit = gitea.push(Sources.answering(folder, "second"), "ada/open", "main");
 
-    Web.awaitWords(urlOf("open"), "second");
+    PROJECT.awaitWords("open", urlOf("open"), "second");
     assertThat(PROJECT.agent("open").get().getStatus().releases().getFirst().commit())
         .isEqualTo(commit);
     TestCluster.await().until(() -> PROJECT.agent("open-clock").get() == null);
@@ -87,7 +87,7 @@ class GitIT {
         "{'type': 'gitea', 'active': true, 'events': ['push', 'pull_request'], 'config': {'content_type': 'json', 'url': 'http://mandala-bridge.mandala-system:%d%s', 'secret': %s}}"
             .formatted(port, webhook.path("path").asText(), webhook.path("secret")));
     gitea.push(saying("second"), "ada/shop", "main");
-    Web.awaitWords(url, "second, key hidden, data true");
+    PROJECT.awaitWords("shop", url, "second, key hidden, data true");
 
     gitea.push(saying("branch"), "ada/shop", "idea");
     gitea.call("POST", "repos/ada/shop/pulls", "{'title': 'Idea', 'base': 'main', 'head': 'idea'}");
@@ -96,8 +96,10 @@ class GitIT {
     gitea.push(saying("fork"), "others/shop", "main");
     gitea.call(
         "POST", "repos/ada/shop/pulls", "{'title': 'Fork', 'base': 'main', 'head': 'others:main'}");
-    assertThat(Web.awaitWords(urlOf("shop-pr-1"), "branch")).endsWith("key hidden, data false");
-    assertThat(Web.awaitWords(urlOf("shop-pr-2"), "fork")).endsWith("key undefined, data false");
+    assertThat(PROJECT.awaitWords("shop-pr-1", urlOf("shop-pr-1"), "branch"))
+        .endsWith("key hidden, data false");
+    assertThat(PROJECT.awaitWords("shop-pr-2", urlOf("shop-pr-2"), "fork"))
+        .endsWith("key undefined, data false");
     assertThat(Web.get(urlOf("shop-pr-1") + "parent").body()).isEqualTo("reached");
     assertThat(Web.get(urlOf("shop-pr-2") + "parent").body()).isEqualTo("blocked");
 

@@ -171,7 +171,7 @@ class GpusIT {
             .resources(Runner.class)
             .inNamespace(project.namespace())
             .withName(name);
-    return TestCluster.await()
+    return TestCluster.await(runner::get, reason)
         .alias("%s is %s".formatted(name, reason))
         .until(
             () ->

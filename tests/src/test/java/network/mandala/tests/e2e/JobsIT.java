@@ -91,22 +91,29 @@ class JobsIT {
     assertThat(mandala("job", "cancel", cancelled, "--project", PROJECT.name()).ok())
         .contains("cancelled");
 
-    try (var _ = watch()) {
+    try (var jobs = watch()) {
       FieldManager.CLI.merge(runner(), Map.of("spec", Map.of("suspend", false)));
-      TestCluster.await().until(() -> STARTED.size() == PROJECTS * JOBS);
+      var wait = TestCluster.await().failFast(() -> requireNoFailure(jobs));
+      wait.until(() -> STARTED.size() == PROJECTS * JOBS);
       var half = STARTED.stream().limit(PROJECTS * JOBS / 2).toList();
       assertThat(half.stream().collect(groupingBy(job -> job.replaceFirst("/.*", ""), counting())))
           .as("who was served in the first half, in turn: " + half)
           .hasSize(PROJECTS)
           .allSatisfy((project, count) -> assertThat(count).isBetween(3L, 7L));
+      wait.untilAsserted(
+          () ->
+              assertThat(projects().flatMap(JobsIT::receipts))
+                  .hasSize(PROJECTS * JOBS)
+                  .allMatch(JobReceipt::isSigned));
     }
-    TestCluster.await()
-        .untilAsserted(
-            () ->
-                assertThat(projects().flatMap(JobsIT::receipts))
-                    .hasSize(PROJECTS * JOBS)
-                    .allMatch(JobReceipt::isSigned));
     aPersonProvesOne();
+  }
+
+  private static void requireNoFailure(SharedIndexInformer<InferenceJob> jobs) {
+    TestCluster.requireNoFinalFailure(runner().get());
+    jobs.getStore().list().stream()
+        .filter(job -> PROJECT.name().equals(job.getSpec().model()))
+        .forEach(job -> TestCluster.requireNoFinalFailure(job, "Cancelled"));
   }
 
   private void aPersonProvesOne() throws IOException {

@@ -26,7 +26,7 @@ class OpenClawIT {
     mandala("agent", "new", "openclaw", folder).ok();
 
     mandala("agent", "push", folder, "--project", PROJECT.name(), "--no-wait").ok();
-    TestCluster.await()
+    TestCluster.await(PROJECT.agent("claw")::get)
         .atMost(Duration.ofMinutes(10))
         .until(
             () -> PROJECT.condition("claw", "Ready"),

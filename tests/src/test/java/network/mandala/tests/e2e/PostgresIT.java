@@ -54,9 +54,9 @@ class PostgresIT {
         "---\n{source: {image: '%s'}, env: {POSTGRES_URL: '${{shop.DATABASE_URL}}'}}"
             .formatted(PROJECT.agent("shop").get().getStatus().image()));
     var second = url.replace("//shop.", "//second.");
-    Web.awaitWords(second + "postgres/write/before", "before");
+    PROJECT.awaitWords("second", second + "postgres/write/before", "before");
     tenant.run("database rotate shop postgres").ok();
-    Web.awaitWords(second + "postgres/write/after", "after");
+    PROJECT.awaitWords("second", second + "postgres/write/after", "after");
     assertThat(Web.awaitWords(url + "postgres/read", "after")).contains("before");
     assertThat(PROJECT.agent("second").get().getStatus().releases()).hasSize(2);
     assertThat(PROJECT.agent("shop").get().getStatus().databases())

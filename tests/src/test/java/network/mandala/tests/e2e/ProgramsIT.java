@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
+import network.mandala.crds.job.InferenceJob;
+import network.mandala.crds.job.JobPhase;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,12 +54,16 @@ class ProgramsIT {
             "bytes",
             "none")
         .ok();
-    TestCluster.await()
+    var job =
+        TestCluster.client()
+            .resources(InferenceJob.class)
+            .inNamespace(PROJECT.namespace())
+            .withName("bytes");
+    TestCluster.await(job::get)
         .until(
-            () ->
-                mandala("job", "get", "bytes", "--project", PROJECT.name())
-                    .ok()
-                    .contains("ompleted"));
+            () -> job.get().getStatus(),
+            status -> status != null && status.phase() == JobPhase.COMPLETED);
+    assertThat(mandala("job", "get", "bytes", "--project", PROJECT.name()).ok()).contains("bytes");
 
     var file = folder.resolve("answer");
     mandala("job", "output", "bytes", "--project", PROJECT.name(), "--out", file.toString()).ok();

@@ -109,7 +109,7 @@ class ScalingIT {
   void anAgentThatNobodyAsksSleepsAndTheNextRequestsWaitUntilItIsAwake() {
     PROJECT.apply("sleepy", program("awake", "sleep: {afterIdleSeconds: 10}"));
     // Not the reason Running: it lasts ten seconds only.
-    TestCluster.await()
+    TestCluster.await(PROJECT.agent("sleepy")::get)
         .until(
             () -> PROJECT.condition("sleepy", "Ready"),
             ready -> ready != null && ready.getStatus().equals("True"));

@@ -79,6 +79,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Order(TestCluster.LONG_RUNNING)
 class TenantContractIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
+  private static final Set<DatabaseRequestState> ENDED =
+      Set.of(DatabaseRequestState.DONE, DatabaseRequestState.FAILED);
   private static final Console CONSOLE =
       new Console(
           new PrintWriter(System.out),
@@ -268,7 +270,7 @@ class TenantContractIT {
                 TestCluster.client().resource(runner), Map.of("spec", Map.of("suspend", false))),
             TIMEOUT);
     jobs.submit("kept", request);
-    TestCluster.await()
+    TestCluster.await(() -> jobs.get("kept"))
         .ignoreException(NullPointerException.class)
         .until(() -> jobs.get("kept").getStatus().phase() == JobPhase.COMPLETED);
     assertThat(jobs.output("kept").text()).isNotBlank();
@@ -347,9 +349,12 @@ class TenantContractIT {
     var soon = TestCluster.await().ignoreException(NullPointerException.class);
     Supplier<DatabaseStatus> redis = () -> databases.list("till").getFirst();
     databases.backup("till", Engine.REDIS);
-    soon.until(() -> redis.get().backup().state() == DatabaseRequestState.DONE);
+    soon.until(() -> redis.get().backup().state(), ENDED::contains);
+    assertThat(redis.get().backup()).matches(backup -> backup.state() == DatabaseRequestState.DONE);
     databases.restore("till", Engine.REDIS, redis.get().backup().message());
-    soon.until(() -> redis.get().restore().state() == DatabaseRequestState.DONE);
+    soon.until(() -> redis.get().restore().state(), ENDED::contains);
+    assertThat(redis.get().restore())
+        .matches(restore -> restore.state() == DatabaseRequestState.DONE);
     try (var pod = new HeldPod(project, "till", Engine.REDIS)) {
       var out = new ByteArrayOutputStream();
       pod.await(CONSOLE, TIMEOUT)

@@ -1,5 +1,6 @@
 package network.mandala.tests.e2e;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -9,6 +10,8 @@ import java.io.File;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
@@ -42,6 +45,25 @@ final class TestCluster {
         .atMost(Duration.ofMinutes(5))
         .pollInterval(Duration.ofMillis(250))
         .pollDelay(Duration.ZERO);
+  }
+
+  /** This wait also ends, with the reason, at a {@link FinalFailure} that it does not await. */
+  static ConditionFactory await(
+      Supplier<? extends HasMetadata> resource, String... awaitedReasons) {
+    return await().failFast(() -> requireNoFinalFailure(resource.get(), awaitedReasons));
+  }
+
+  static void requireNoFinalFailure(HasMetadata resource, String... awaitedReasons) {
+    var failure = FinalFailure.find(resource, Set.of(awaitedReasons));
+    if (failure.isPresent()) {
+      throw new AssertionError(
+          "%s %s/%s has failed with %s"
+              .formatted(
+                  resource.getKind(),
+                  resource.getMetadata().getNamespace(),
+                  resource.getMetadata().getName(),
+                  failure.get()));
+    }
   }
 
   /**

@@ -97,7 +97,7 @@ final class TestProject implements BeforeAllCallback, AfterAllCallback {
   /** The condition once it has this reason; its message is what a person reads. */
   Condition awaitReason(String agent, String type, String reason) {
     try {
-      return TestCluster.await()
+      return TestCluster.await(agent(agent)::get, reason)
           .until(
               () -> condition(agent, type),
               condition -> condition != null && reason.equals(condition.getReason()));
@@ -107,6 +107,11 @@ final class TestProject implements BeforeAllCallback, AfterAllCallback {
               .formatted(agent, name, type, reason, condition(agent, type)),
           e);
     }
+  }
+
+  /** Returns the body once the agent's URL says these words, unless the agent fails first. */
+  String awaitWords(String agent, String url, String words) {
+    return Web.awaitWords(TestCluster.await(agent(agent)::get), url, words);
   }
 
   /** Null while the agent has no such condition. */

@@ -19,7 +19,7 @@ final class TinyModel implements BeforeAllCallback {
   @Override
   public void beforeAll(ExtensionContext context) {
     assertThat(runner()).as("the Runner tiny; run tests/cluster/create-fixtures.sh").isNotNull();
-    TestCluster.await()
+    TestCluster.await(TinyModel::runner)
         .until(
             () -> runner().getStatus(),
             status -> status != null && StatusConditions.isTrue(status.conditions(), "Ready"));

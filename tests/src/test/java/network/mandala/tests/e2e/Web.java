@@ -9,6 +9,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.Set;
+import org.awaitility.core.ConditionFactory;
 
 /**
  * A visitor: asks agents over HTTP by their public names, and asks again while the ingress
@@ -54,8 +55,11 @@ final class Web {
 
   /** The body, once the answer is 200 and contains {@code words}. */
   static String awaitWords(String url, String words) {
-    return TestCluster.await()
-        .ignoreExceptions()
+    return awaitWords(TestCluster.await(), url, words);
+  }
+
+  static String awaitWords(ConditionFactory wait, String url, String words) {
+    return wait.ignoreExceptions()
         .alias(url + " says '" + words + "'")
         .until(
             () -> sendOnce(HttpRequest.newBuilder(URI.create(url))),
