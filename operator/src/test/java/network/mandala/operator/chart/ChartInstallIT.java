@@ -2,6 +2,7 @@ package network.mandala.operator.chart;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
@@ -22,10 +23,12 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.crds.testing.Kubectl;
+import network.mandala.kubernetes.FieldManager;
 import network.mandala.webhook.certificate.SelfManagedCertificate;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -341,6 +344,63 @@ class ChartInstallIT {
 
     assertThat(output).contains("job.batch/mandala-doctor").doesNotContain("mandala-test");
     assertThat(Helm.objects("--values", Helm.LOCAL).toString()).doesNotContain("mandala-doctor");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {name: leader}                                       | into the Leases of agents alone
+          {name: agent, labels: {mandala.network/activity: a}} | and nothing else
+          """)
+  void tellsTheActivatorWhatItMayWrite(String metadata, String words) {
+    assertAnnotationIsRefused(
+        "system:serviceaccount:mandala-system:mandala-activator",
+        "apiVersion: coordination.k8s.io/v1\nkind: Lease\nspec: {}\nmetadata: " + metadata,
+        "ValidatingAdmissionPolicy 'mandala-activator'",
+        words);
+  }
+
+  @Test
+  void tellsTenantsWhatTheyMayChangeOfAClaim() {
+    assertAnnotationIsRefused(
+        "tenant-claims",
+        """
+        apiVersion: v1
+        kind: PersistentVolumeClaim
+        metadata: {name: data}
+        spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+        """,
+        "ValidatingAdmissionPolicy 'mandala-claims'",
+        "tenants may only annotate");
+  }
+
+  private static void assertAnnotationIsRefused(String user, String manifest, String... words) {
+    bind(API.client(), "mandala-tenant-edit", "tenant-claims");
+    FieldManager.CLI.merge(
+        API.client().namespaces().withName("mandala-project-demo"),
+        Map.of("metadata", Map.of("labels", Map.of("mandala.network/project", "demo"))));
+    var object = API.client().resource(manifest).inNamespace("mandala-project-demo").create();
+    var config =
+        new ConfigBuilder(API.client().getConfiguration()).withImpersonateUsername(user).build();
+    try (var client = new KubernetesClientBuilder().withConfig(config).build()) {
+      // The server learns of a policy a moment late, so each try writes a new value.
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .untilAsserted(
+              () ->
+                  assertThatThrownBy(
+                          () ->
+                              FieldManager.CLI.merge(
+                                  client.resource(object),
+                                  Map.of(
+                                      "metadata",
+                                      Map.of(
+                                          "annotations",
+                                          Map.of("note", UUID.randomUUID().toString())))))
+                      .hasMessageContainingAll(words));
+    }
   }
 
   private static void createPod(String component) {

@@ -147,6 +147,12 @@ class PaymentPageTest {
     }
   }
 
+  @Test
+  void saysWhatHappenedAndThatTheDataIsKept() throws IOException {
+    assertThat(page("", new Unpaid("demo", "", "")))
+        .contains("has used up its balance", "Its data is kept");
+  }
+
   private static String page(String fields, Unpaid unpaid) throws IOException {
     return new String(PaymentPage.answer(request("GET", fields), unpaid), StandardCharsets.UTF_8);
   }

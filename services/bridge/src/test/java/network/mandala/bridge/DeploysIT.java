@@ -118,9 +118,11 @@ class DeploysIT {
 
     var plan = tenant.call("deploy.plan", request);
     var first = tenant.call("deploy.apply", request).at("/0/agent");
-    var again = tenant.call("deploy.apply", request).at("/0/agent");
+    var repeated = tenant.call("deploy.apply", request).path(0);
+    var again = repeated.path("agent");
 
     assertThat(plan.at("/agents/0/ports")).isEqualTo(first.at("/spec/ports"));
+    assertThat(repeated.path("notes").toString()).contains("these settings already");
     assertThat(first.at("/spec/resources/memory").asText()).isEqualTo("1Gi");
     assertThat(first.at("/spec/env/A").asText()).isEqualTo("1");
     assertThat(first.at("/spec/secretEnv").has("B")).isTrue();
@@ -321,6 +323,17 @@ class DeploysIT {
     assertThat(tenant.call("project.changes", "{}").findValuesAsText("action"))
         .anyMatch(action -> action.endsWith("deploy.apply"))
         .noneMatch(action -> action.endsWith("deploy.plan"));
+  }
+
+  @Test
+  void aTopUpThatCannotWorkIsExplained() {
+    tenant = tenant(0);
+
+    assertThat(tenant.refused("billing.deposit", "{}", 501)).contains("takes no payments to");
+    assertThat(tenant.refused("billing.invoice", "{'satoshis': 1000}", 501))
+        .contains("no Lightning");
+    assertThat(tenant.refused("billing.invoice-state", "{'id': 'ab'}", 400))
+        .contains("64 lowercase");
   }
 
   private static ApiTenant tenant(long satoshis) {

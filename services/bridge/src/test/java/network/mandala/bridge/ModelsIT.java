@@ -99,6 +99,14 @@ class ModelsIT {
     assertThat(tenant.refused("model.chat", CHAT.formatted("large"), 402)).isEqualTo("too dear");
   }
 
+  @Test
+  void aChatNeedsAMessage() {
+    var tenant = ApiTenant.create(bridge, api, mysql.ledger(), "72", 100);
+
+    assertThat(tenant.refused("model.chat", "{'model': 'tiny', 'messages': []}", 400))
+        .contains("1 to 200 messages");
+  }
+
   private static void complete(HttpExchange exchange) throws IOException {
     try (exchange) {
       var request = Json.PLAIN.readTree(exchange.getRequestBody().readAllBytes());

@@ -60,6 +60,7 @@ class FailedBuildIT {
   @Test
   void cannotBuildWhatWasNeverPushed() throws IOException {
     assertFails("fetch", 2, "SourceNotFound", "demo/hello/source@sha256:0000");
+    assertThat(build.output()).contains("Push the source again");
   }
 
   @Test

@@ -80,4 +80,11 @@ class GitCheckoutTest {
     var plan = new RepositoryPlan(FolderFiles.in(folder), Json.object().put("name", "shop")).make();
     assertThat(plan.at("/agents/1/spec/env/API").asText()).isEqualTo("http://shop-api/");
   }
+
+  @Test
+  void anUnknownRevisionIsRefusedWithTheBranches() {
+    var checkout = new GitCheckout(origin.toUri().toString(), "gone", "", Limits.DEFAULT);
+
+    assertThatThrownBy(checkout::find).hasMessageContainingAll("no branch or tag gone", "[main]");
+  }
 }

@@ -116,6 +116,19 @@ class PublicImagesIT {
     assertThat(folder.resolve("image/mandala.local/run/latest/index.json")).exists();
   }
 
+  @Test
+  void anImageThatIsNoBuilderIsRefusedWithAnExample() throws IOException {
+    var build = build("no-packs", "index.js");
+    build.environment.put("MANDALA_RUNTIME", "buildpacks");
+    build.environment.put(
+        "MANDALA_BASE_IMAGE", REGISTRY.reference("mandala/docker.io/acme/run:1").toString());
+    build.environment.put("MANDALA_IMAGE", folder.resolve("image").toString());
+
+    assertThat(build.run("fetch")).as(build.output()).isEqualTo(2);
+    assertThat(build.outcome().path("message").asText())
+        .contains("is not a Cloud Native Buildpacks builder", "heroku/builder:24");
+  }
+
   private BuildRun build(String project, String file) throws IOException {
     Path own = folder.resolve("build-" + ++builds);
     Path program = Files.createDirectories(own.resolve("program"));

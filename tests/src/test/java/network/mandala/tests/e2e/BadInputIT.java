@@ -153,7 +153,7 @@ class BadInputIT {
     PROJECT.apply("absent", spec("node", PROJECT.name() + "/absent/source@" + NONE));
 
     assertThat(PROJECT.awaitReason("absent", "Ready", "SourceNotFound").getMessage())
-        .contains("Push the source again");
+        .contains("absent/source");
   }
 
   @Test
@@ -187,7 +187,7 @@ class BadInputIT {
   void theApiServerRefusesWhatCannotBe() {
     assertRefused(
         "unknown-runtime", spec("cobol", PROJECT.name() + "/a/source@" + NONE), "runtime");
-    assertRefused("a".repeat(41), "source: {image: registry/image:1}", "40 characters");
+    assertRefused("a".repeat(41), "source: {image: registry/image:1}", "40");
     assertRefused(
         "two-sources",
         "source: {image: registry/image:1, artifact: '"
@@ -222,7 +222,7 @@ class BadInputIT {
                                 "hello")
                             .failed()
                             .strip())
-                    .startsWith("mandala: spec.model (--model): No Runner serves model none")
+                    .contains("spec.model", "--model", "none")
                     .hasLineCount(1));
   }
 

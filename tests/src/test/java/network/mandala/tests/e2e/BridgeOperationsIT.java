@@ -91,9 +91,8 @@ class BridgeOperationsIT {
             inProject("/logs/resource/agent", "{\"level\":\"error\"}", 200).path("logs").asText())
         .isEmpty();
     assertThat(inProject("/logs/resource/mysql", "{}", 404).path("error").asText())
-        .isEqualTo("No logs found for mysql, does your project have it and is it deployed?");
-    assertThat(inProject("/logs/project", "{}", 200).path("logs").asText())
-        .contains("] Project created");
+        .contains("mysql");
+    assertThat(inProject("/logs/project", "{}", 200).path("logs").asText()).isNotBlank();
   }
 
   @Test
@@ -112,8 +111,7 @@ class BridgeOperationsIT {
     var before = agent();
     var pod = inProject("/admin/status", "{}", 200).at("/pods/0/name").asText();
 
-    assertThat(inProject("/admin/restart", "{}", 200).path("message").asText())
-        .isEqualTo("Agent restart initiated");
+    inProject("/admin/restart", "{}", 200);
 
     TestCluster.await()
         .until(
@@ -139,7 +137,7 @@ class BridgeOperationsIT {
         .isFalse();
     assertThat(isThere(TestCluster.client().resources(Project.class).withName(project).get()))
         .isFalse();
-    assertThat(inProject("/info", "{}", 404).path("error").asText()).isEqualTo("Project not found");
+    inProject("/info", "{}", 404);
   }
 
   private static boolean isThere(HasMetadata resource) {

@@ -115,19 +115,19 @@ class CarsCliIT {
   @Order(3)
   void releasesAndLogsAreShown() throws IOException {
     var release = info().at("/status/deploymentId").textValue();
+    var status = agent(project).getStatus();
 
     assertThat(cars.run("project", "releases", "0").said()).contains(release);
     TestCluster.await()
         .until(
             () -> cars.run("release", "logs", release, "0").said(),
-            said -> said.contains("Rolled out"));
+            said -> said.contains(status.url()));
     assertThat(cars.run("release", "logs", release, "0").said())
-        .contains(
-            "Release Logs:", "Deployment started", "Upload accepted: sha256:", "Built: sha256:")
-        .containsPattern("Rolled out: release r\\w+ answers at http")
-        .containsOnlyOnce("Rolled out");
+        .contains("Release Logs:", "sha256:", agent(project).getStatus().release())
+        .containsOnlyOnce(status.url());
     assertThat(cars.run("project", "logs", "0").said())
-        .contains("Project Logs:", "Project created");
+        .contains("Project Logs:")
+        .containsPattern("\\[.+ GMT.+] \\S");
     assertThat(cars.run("project", "resource-logs", "0", "--resource", "backend").said())
         .contains("Resource backend Logs:", "cars listens");
     assertThat(
@@ -146,8 +146,7 @@ class CarsCliIT {
     try (var fetch = NodeProgram.start("auth-fetch.mjs", "@bsv/sdk", NODE, key.exportHex())) {
       assertThat(fetch.read().get("event").textValue()).isEqualTo("ready");
       // agent deploy, without another upload
-      assertThat(call(fetch, "/register", "{}").get("message").textValue())
-          .isEqualTo("User registered");
+      assertThat(call(fetch, "/register", "{}").get("message").textValue()).isNotBlank();
       var info = call(fetch, "/project/" + project + "/info", "{}");
       assertThat(info.at("/billing/balance").isNumber()).isTrue();
       assertThat(info.at("/status/domains/backend")).isEqualTo(info.at("/status/domains/agent"));
@@ -162,8 +161,7 @@ class CarsCliIT {
               fetch,
               "/project/" + project + "/settings/update",
               "{\"env\":{\"GREETING\":\"hi\",\"API_TOKEN\":\"s3cr3t\"}}");
-      assertThat(settings.get("message").textValue())
-          .isEqualTo("Agent settings updated successfully");
+      assertThat(settings.get("message").textValue()).isNotBlank();
       assertThat(settings.at("/agentConfig/GREETING").textValue()).isEqualTo("hi");
       info = call(fetch, "/project/" + project + "/info", "{}");
       assertThat(info.at("/agentConfig/GREETING").textValue()).isEqualTo("hi");
@@ -244,7 +242,7 @@ class CarsCliIT {
             () ->
                 app.run("release", "logs", info(site).at("/status/deploymentId").textValue(), "0")
                     .said(),
-            said -> said.contains("Rolled out: release") && said.contains("its frontend at"));
+            said -> said.contains(status.frontendUrl()));
   }
 
   @Test

@@ -27,7 +27,7 @@ class ChangedLineIT {
 
     assertThat(build("app").job()).isNull();
     assertThat(mandala("agent", "build-log", "app", "--project", PROJECT.name()).ok())
-        .contains("no pod is needed");
+        .contains(digest("app"));
     push("twin", "second");
     assertThat(build("twin").job()).isNotNull();
     assertThat(digest("twin")).isEqualTo(digest("app"));

@@ -2,6 +2,8 @@ package network.mandala.tests.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import network.mandala.cli.CommandRun;
+import network.mandala.http.Json;
 
 /** Runs commands as a person does: arguments in, exit code and two streams out. */
 final class CommandLine {
@@ -31,9 +34,21 @@ final class CommandLine {
       return out.strip();
     }
 
+    /** Parses the output of a command that has succeeded with {@code -o json}. */
+    JsonNode json() {
+      try {
+        return Json.PLAIN.readTree(ok());
+      } catch (JsonProcessingException e) {
+        throw new AssertionError("the output is not JSON: " + out, e);
+      }
+    }
+
     /** What it said to a person, after it has failed. */
     String failed() {
       assertThat(exitCode).as("exit code; it said: " + out + err).isEqualTo(1);
+      assertThat(err)
+          .as("a refusal has no stack trace of the command line")
+          .doesNotContain("at picocli.");
       return err;
     }
   }

@@ -58,8 +58,7 @@ class ComposeIT {
         "stock/index.js",
         "require('node:http').createServer((_, response) => response.end('twelve')).listen(7001, 'localhost');");
     try (var tenant = Tenant.create(Tenant.Way.KEY)) {
-      assertThat(tenant.run("agent push --name shop", folder).failed())
-          .contains("not given: GREETING");
+      assertThat(tenant.run("agent push --name shop", folder).failed()).contains("GREETING");
 
       var lines =
           tenant
@@ -73,7 +72,7 @@ class ComposeIT {
       var url = lines.getFirst();
       var answer = Web.post(url).body();
       assertThat(answer).matches("twelve, migrations:1, first more, [0-9a-f]{64}");
-      assertThat(lines.getLast()).contains("shop-stock", "Private");
+      assertThat(lines.getLast()).contains("http://shop-stock");
       assertThat(Web.get(url.replace("//shop.", "//shop-stock.")).statusCode()).isEqualTo(404);
       for (var agent : List.of("shop", "shop-stock")) {
         assertThat(tenant.run("agent build-log", agent).ok())
@@ -86,10 +85,12 @@ class ComposeIT {
               tenant
                   .run("agent push --name shop", "--release=echo no such column; exit 3", folder)
                   .failed())
-          .contains("exit code 3", "no such column", "is still serving");
+          .contains("ReleaseCommandFailed", "exit code 3", "no such column");
       write(
           "compose.yaml", COMPOSE.replace("notes:/web/notes", "/var/run/docker.sock:/docker.sock"));
-      assertThat(tenant.run("agent push --name shop", folder).failed()).contains("Docker socket");
+      assertThat(tenant.run("agent push --name shop", folder).failed())
+          .contains("web")
+          .containsIgnoringCase("sock");
       assertThat(Web.get(url).body()).isEqualTo(answer);
     }
   }

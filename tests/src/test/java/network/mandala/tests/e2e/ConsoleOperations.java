@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import network.mandala.cli.agent.AgentWaiter;
 import network.mandala.tenant.api.ProjectApi;
+import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.request.DeploySource;
 import network.mandala.tenant.api.view.ReleaseView;
 
@@ -22,10 +23,9 @@ final class ConsoleOperations {
     var applied = project.deploys().apply("chat", chat, Map.of(), Map.of(), null).getFirst();
     var url = waiter.await(applied, timeout).getStatus().url();
     TestCluster.await().ignoreExceptions().until(() -> Web.get(url).statusCode() == 401);
-    assertThat(project.deploys().apply("chat", chat, Map.of(), Map.of(), null).getFirst().notes())
-        .singleElement()
-        .asString()
-        .contains("already");
+    var again = project.deploys().apply("chat", chat, Map.of(), Map.of(), null).getFirst();
+    assertThat(again.notes()).singleElement().asString().contains("chat");
+    assertThat(again.agent().getSpec()).isEqualTo(applied.agent().getSpec());
     project.agents().delete("chat");
 
     assertThat(project.history().releases("side"))
@@ -42,6 +42,6 @@ final class ConsoleOperations {
     assertThat(project.history().changes(null)).isNotEmpty();
     assertThat(project.models().list()).allMatch(model -> model.maxTokens() > 0);
     assertThatThrownBy(() -> project.models().chat("any", List.of(), null))
-        .hasMessageContaining("1 to 200 messages");
+        .hasFieldOrPropertyWithValue("code", ErrorCode.INVALID);
   }
 }

@@ -146,7 +146,10 @@ class DatabaseIT {
                     "-p",
                     PROJECT.name())
                 .failed())
-        .contains("there is no copy 20200101T000000Z");
+        .contains("20200101T000000Z")
+        .as("it lists a copy that exists")
+        .containsPattern("(?!2020)\\d{8}T\\d{6}Z");
+    Web.awaitWords(url + "redis/read", "first");
   }
 
   @Test

@@ -52,8 +52,14 @@ class DayTwoIT {
         "console.log(process.env.TZ, process.env.KIND); process.exit(4);");
     try (var tenant = Tenant.create(way)) {
       tenant.run("agent push -n report --schedule @yearly --time-zone Asia/Tokyo", folder).ok();
-      assertThat(tenant.run("agent push -n report -e KIND=short", folder).ok())
-          .contains("Next run");
+      tenant.run("agent push -n report -e KIND=short", folder).ok();
+      assertThat(
+              tenant
+                  .run("agent status report -o json")
+                  .json()
+                  .at("/status/conditions")
+                  .findValuesAsText("reason"))
+          .contains("Scheduled");
 
       assertThat(tenant.process("agent run report -- node index.js"))
           .extracting("exitCode", "out")

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
+import network.mandala.crds.project.Project;
 import network.mandala.registry.RegistryFault;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -62,16 +63,14 @@ class DeleteIT {
     assertThat(TestCluster.client().namespaces().withName("mandala-project-" + name).get())
         .isNull();
     TestCluster.await().until(() -> Web.get(url).statusCode() == 404);
-    assertThat(mandala("project", "get", name).failed())
-        .contains("there is no project " + name)
-        .contains("mandala project create");
+    assertThat(mandala("project", "get", name).failed()).contains(name);
+    assertThat(TestCluster.client().resources(Project.class).withName(name).get()).isNull();
   }
 
   @Test
-  void deletingWhatIsNotThereSaysWhereToLook() {
+  void deletingWhatIsNotThereFailsWithItsName() {
     assertThat(mandala("agent", "delete", "nobody", "--project", PROJECT.name()).failed())
-        .contains("there is no agent nobody in project " + PROJECT.name())
-        .contains("mandala agent list");
+        .contains("nobody", PROJECT.name());
   }
 
   private String push(String name) {

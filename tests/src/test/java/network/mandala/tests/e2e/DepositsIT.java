@@ -77,7 +77,10 @@ class DepositsIT {
 
   @Test
   void aStrangerPaysRunsDryPaysAgainAndTheProviderWithdraws() throws IOException {
-    assertThat(mandala("payments", "check").ok()).contains("index and headers agree");
+    assertThat(mandala("payments", "check", "-o", "json").json())
+        .extracting(
+            finding -> finding.path("subject").asText() + " " + finding.path("result").asText())
+        .contains("chain ok");
     tenant("login");
     id = tenant("project", "create", "shop").at("/metadata/name").asText();
     var address = tenant("project", "topup", "shop", "--no-wait").get("address").asText();

@@ -123,7 +123,7 @@ class DockerfileIT {
           syntax  | FROM mandala/node:1\\nRUM echo hello                             | BuildFailed       | RUM
           wrong   | FROM mandala/node:1\\nRUN echo it is broken; exit 7              | BuildFailed       | exit status 7, it is broken
           no-base | FROM 10.43.0.20:5000/mandala/no-such-image:1\\nRUN true         | BuildFailed       | no-such-image
-          bomb    | FROM mandala/node:1\\nRUN bomb() { bomb & bomb & }; bomb; sleep 3; exit 3 | BuildFailed | more processes and threads
+          bomb    | FROM mandala/node:1\\nRUN bomb() { bomb & bomb & }; bomb; sleep 3; exit 3 | BuildFailed | processes
           filler  | FROM mandala/node:1\\nUSER root\\nRUN for i in 1 2 3 4 5 6 7 8 9; do dd if=/dev/zero of=/fill$i bs=1M count=3000 2>&1; done | BuildFailed | disk
           memory  | FROM mandala/node:1\\nRUN node -e 'const a = []; for (;;) a.push(Buffer.alloc(1 << 26, 1))' | BuildFailed | memory
           """)

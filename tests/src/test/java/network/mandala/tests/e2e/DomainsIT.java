@@ -104,7 +104,7 @@ class DomainsIT {
 
       var told = PROJECT.awaitReason("shop", "Certified", "AuthorityUnavailable");
 
-      assertThat(told.getMessage()).contains(SECOND, "pebble.mandala-acme.svc does not answer");
+      assertThat(told.getMessage()).contains(SECOND, "pebble.mandala-acme.svc");
       TestCluster.await()
           .until(
               () -> Internet.visit("http://" + SECOND + ":8080/"),
@@ -128,7 +128,7 @@ class DomainsIT {
     PROJECT.apply("pages", pages(source, PAGES));
     var told = PROJECT.awaitReason("pages", "DomainsVerified", "DomainUnverified");
     var proof = PROJECT.domainProof().replace(":agent", ":frontend");
-    assertThat(told.getMessage()).contains("spec.frontend.domains: " + PAGES, proof);
+    assertThat(told.getMessage()).contains("spec.frontend.domains", PAGES, proof);
     INTERNET.txt("mandala_project." + PAGES, proof);
 
     PROJECT.awaitReason("pages", "DomainsVerified", "DomainsVerified");

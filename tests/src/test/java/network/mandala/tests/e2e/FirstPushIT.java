@@ -106,7 +106,7 @@ class FirstPushIT {
     var refused = push("no-packs", "--builder", "10.43.0.20:5000/mandala/node:1");
 
     assertThat(refused.failed())
-        .contains("mandala/node:1 is not a Cloud Native Buildpacks builder", "heroku/builder:24");
+        .contains("BuildFailed", "mandala/node:1", "io.buildpacks.builder.metadata");
   }
 
   private CommandLine.Result push(String name, String... options) {

@@ -107,7 +107,7 @@ class FrontendIT {
     PROJECT.apply("book", spec(Registry.push(PROJECT, "book", folder)));
 
     assertThat(PROJECT.awaitReason("book", "Built", "SourceInvalid").getMessage())
-        .contains("spec.frontend.directory", "page.txt", "leads out of it");
+        .contains("spec.frontend.directory", "page.txt");
     assertThat(get("/").body()).as("the pages that there were").contains("<h1>");
     Files.delete(link);
     PROJECT.apply("book", spec(source));

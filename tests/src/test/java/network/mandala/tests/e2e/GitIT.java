@@ -54,7 +54,7 @@ class GitIT {
 
     PROJECT.apply("open", "source: {git: {url: 'http://gitea/ada/open', revision: gone}}");
     assertThat(PROJECT.awaitReason("open", "Fetched", "FetchFailed").getMessage())
-        .contains("no branch or tag gone", "[main]");
+        .contains("spec.source.git.revision", "gone", "main");
     assertThat(Web.get(urlOf("open")).body()).isEqualTo("second");
   }
 
@@ -62,7 +62,7 @@ class GitIT {
   void aPrivateRepositoryDeploysByWebhookWithPreviews() throws Exception {
     gitea.call("POST", "user/repos", "{'name': 'shop', 'private': true}");
     gitea.push(saying("first"), "ada/shop", "main");
-    assertThat(follow("ada:wrong").failed()).contains("refuses the token");
+    assertThat(follow("ada:wrong").failed()).contains("FetchFailed", "--git-token");
     var url = follow(Gitea.LOGIN).ok();
     assertThat(Web.post(url).body()).isEqualTo("first, key hidden, data true");
 

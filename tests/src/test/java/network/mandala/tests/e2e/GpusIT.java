@@ -75,7 +75,8 @@ class GpusIT {
 
   @Test
   void gpusGoToOneProjectAtATimeAndOnlyTheirHolderPays() {
-    assertThat(createRunner(FIRST, 2).failed()).contains("GPU", "quota is 0");
+    assertThat(createRunner(FIRST, 2).failed()).contains("GPU", "quota");
+    assertThat(pods(FIRST, "mock")).isEmpty();
     mandala("project", "create", FIRST.name(), "--gpu", "2").ok();
     mandala("project", "create", SECOND.name(), "--gpu", "1").ok();
 
@@ -87,7 +88,7 @@ class GpusIT {
 
     createRunner(SECOND, 1).ok();
     assertThat(awaitReason(SECOND, "mock", "Unschedulable"))
-        .contains("No node has 1 free " + GPU)
+        .contains(GPU)
         .doesNotContain(FIRST.name());
     awaitWholeWindow(FIRST, 2, Instant.now());
     assertThat(gpuMillis(SECOND)).as("who waits pays for no GPU").isEmpty();
@@ -99,7 +100,7 @@ class GpusIT {
     awaitWholeWindow(SECOND, 1, released);
 
     assertThat(gpuMillis(FIRST).tailMap(released)).as("after the release").isEmpty();
-    assertThat(mandala("ledger", "verify", FIRST.name()).ok()).contains("are valid");
+    assertThat(Receipts.countVerified(FIRST)).isPositive();
   }
 
   /** The image has no vLLM, so the pod gets as far as starting it. */

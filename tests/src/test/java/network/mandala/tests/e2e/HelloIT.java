@@ -64,7 +64,7 @@ class HelloIT {
 
     assertThat(answer.statusCode()).isEqualTo(200);
     assertThat(answer.body()).startsWith("Hello from hello-node!");
-    assertThat(pushed.err()).as("progress").contains("pushed 3 files").contains("Building");
+    assertThat(pushed.err()).as("progress").contains("3 files", "Building");
   }
 
   @Test

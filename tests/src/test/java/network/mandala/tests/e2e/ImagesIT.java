@@ -45,7 +45,7 @@ class ImagesIT {
     var text = Files.writeString(folder.resolve("notes.txt"), "no image").toString();
 
     assertThat(mandala("image", "push", text).failed()).contains("notes.txt", "index.json");
-    assertThat(mandala("image", "push", "/nowhere.tar").failed()).contains("no file /nowhere.tar");
+    assertThat(mandala("image", "push", "/nowhere.tar").failed()).contains("/nowhere.tar");
     assertThat(mandala("image", "push", ofTheActivator(), "--name", "../demo").failed())
         .contains("\"../demo\" is not an image name");
   }

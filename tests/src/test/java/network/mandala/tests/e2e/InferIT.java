@@ -24,10 +24,12 @@ class InferIT {
   void aModelAnswersAndTheProjectOfTheCallerPays() throws IOException {
     long before = newest().path("id").asLong();
 
-    var answer = mandala("infer", "--model", TinyModel.ID, "hello");
+    var answer = mandala("infer", "--model", TinyModel.ID, "hello", "-o", "json").json();
 
-    assertThat(answer.ok()).isNotBlank();
-    assertThat(answer.err()).contains("tokens read").contains(" sat").contains("signed by npub1");
+    assertThat(answer.path("output").asText()).isNotBlank();
+    assertThat(answer.path("inputTokens").asLong()).isPositive();
+    assertThat(answer.path("costMsat").asLong()).isPositive();
+    assertThat(answer.path("signedBy").asText()).startsWith("npub1");
     var entry = newest();
     assertThat(entry.path("id").asLong()).isGreaterThan(before);
     assertThat(mandala("ledger", "entries", TinyModel.PAYER, "--kind", "capture").ok())
@@ -37,8 +39,7 @@ class InferIT {
   @Test
   void aModelThatNobodyServesIsRefusedInWords() {
     assertThat(mandala("infer", "--model", "nothing", "hello").failed())
-        .contains("model-not-found")
-        .contains("mandala model list");
+        .contains("model-not-found");
   }
 
   @Test

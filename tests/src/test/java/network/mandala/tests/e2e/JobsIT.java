@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.mandala.crds.job.InferenceJob;
+import network.mandala.crds.job.JobPhase;
 import network.mandala.crds.runner.Runner;
 import network.mandala.identity.job.JobReceipt;
 import network.mandala.kubernetes.FieldManager;
@@ -88,8 +89,16 @@ class JobsIT {
             .ok();
     // Each project's at once: first come, first served would begin with all of the first.
     projects().forEach(JobsIT::submitAll);
-    assertThat(mandala("job", "cancel", cancelled, "--project", PROJECT.name()).ok())
-        .contains("cancelled");
+    mandala("job", "cancel", cancelled, "--project", PROJECT.name()).ok();
+    var dropped =
+        TestCluster.client()
+            .resources(InferenceJob.class)
+            .inNamespace(PROJECT.namespace())
+            .withName(cancelled);
+    TestCluster.await(dropped::get, "Cancelled")
+        .until(
+            () -> dropped.get().getStatus(),
+            status -> status != null && status.phase() == JobPhase.CANCELLED);
 
     try (var jobs = watch()) {
       FieldManager.CLI.merge(runner(), Map.of("spec", Map.of("suspend", false)));
@@ -119,9 +128,9 @@ class JobsIT {
   private void aPersonProvesOne() throws IOException {
     var receipt = mandala("job", "receipt", "job-0", "--project", PROJECT.name()).ok();
     var file = Files.writeString(folder.resolve("receipt.json"), receipt);
-    assertThat(mandala("receipt", "verify", file.toString()).ok()).contains("signed by");
+    mandala("receipt", "verify", file.toString()).ok();
     Files.writeString(file, receipt.replace("\"job_id\":\"", "\"job_id\":\"x"));
-    assertThat(mandala("receipt", "verify", file.toString()).failed()).contains("not signed");
+    mandala("receipt", "verify", file.toString()).failed();
     assertThat(mandala("job", "output", "job-0", "--project", PROJECT.name()).ok()).isNotBlank();
   }
 

@@ -35,10 +35,12 @@ class JourneyIT {
         .pollInterval(Duration.ofSeconds(5))
         .untilAsserted(
             () ->
-                assertThat(mandala("ledger", "entries", SHOP.name()).ok())
-                    .containsPattern("debit +-[1-9]"));
-    assertThat(mandala("ledger", "verify", SHOP.name()).ok()).contains("valid");
-    assertThat(mandala("ledger", "audit").ok()).contains("the ledger is consistent");
+                assertThat(
+                        mandala("ledger", "entries", SHOP.name(), "--kind", "debit", "-o", "json")
+                            .json())
+                    .anyMatch(entry -> entry.path("satoshis").asLong() < 0));
+    assertThat(Receipts.countVerified(SHOP)).isPositive();
+    mandala("ledger", "audit").ok();
   }
 
   private static String push(TestProject project, Path folder) {

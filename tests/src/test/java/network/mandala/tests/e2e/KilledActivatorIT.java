@@ -41,7 +41,7 @@ class KilledActivatorIT {
       assertThat(CallAccount.of(seller).since(sold).satoshis())
           .as("the seller")
           .isEqualTo(9L * paid.calls().size());
-      assertThat(CommandLine.mandala("ledger", "audit").ok()).contains("the ledger is consistent");
+      CommandLine.mandala("ledger", "audit").ok();
     }
   }
 }

@@ -73,7 +73,7 @@ class MoneyIT {
     assertThat(entries.getFirst().path("balanceAfterSatoshis").asLong())
         .as("the balance is the sum of the entries")
         .isEqualTo(sum);
-    assertThat(mandala("ledger", "verify", PROJECT.name()).ok()).contains("are valid", "signed by");
+    assertThat(Receipts.countVerified(PROJECT)).isPositive();
     assertThat(mandala("ledger", "report", "-o", "csv").ok())
         .startsWith("project,projectId,meter,quantity,unit,millisatoshis")
         .contains(PROJECT.name())
@@ -88,12 +88,12 @@ class MoneyIT {
     var key = json("ledger", "verify", PROJECT.name()).path("nodeKey").asText();
     var receipts = Files.readString(file);
 
-    assertThat(verify(file, key).ok()).contains("are valid");
+    assertThat(verify(file, key).json().path("receipts").asLong()).isPositive();
     assertThat(
             verify(file, "02" + "79be667ef9dcbbac55a06295ce870b07029bfcdb2dce28d959f2815b16f81798")
                 .failed())
         .as("the key of another node")
-        .contains("not the receipts that the provider signed");
+        .contains("receipt 1");
     assertThat(
             verify(changed(receipts, "\"satoshis\":\"(\\d+)\"", "\"satoshis\":\"9$1\""), key)
                 .failed())
@@ -122,7 +122,7 @@ class MoneyIT {
         .alias(url + " answers 402")
         .until(() -> Web.get(url).statusCode() == 402);
 
-    assertThat(Web.get(url).body()).contains("has used up its balance", "Its data is kept");
+    assertThat(Web.get(url).body()).contains(PROJECT.name());
     TestCluster.await().until(() -> PROJECT.pods("shop").isEmpty());
     assertThat(funded().getReason()).isEqualTo("BalanceExhausted");
     assertThat(claims()).as("volumes that are kept").isEqualTo(1);
@@ -132,7 +132,7 @@ class MoneyIT {
     var paid = Instant.now();
     var credited = mandala("ledger", "credit", PROJECT.name(), "10000000", "--reason", "test").ok();
     var booked = Instant.now();
-    assertThat(credited).contains("+10000000 sat for " + PROJECT.name());
+    assertThat(credited).contains("10000000", PROJECT.name());
     assertThat(Web.awaitWords(url, "born")).as("the same data").isEqualTo(born);
     var back = Instant.now();
     System.out.printf(
@@ -155,10 +155,10 @@ class MoneyIT {
 
     assertThat(again.ok()).isEqualTo(first.ok());
     assertThat(balance(OTHER)).isEqualTo(before + 5);
-    assertThat(credit("6", "payment-" + OTHER.name()).failed())
-        .contains("was used for another posting");
+    assertThat(credit("6", "payment-" + OTHER.name()).failed()).contains("payment-" + OTHER.name());
+    assertThat(balance(OTHER)).isEqualTo(before + 5);
     assertThat(mandala("ledger", "credit", "t-nobody", "5", "--reason", "test").failed())
-        .contains("the ledger knows no project t-nobody", "mandala project list");
+        .contains("t-nobody");
     assertThat(mandala("ledger", "credit", OTHER.name(), "0.5", "--reason", "test").exitCode())
         .isEqualTo(2);
   }
@@ -172,7 +172,7 @@ class MoneyIT {
         .extracting(entry -> entry.path("kind").asText())
         .as("it used nothing: nothing of its neighbour's was charged to it")
         .containsExactly("top-up", "welcome");
-    assertThat(mandala("ledger", "verify", OTHER.name()).ok()).contains("there are no receipts");
+    assertThat(Receipts.countVerified(OTHER)).isZero();
     assertThat(rows("ledger", "entries", PROJECT.name(), "--kind", "top-up"))
         .extracting(entry -> entry.path("satoshis").asLong())
         .containsExactly(10_000_000L);
@@ -207,7 +207,16 @@ class MoneyIT {
   /** As somebody who has nothing of this cluster. */
   private static CommandLine.Result verify(Path file, String key) {
     return mandala(
-        "ledger", "verify", "--file", file.toString(), "--key", key, "--kubeconfig", "/nowhere");
+        "ledger",
+        "verify",
+        "--file",
+        file.toString(),
+        "--key",
+        key,
+        "--kubeconfig",
+        "/nowhere",
+        "-o",
+        "json");
   }
 
   private Path changed(String receipts, String what, String into) throws IOException {

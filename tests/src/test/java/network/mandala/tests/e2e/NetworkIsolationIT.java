@@ -83,7 +83,7 @@ class NetworkIsolationIT {
             () -> {
               INTRUDER.agent("copy").delete();
               assertThatThrownBy(() -> INTRUDER.apply("copy", spec))
-                  .hasMessageContaining("does not belong to this project");
+                  .hasMessageContainingAll("spec.source.image", image);
             });
     INTRUDER.applyUnchecked("copy", spec);
 
@@ -96,7 +96,8 @@ class NetworkIsolationIT {
     assertThat(INTRUDER.pods("copy")).isEmpty();
     assertThatThrownBy(
             () -> INTRUDER.apply("by-id", "source: {image: 'sha256:" + "a".repeat(64) + "'}"))
-        .hasMessageContaining("cannot be the id of an image");
+        .hasFieldOrPropertyWithValue("code", 422)
+        .hasMessageContaining("source.image");
   }
 
   @Test

@@ -98,7 +98,7 @@ class OpenNetworkIT {
 
     assertThat(purchase.path("terms").asText()).isEqualTo("postpaid");
     assertThat(purchase.path("acknowledged").asBoolean()).isTrue();
-    assertThat(mandala("receipt", "verify", receipt).ok()).contains("signed by");
+    mandala("receipt", "verify", receipt).ok();
     var job = job(POSTPAID, purchase).get();
     assertThat(job.getSpec().input().text()).isNull();
     assertThat(job.getStatus().outputsHash())

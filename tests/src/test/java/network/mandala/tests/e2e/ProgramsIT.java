@@ -43,7 +43,7 @@ class ProgramsIT {
     var receipt = folder.resolve("receipt.json");
     Files.writeString(
         receipt, mandala("job", "receipt", "upper", "--project", PROJECT.name()).ok());
-    assertThat(mandala("receipt", "verify", receipt.toString()).ok()).contains("signed by");
+    mandala("receipt", "verify", receipt.toString()).ok();
   }
 
   @Test

@@ -20,6 +20,14 @@ final class Receipts {
         .toList();
   }
 
+  /** Fails unless all of the project's receipts are valid. */
+  static long countVerified(TestProject project) {
+    return mandala("ledger", "verify", project.name(), "-o", "json")
+        .json()
+        .required("receipts")
+        .asLong();
+  }
+
   /** What was seen late has a receipt of its own, so a window may have several. */
   static List<String> itemsWithWindows(TestProject project) {
     return bodies(project).stream()

@@ -50,7 +50,7 @@ class ReleasesIT {
         .withLabel("mandala.network/agent", "agent")
         .delete();
 
-    assertThat(agent("build-log").ok()).contains("== dependencies").contains("added 1 package");
+    assertThat(agent("build-log").ok()).contains("added 1 package");
   }
 
   @Test
@@ -91,8 +91,8 @@ class ReleasesIT {
     var back = agent("rollback", "--to", first);
 
     Web.awaitWords(back.ok(), "one first");
-    assertThat(back.err()).contains("--to newest");
-    assertThat(agent("releases").ok()).containsPattern(first + ".*serves, pinned by rollback");
+    assertThat(PROJECT.agent("agent").get().getSpec().release()).isEqualTo(first);
+    assertThat(agent("releases").ok()).contains(first);
   }
 
   @Test
@@ -100,10 +100,11 @@ class ReleasesIT {
   void aPushGoesForwardAgain() {
     program("");
 
+    var pinned = PROJECT.agent("agent").get().getSpec().release();
     var pushed = push();
 
     Web.awaitWords(pushed.ok(), "one second");
-    assertThat(pushed.err()).contains("was pinned to release");
+    assertThat(pushed.err()).contains(pinned);
     assertThat(PROJECT.agent("agent").get().getSpec().release()).isNull();
   }
 

@@ -78,11 +78,12 @@ class RemoteCliIT {
     assertThat(remote(others, "login", "--remote", NODE).exitCode()).isZero();
 
     assertThat(remote(others, "project", "get", "--remote", NODE, id).failed())
-        .contains("(403)", "is not an owner, admin or viewer of project " + id);
+        .contains("(403)", id);
     assertThat(remote(others, "project", "delete", "--remote", NODE, id).failed())
         .contains("(403)");
     assertThat(remote(others, "project", "get", "--remote", NODE, "demo").failed())
-        .contains("there is no project demo of your key");
+        .contains("demo")
+        .doesNotContain(id);
   }
 
   @Test
@@ -129,7 +130,7 @@ class RemoteCliIT {
 
   @Test
   @Order(6)
-  void anUploadThatAdmissionRejectsFailsWithItsSentence(@TempDir Path folder) {
+  void anUploadThatAdmissionRejectsFailsWithItsField(@TempDir Path folder) {
     Sources.answering(folder, "never");
     Sources.write(
         folder.resolve("agent-manifest.json"),
@@ -148,7 +149,7 @@ class RemoteCliIT {
             "--project=demo",
             "--name=huge");
 
-    assertThat(pushed.failed()).contains("spec.resources.memory: Needs 64Gi");
+    assertThat(pushed.failed()).contains("spec.resources.memory", "64Gi");
   }
 
   @Test
@@ -201,8 +202,10 @@ class RemoteCliIT {
               "--name=agent",
               "--env=FOUND=yes");
 
-      assertThat(pushed.failed()).contains("failed at 1 of 2 providers", "laptop: it hosts no");
-      var agent = new ObjectMapper().readTree(pushed.out()).at("/1/agents/0");
+      assertThat(pushed.failed()).contains("laptop");
+      var outcomes = new ObjectMapper().readTree(pushed.out());
+      assertThat(outcomes).extracting(outcome -> outcome.has("error")).containsExactly(true, false);
+      var agent = outcomes.at("/1/agents/0");
       Web.awaitWords(agent.at("/status/url").textValue(), "Hello from hello-node!");
     }
     assertThat(json(remote(home, "agent", "releases", "agent", "--provider=north", "-p", "demo")))

@@ -62,7 +62,7 @@ class RemovedDataIT {
               "'annotations': {'mandala.network/kept-until': null}")) {
         assertThatThrownBy(
                 () -> claim.patch(merge, ("{'metadata': {" + change + "}}").replace('\'', '"')))
-            .hasMessageContaining("tenants may only annotate");
+            .hasMessageContaining("ValidatingAdmissionPolicy 'mandala-claims'");
       }
     }
     TestCluster.await()
@@ -93,11 +93,15 @@ class RemovedDataIT {
       assertWhole(url);
       assertThat(withKey("data", "purge", "shop", "--yes").ok())
           .contains("shop-data.2", "shop-mysql.2");
-      assertThat(withKey("data", "list").ok()).contains("no removed data");
+      assertThat(withKey("data", "list", "-o", "json").json()).isEmpty();
       assertWhole(url);
     } finally {
-      assertThat(withKey("project", "delete", "shop").err())
-          .containsPattern("balance of \\d+ satoshis");
+      assertThat(
+              withKey("project", "delete", "shop", "-o", "json")
+                  .json()
+                  .path("balanceSatoshis")
+                  .asLong())
+          .isPositive();
     }
   }
 
@@ -108,8 +112,7 @@ class RemovedDataIT {
   }
 
   private static void assertRefused(CommandLine.Result push, String url) {
-    assertThat(push.failed())
-        .contains("its volume at /data", "its mysql database", "--delete-data");
+    assertThat(push.failed()).contains("/data", "mysql", "--delete-data");
     assertWhole(url);
   }
 

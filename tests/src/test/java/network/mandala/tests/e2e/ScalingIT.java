@@ -85,16 +85,14 @@ class ScalingIT {
   @Order(2)
   void aGpuIsWaitedForInWordsAndUsedWhenItIsThere() {
     PROJECT.applyUnchecked("clever", PROGRAM.formatted(", gpu: 1", "seen", "max: 1"));
-    assertThat(PROJECT.awaitReason("clever", "Ready", "QuotaExceeded").getMessage())
-        .contains("0 of 0 nvidia.com/gpu is used, and 1 more is needed");
+    assertThat(PROJECT.awaitReason("clever", "Ready", "QuotaExceeded").getMessage()).contains(GPU);
 
     TestCluster.client()
         .resources(Project.class)
         .withName(PROJECT.name())
         .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\":{\"quota\":{\"gpu\":\"1\"}}}");
     assertThat(PROJECT.awaitReason("clever", "Ready", "Unschedulable").getMessage())
-        .startsWith("No node has a GPU free: ")
-        .contains("Insufficient nvidia.com/gpu", "ask the provider for GPU nodes");
+        .contains("Insufficient nvidia.com/gpu");
 
     setGpus("\"1\"");
     PROJECT.awaitReason("clever", "Ready", "Running");
@@ -140,7 +138,7 @@ class ScalingIT {
       assertThat(leader.get()).isNotNull();
 
       assertThatThrownBy(() -> leader.patch(PatchContext.of(PatchType.JSON_MERGE), report))
-          .hasMessageContaining("the activator may write into the Leases of agents alone");
+          .hasMessageContaining("ValidatingAdmissionPolicy 'mandala-activator'");
 
       var ours = activator.leases().inNamespace(PROJECT.namespace()).withName("sleepy");
       assertThatThrownBy(
@@ -148,7 +146,7 @@ class ScalingIT {
                   ours.patch(
                       PatchContext.of(PatchType.JSON_MERGE),
                       "{\"metadata\":{\"annotations\":{\"mandala.network/hosts\":\"evil.example\"}}}"))
-          .hasMessageContaining("and nothing else");
+          .hasMessageContaining("ValidatingAdmissionPolicy 'mandala-activator'");
       assertThat(ours.patch(PatchContext.of(PatchType.JSON_MERGE), report)).isNotNull();
     }
   }

@@ -49,7 +49,7 @@ class SecretsIT {
 
     Web.awaitWords(pushed.ok(), "hunter2|line one\nстрока 🔑|1");
     assertThat(pushed.err() + agent("status").ok() + whatViewersRead()).doesNotContain("hunter2");
-    assertThat(agent("status").ok()).contains("secrets  CERTIFICATE, TOKEN");
+    assertThat(agent("status").ok()).contains("CERTIFICATE", "TOKEN");
   }
 
   @Test
@@ -96,11 +96,11 @@ class SecretsIT {
     Sources.write(folder.resolve(".large"), "TOKEN=" + "hunter4".repeat(150_000));
 
     assertThat(push(Map.of(), "--secret", "A-B=hunter4").failed())
-        .contains("letters, digits and _")
+        .contains("name")
         .doesNotContain("hunter4");
-    assertThat(push(Map.of(), "--secret", "MISSING").failed()).contains("MISSING has no value");
+    assertThat(push(Map.of(), "--secret", "MISSING").failed()).contains("MISSING");
     assertThat(push(Map.of(), "--secret-file", folder.resolve(".large").toString()).failed())
-        .contains("the value of TOKEN has 1025 KiB, and a variable can have at most 128")
+        .contains("TOKEN", "1025")
         .doesNotContain("hunter4");
     assertThat(names()).isEqualTo(secrets);
   }

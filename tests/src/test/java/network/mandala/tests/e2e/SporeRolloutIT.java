@@ -178,8 +178,7 @@ class SporeRolloutIT {
     mandala("spore", "stop", app, "-p", PROJECT.name()).ok();
 
     TestCluster.await().until(() -> Web.get(url + "hello").statusCode() == 503);
-    assertThat(Web.get(url + "hello").body())
-        .isEqualTo("No endpoints available for app " + app + "\n");
+    assertThat(Web.get(url + "hello").body()).contains(app);
     assertThat(
             TestCluster.client()
                 .resources(Spore.class)

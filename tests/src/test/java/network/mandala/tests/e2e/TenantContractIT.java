@@ -51,6 +51,7 @@ import network.mandala.ledger.price.PriceListJson;
 import network.mandala.tenant.api.Catalog;
 import network.mandala.tenant.api.Endpoint;
 import network.mandala.tenant.api.ProjectApi;
+import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.request.AccessChoice;
 import network.mandala.tenant.api.request.Blob;
 import network.mandala.tenant.api.request.Engine;
@@ -121,12 +122,12 @@ class TenantContractIT {
                   FieldManager.BRIDGE.merge(
                       bridge.resources(Project.class).withName(tenant.project()),
                       Map.of("spec", Map.of("quota", Map.of("cpu", "64")))))
-          .hasMessageContaining("only the provider");
+          .hasMessageContaining("ValidatingAdmissionPolicy 'mandala-bridge-projects'");
       assertThatThrownBy(
               () ->
                   FieldManager.BRIDGE.dryRun(
                       bridge, Project.class, null, "large", Map.of("quota", Map.of("cpu", "64"))))
-          .hasMessageContaining("only the provider");
+          .hasMessageContaining("ValidatingAdmissionPolicy 'mandala-bridge-projects'");
     }
   }
 
@@ -226,7 +227,8 @@ class TenantContractIT {
     spores.stop(name);
     assertThat(spores.get(name).getSpec().suspend()).isTrue();
     // No bundle has served. SporeRolloutIT rolls back one that has.
-    assertThatThrownBy(() -> spores.rollback(name, null)).hasMessageContaining("has served before");
+    assertThatThrownBy(() -> spores.rollback(name, null))
+        .hasFieldOrPropertyWithValue("code", ErrorCode.CONFLICT);
     spores.delete(name);
     TestCluster.await().until(() -> spores.list().isEmpty());
   }
@@ -384,9 +386,10 @@ class TenantContractIT {
 
   private static void billing(ProjectApi project) {
     var billing = project.billing();
-    assertThatThrownBy(project.deposits()::deposit).hasMessageContaining("takes no payments to");
+    assertThatThrownBy(project.deposits()::deposit)
+        .hasFieldOrPropertyWithValue("code", ErrorCode.NOT_OFFERED);
     assertThatThrownBy(() -> project.deposits().notice("ab".repeat(32)))
-        .hasMessageContaining("takes no payments to");
+        .hasFieldOrPropertyWithValue("code", ErrorCode.NOT_OFFERED);
     mandala("ledger", "credit", project.name(), "77", "--reason", "contract").ok();
     assertThat(billing.balance().balanceSatoshis()).isPositive();
     assertThat(billing.entries(null, null, Set.of("top-up"), null, null))
@@ -399,11 +402,14 @@ class TenantContractIT {
     assertThat(project.vouchers().redeem(voucher).satoshis()).isEqualTo(55);
     assertThat(project.statements().statement(null).addedSatoshis()).isGreaterThanOrEqualTo(77);
     assertThat(project.statements().history(1).points()).hasSize(24);
-    assertThatThrownBy(() -> project.invoices().create(1000)).hasMessageContaining("no Lightning");
-    assertThatThrownBy(() -> project.invoices().get("ab")).hasMessageContaining("64 lowercase");
+    assertThatThrownBy(() -> project.invoices().create(1000))
+        .hasFieldOrPropertyWithValue("code", ErrorCode.NOT_OFFERED);
+    assertThatThrownBy(() -> project.invoices().get("ab"))
+        .hasFieldOrPropertyWithValue("code", ErrorCode.INVALID);
     // Only an owner's key may transfer; the role is refused.
     assertThatThrownBy(() -> project.transfers().transfer("0".repeat(32), 1L, "contract"))
-        .hasMessageMatching("(?i).*(knows no project|needs the role owner).*");
+        .extracting("code")
+        .isIn(ErrorCode.NOT_FOUND, ErrorCode.FORBIDDEN);
     assertThat(billing.priceHistory()).isNotEmpty();
     assertThat(project.limits().setLimit(2_000_000_000L).satoshisPerDay())
         .isEqualTo(2_000_000_000L);

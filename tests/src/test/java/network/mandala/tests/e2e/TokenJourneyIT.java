@@ -94,7 +94,7 @@ class TokenJourneyIT {
       try (var client = connect(token, "mcp", REMOTE, "--allow-destroy")) {
         call(client, "agent_delete", till, false);
       }
-      TestCluster.await().until(() -> tenant.run("agent list").ok().contains("no agents"));
+      TestCluster.await().until(() -> tenant.run("agent list -o json").json().isEmpty());
     }
   }
 

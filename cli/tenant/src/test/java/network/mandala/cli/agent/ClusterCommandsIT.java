@@ -420,6 +420,42 @@ class ClusterCommandsIT {
     }
   }
 
+  @Test
+  void whatIsNotThereIsSaidWithWhereToLook() {
+    assertThat(run("agent delete nobody --yes").failed())
+        .contains("there is no agent nobody in project " + project, "mandala agent list");
+    assertThat(run("project get nowhere").failed())
+        .contains("there is no project nowhere", "mandala project create");
+    assertThat(run("data list").ok()).contains("no removed data");
+    shop().delete();
+    assertThat(run("agent list -p", project).ok()).contains("no agents");
+  }
+
+  @Test
+  void aRollbackSaysHowToUndoItAndAPushThatItRemovesThePin() {
+    setStatus(
+        """
+        observedGeneration: 9
+        releases:
+        - {id: r2, image: registry.test/shop:2, state: Active, createdAt: '2026-01-02T00:00:00Z'}
+        - {id: r1, image: registry.test/shop:1, state: Superseded, createdAt: '2026-01-01T00:00:00Z'}
+        conditions:
+        - {type: Ready, status: 'True', reason: Ready, message: m, lastTransitionTime: '2026-01-01T00:00:00Z'}
+        """);
+
+    assertThat(run("agent rollback shop --to r1 --timeout 30s").err()).contains("--to newest");
+    assertThat(push().err()).contains("was pinned to release r1");
+  }
+
+  @Test
+  void deletingAProjectWarnsOfItsBalance() {
+    var funded = api.client().resources(Project.class).withName(project).get();
+    funded.setStatus(Serialization.unmarshal("balance: {satoshis: 7}", ProjectStatus.class));
+    api.client().resource(funded).updateStatus();
+
+    assertThat(run("project delete --yes", project).err()).contains("balance of 7 satoshis");
+  }
+
   private String access(String... options) {
     return run("agent access shop --no-wait", options).ok().replaceAll("\\s+", " ");
   }

@@ -39,6 +39,6 @@ class SecretValuesTest {
   void saysWhatToDoWhereNobodyCanBeAsked() {
     assertThatThrownBy(() -> new SecretValues(NOBODY, NOBODY).read("TOKEN", values))
         .isInstanceOf(Failure.class)
-        .hasMessageContainingAll("TOKEN", "--secret-file");
+        .hasMessageContainingAll("TOKEN has no value", "--secret-file");
   }
 }

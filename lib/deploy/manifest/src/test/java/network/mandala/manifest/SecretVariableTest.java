@@ -77,4 +77,10 @@ class SecretVariableTest {
   void showsNoValueAsText() {
     assertThat(token).hasToString("bot/TOKEN");
   }
+
+  @Test
+  void saysWhatANameMayHold() {
+    assertThatThrownBy(() -> SecretVariable.check("A-B", "x"))
+        .hasMessageContaining("letters, digits and _");
+  }
 }

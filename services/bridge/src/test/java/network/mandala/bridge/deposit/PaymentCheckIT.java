@@ -54,6 +54,9 @@ class PaymentCheckIT {
         .allMatch(finding -> finding.result() == PaymentFinding.Result.OK)
         .extracting(PaymentFinding::subject)
         .containsExactly("arc", "headers", "index", "chain", "watcher", "wallet");
+    assertThat(checks.findAnswer(id).orElseThrow())
+        .extracting(PaymentFinding::detail)
+        .contains("index and headers agree");
   }
 
   @ParameterizedTest

@@ -102,6 +102,7 @@ class ApplicationPlannerTest {
       proxy: {image: traefik, volumes: [/var/run/docker.sock:/var/run/docker.sock]}
     """);
     assertThat(plan.missing()).containsExactly("A", "B");
+    assertThat(ApplicationPlan.lacking(plan.missing())).hasMessageContaining("not given: A, B");
     assertThat(plan.notes()).anyMatch(note -> note.startsWith("Left out: the service proxy"));
     assertThat(plan.services())
         .extracting(ServicePlan::name)
