@@ -9,7 +9,6 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import java.io.File;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.awaitility.Awaitility;
@@ -102,7 +101,7 @@ final class TestCluster {
   /** Deletes an object, if it exists, and waits until it is gone. */
   static void delete(Resource<?> resource) {
     resource.delete();
-    await().until(resource::get, Objects::isNull);
+    await().until(() -> resource.get() == null);
   }
 
   static List<Pod> operatorPods() {
