@@ -63,7 +63,7 @@ class CommandsTest {
                 .flatMap(
                     code ->
                         code.find(
-                            "(?<![\\w/.-])(?:\\./)?((?:dev|lib|examples|charts|\\.ci)/[\\w./-]+)")))
+                            "(?<![\\w/.-])(?:\\./)?((?:dev|lib|services/console|examples|charts|\\.ci)/[\\w./-]+)")))
         .isNotEmpty()
         .filteredOn(path -> !Files.exists(Manual.ROOT.resolve(path.text())))
         .isEmpty();

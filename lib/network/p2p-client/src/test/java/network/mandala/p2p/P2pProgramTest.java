@@ -49,7 +49,7 @@ class P2pProgramTest {
 
   @Test
   void runsNothingOfTheWorkingDirectoryForAPackageWithoutTheProgram() throws IOException {
-    script("work/p2p/build.sh", "echo /built/p2p");
+    script("work/services/p2p/build.sh", "echo /built/p2p");
 
     assertThatIOException()
         .isThrownBy(() -> P2pProgram.find(Map.of(), home.toString(), home.resolve("work")))
