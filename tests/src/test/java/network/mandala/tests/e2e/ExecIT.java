@@ -166,7 +166,7 @@ class ExecIT {
     var elsewhere =
         CommandLine.mandala("agent", "exec", "bot", "--project", "demo", "--", "ls").failed();
 
-    assertThat(elsewhere).contains("bot", "demo");
+    assertThat(elsewhere).contains("no agent", "bot", "demo");
   }
 
   @Test

@@ -122,7 +122,7 @@ class MoneyIT {
         .alias(url + " answers 402")
         .until(() -> Web.get(url).statusCode() == 402);
 
-    assertThat(Web.get(url).body()).contains(PROJECT.name());
+    assertThat(Web.get(url).body()).contains(PROJECT.name(), "used up");
     TestCluster.await().until(() -> PROJECT.pods("shop").isEmpty());
     assertThat(funded().getReason()).isEqualTo("BalanceExhausted");
     assertThat(claims()).as("volumes that are kept").isEqualTo(1);

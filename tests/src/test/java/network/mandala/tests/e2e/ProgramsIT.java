@@ -63,7 +63,8 @@ class ProgramsIT {
         .until(
             () -> job.get().getStatus(),
             status -> status != null && status.phase() == JobPhase.COMPLETED);
-    assertThat(mandala("job", "get", "bytes", "--project", PROJECT.name()).ok()).contains("bytes");
+    assertThat(mandala("job", "get", "bytes", "--project", PROJECT.name()).ok())
+        .containsIgnoringCase("Completed");
 
     var file = folder.resolve("answer");
     mandala("job", "output", "bytes", "--project", PROJECT.name(), "--out", file.toString()).ok();

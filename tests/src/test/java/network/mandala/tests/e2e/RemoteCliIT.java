@@ -202,9 +202,10 @@ class RemoteCliIT {
               "--name=agent",
               "--env=FOUND=yes");
 
-      assertThat(pushed.failed()).contains("laptop");
+      pushed.failed();
       var outcomes = new ObjectMapper().readTree(pushed.out());
       assertThat(outcomes).extracting(outcome -> outcome.has("error")).containsExactly(true, false);
+      assertThat(outcomes.at("/0/error").asText()).contains("agents");
       var agent = outcomes.at("/1/agents/0");
       Web.awaitWords(agent.at("/status/url").textValue(), "Hello from hello-node!");
     }

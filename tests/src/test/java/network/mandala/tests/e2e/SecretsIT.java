@@ -96,7 +96,7 @@ class SecretsIT {
     Sources.write(folder.resolve(".large"), "TOKEN=" + "hunter4".repeat(150_000));
 
     assertThat(push(Map.of(), "--secret", "A-B=hunter4").failed())
-        .contains("name")
+        .contains("digits")
         .doesNotContain("hunter4");
     assertThat(push(Map.of(), "--secret", "MISSING").failed()).contains("MISSING");
     assertThat(push(Map.of(), "--secret-file", folder.resolve(".large").toString()).failed())
