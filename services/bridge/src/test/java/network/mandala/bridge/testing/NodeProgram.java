@@ -124,8 +124,11 @@ public final class NodeProgram implements AutoCloseable {
         !Files.exists(lock) || Files.mismatch(lock, sources.resolve("package-lock.json")) >= 0;
     try (var files = Files.list(sources)) {
       for (var file : files.toList()) {
-        Files.copy(
-            file, installed.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+        // Another test may be starting this script just now.
+        var copy = installed.resolve(file.getFileName());
+        if (!Files.exists(copy) || Files.mismatch(copy, file) >= 0) {
+          Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
+        }
       }
     }
     if (fresh) {

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
@@ -96,10 +95,12 @@ final class GoMesh implements AutoCloseable {
 
   /** The output of any program. */
   static String run(List<String> command) throws IOException, InterruptedException {
-    var process =
-        new ProcessBuilder(new ArrayList<>(command))
-            .redirectError(ProcessBuilder.Redirect.DISCARD)
-            .start();
+    Process process;
+    try {
+      process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+    } catch (IOException e) {
+      return Assumptions.abort("there is no " + command.getFirst() + " on this machine");
+    }
     var text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     process.waitFor();
     return text;
