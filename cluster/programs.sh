@@ -58,6 +58,13 @@ K
   apt-get update -q
 }
 
+# The lists are its own, because only root may update those of the machine.
+download_with_new_lists() { # package, folder
+  local options=(-q -o Dir::State::Lists="$2/lists" -o Dir::Cache="$2/cache")
+  mkdir -p "$2"/{lists,cache/archives}/partial
+  apt-get "${options[@]}" update && apt-get "${options[@]}" download "$1"
+}
+
 get_debian() { # name, target: unpacked, not installed, so that no service starts and the machine stays as it was
   local package program; package=$(debian_package "$1"); mkdir -p "$2/bin"
   if ! command -v apt-get >/dev/null; then # another distribution
@@ -70,7 +77,7 @@ get_debian() { # name, target: unpacked, not installed, so that no service start
   # Pods with users of their own, in which Dockerfiles are built, need containerd 2: only sid has it. It asks no more of the C library than
   # Debian 12 has.
   if [ "$1" = containerd ]; then use_sid containerd "$2/apt"; package=containerd=$(pinned_version containerd); fi
-  apt-get download -q "$package" || { apt-get update -q && apt-get download -q "$package"; } || die "Debian's package $package could not be fetched: check the network and /etc/apt"
+  apt-get download -q "$package" || download_with_new_lists "$package" "$2/apt" || die "Debian's package $package could not be fetched: check the network and /etc/apt"
   dpkg-deb -x ./*.deb root; rm ./*.deb
   for program in $(debian_programs "$1"); do mv "root/usr/bin/${program#*:}" "bin/${program%:*}"; done
   rm -rf root apt

@@ -36,7 +36,7 @@ groups:
     about: Linters, unit tests, the ledger, each controller, one journey
     minutes: 20
     sources: [crds, lib/money/ledger, operator]
-    prepare: [cluster/programs.sh kubernetes mysql]
+    prepare: [cluster/programs.sh kubernetes mysql registry]
     classes:
       - ledger.*
       - operator.*.{Projects,Agents,Spores,Runners,Jobs}OnTheApiServerIT
@@ -119,7 +119,7 @@ groups:
     about: Agents for members, private ones, and paid calls from a balance and by BRC-105
     minutes: 6
     sources: [services/activator, lib/traffic/access, services/bridge, lib/money/ledger, operator, charts]
-    classes: [tests.e2e.AccessIT]
+    classes: ["tests.e2e.{Access,KilledActivator}IT"]
     cluster: installed
 
   - name: contract

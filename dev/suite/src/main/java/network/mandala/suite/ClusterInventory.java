@@ -25,7 +25,10 @@ record ClusterInventory(List<String> names) {
     }
   }
 
-  /** What is being deleted does not count, and neither does a runner of such a project. */
+  /**
+   * What is being deleted does not count, and neither does a runner of such a project. The operator
+   * creates its canary by itself.
+   */
   static ClusterInventory of(List<? extends HasMetadata> resources) {
     var endingNamespaces =
         resources.stream()
@@ -34,6 +37,7 @@ record ClusterInventory(List<String> names) {
             .toList();
     return new ClusterInventory(
         resources.stream()
+            .filter(resource -> !resource.getMetadata().getName().equals(Project.CANARY))
             .filter(resource -> !resource.isMarkedForDeletion())
             .filter(resource -> !endingNamespaces.contains(resource.getMetadata().getNamespace()))
             .map(resource -> resource.getKind() + " " + Cache.metaNamespaceKeyFunc(resource))

@@ -35,6 +35,9 @@ record GroupResult(String group, Verdict verdict, long seconds) {
   }
 
   private static Verdict verdict(Summary summary, List<String> maySkip) {
+    if (summary.steps().stream().noneMatch(StepResult::hasRun)) {
+      return Verdict.NOT_RUN;
+    }
     if (!summary.ok()) {
       return Verdict.FAILED;
     }

@@ -28,7 +28,7 @@ final class RecordedRun {
     if (lastSeen.tree().equals(revision.tree())) {
       lastSeen = Revision.load(checkout.root());
     }
-    if (!isStopping()) {
+    if (result.verdict() != GroupResult.Verdict.NOT_RUN && !isStopping()) {
       results.append(revision, lastSeen, result);
     }
   }

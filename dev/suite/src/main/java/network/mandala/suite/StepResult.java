@@ -19,6 +19,8 @@ record StepResult(
     TestReport report,
     Duration duration,
     Path log) {
+  private static final String NOT_RUN = "not run";
+
   static StepResult ended(
       List<String> groups, String step, TestReport report, Duration duration, Path log) {
     return new StepResult(name(groups, step), groups, "", report, duration, log);
@@ -30,7 +32,11 @@ record StepResult(
   }
 
   static StepResult notRun(List<String> groups, String why) {
-    return failed(groups, "not run", why, Duration.ZERO, null);
+    return failed(groups, NOT_RUN, why, Duration.ZERO, null);
+  }
+
+  boolean hasRun() {
+    return !name.equals(name(groups, NOT_RUN));
   }
 
   private static String name(List<String> groups, String step) {

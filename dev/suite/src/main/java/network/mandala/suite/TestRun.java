@@ -112,7 +112,7 @@ final class TestRun {
             "installation",
             () -> {
               var cluster = installation.cluster(selection);
-              installation.install(cluster, testValues(cluster));
+              install(cluster);
               scripts.prepareCluster(cluster, batch);
               before.set(ClusterInventory.load(cluster));
             });
@@ -136,6 +136,13 @@ final class TestRun {
               () -> ClusterInventory.load(cluster).requireNothingAddedSince(before.get())));
     }
     return results;
+  }
+
+  private void install(Cluster cluster) {
+    installation.install(cluster, testValues(cluster));
+    if (!cluster.isGiven()) {
+      console.progress("the cluster has the tests' keys and values until your next ./mandala up");
+    }
   }
 
   private Map<String, List<TestClass>> classesOf(Batch batch, Predicate<TestClass> wanted) {
@@ -207,7 +214,7 @@ final class TestRun {
     var cluster = running(selection);
     // After "up", the installation knows the developer's keys and not those of the tests.
     if (selection.isLocal()) {
-      installation.install(cluster, testValues(cluster));
+      install(cluster);
     }
     scripts.prepareCluster(cluster, batch);
     return Summary.of(maven.endToEnd(cluster, tests, method));

@@ -21,6 +21,7 @@ class ClusterInventoryTest {
             List.of(
                 demo,
                 ending,
+                named(new Project(), null, Project.CANARY),
                 named(new Runner(), "mandala-project-ending", "tiny"),
                 named(new Runner(), "mandala-project-demo", "tiny"),
                 named(new Project(), null, "shop"),

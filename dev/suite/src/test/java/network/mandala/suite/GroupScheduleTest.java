@@ -86,7 +86,8 @@ class GroupScheduleTest {
             batch -> {
               events.add(batch.names().toString());
               now = now.plus(Duration.ofMinutes(7));
-              return List.of(StepResult.notRun(batch.names(), "broken"));
+              return List.of(
+                  StepResult.failed(batch.names(), "checks", "broken", Duration.ZERO, null));
             });
   }
 

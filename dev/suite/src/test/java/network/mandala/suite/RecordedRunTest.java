@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -98,6 +99,16 @@ class RecordedRunTest {
     start().append(PASS);
 
     assertThat(lacking()).isEmpty();
+  }
+
+  @Test
+  void aGroupThatCouldNotStartKeepsItsPass() {
+    var refused = StepResult.notRun(List.of("mesh"), "it needs --cluster local");
+    start().append(PASS);
+
+    start().append(GroupResult.of("mesh", List.of(refused), Duration.ZERO, List.of()));
+
+    assertThat(lacking()).containsExactly("core");
   }
 
   @Test
