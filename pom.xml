@@ -12,7 +12,9 @@
     <module>crds</module>
     <module>tests/fuzz</module>
     <module>lib/base/http</module>
+    <module>lib/base/text</module>
     <module>lib/base/runtime</module>
+    <module>lib/base/terminal</module>
     <module>lib/traffic/domain-verification</module>
     <module>lib/base/kubernetes</module>
     <module>lib/base/prometheus</module>
@@ -20,6 +22,7 @@
     <module>lib/traffic/proxy</module>
     <module>lib/traffic/access</module>
     <module>lib/base/bucket</module>
+    <module>lib/deploy/plan</module>
     <module>lib/deploy/source</module>
     <module>lib/deploy/registry</module>
     <module>lib/deploy/manifest</module>
@@ -29,12 +32,17 @@
     <module>lib/base/legacy-settings</module>
     <module>lib/models/inference</module>
     <module>lib/models/scheduler</module>
+    <module>lib/models/candidates</module>
+    <module>lib/money/accounting</module>
+    <module>lib/money/pricing</module>
     <module>lib/money/ledger</module>
     <module>lib/tenant/api</module>
     <module>lib/tenant/service</module>
     <module>lib/tenant/client</module>
+    <module>lib/tenant/kubeconfig</module>
     <module>lib/network/p2p-client</module>
     <module>lib/network/protocol</module>
+    <module>lib/network/sightings</module>
     <module>services/builder</module>
     <module>webhook</module>
     <module>operator</module>
@@ -244,6 +252,46 @@
       <dependency>
         <groupId>network.mandala</groupId>
         <artifactId>mandala-registry</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.mandala</groupId>
+        <artifactId>mandala-text</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.mandala</groupId>
+        <artifactId>mandala-terminal</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.mandala</groupId>
+        <artifactId>mandala-plan</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.mandala</groupId>
+        <artifactId>mandala-candidates</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.mandala</groupId>
+        <artifactId>mandala-accounting</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.mandala</groupId>
+        <artifactId>mandala-pricing</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.mandala</groupId>
+        <artifactId>mandala-tenant-kubeconfig</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.mandala</groupId>
+        <artifactId>mandala-sightings</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

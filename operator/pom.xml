@@ -15,6 +15,18 @@
       <artifactId>mandala-scheduler</artifactId>
     </dependency>
     <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-candidates</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-accounting</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-pricing</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.helidon.webserver</groupId>
       <artifactId>helidon-webserver</artifactId>
     </dependency>

@@ -20,10 +20,6 @@
     </dependency>
     <dependency>
       <groupId>network.mandala</groupId>
-      <artifactId>mandala-identity</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>network.mandala</groupId>
       <artifactId>mandala-domain-verification</artifactId>
     </dependency>
     <dependency>

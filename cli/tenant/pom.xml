@@ -11,6 +11,34 @@
   <name>Mandala: the command line</name>
 
   <dependencies>
+    <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-terminal</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-text</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-plan</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-accounting</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-pricing</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-sightings</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-tenant-kubeconfig</artifactId>
+    </dependency>
     <!-- Found by the mapper of -o json, for fields of the type Optional. -->
     <dependency>
       <groupId>com.fasterxml.jackson.datatype</groupId>
@@ -35,19 +63,11 @@
     </dependency>
     <dependency>
       <groupId>network.mandala</groupId>
-      <artifactId>mandala-source</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>network.mandala</groupId>
       <artifactId>mandala-kubernetes</artifactId>
     </dependency>
     <dependency>
       <groupId>network.mandala</groupId>
       <artifactId>mandala-identity</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>network.mandala</groupId>
-      <artifactId>mandala-ledger</artifactId>
     </dependency>
     <dependency>
       <groupId>network.mandala</groupId>

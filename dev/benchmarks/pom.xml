@@ -54,6 +54,10 @@
       </exclusions>
     </dependency>
     <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-accounting</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-client</artifactId>
     </dependency>

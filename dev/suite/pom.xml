@@ -23,5 +23,9 @@
       <groupId>network.mandala</groupId>
       <artifactId>mandala-peer</artifactId>
     </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-terminal</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -52,6 +52,10 @@
       <artifactId>mandala-runtime</artifactId>
     </dependency>
     <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-accounting</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>

@@ -44,9 +44,12 @@
       <artifactId>mandala-legacy-settings</artifactId>
     </dependency>
     <dependency>
-      <!-- Reads the .env files of fedai-node. -->
       <groupId>network.mandala</groupId>
-      <artifactId>mandala-source</artifactId>
+      <artifactId>mandala-text</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-accounting</artifactId>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

@@ -25,10 +25,6 @@
     </dependency>
     <dependency>
       <groupId>network.mandala</groupId>
-      <artifactId>mandala-inference</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>network.mandala</groupId>
       <artifactId>mandala-kubernetes</artifactId>
     </dependency>
     <dependency>
@@ -46,6 +42,10 @@
     <dependency>
       <groupId>network.mandala</groupId>
       <artifactId>mandala-runtime</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-candidates</artifactId>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

@@ -13,11 +13,31 @@
   <dependencies>
     <dependency>
       <groupId>network.mandala</groupId>
-      <artifactId>mandala-cli</artifactId>
+      <artifactId>mandala-proxy</artifactId>
     </dependency>
     <dependency>
       <groupId>network.mandala</groupId>
-      <artifactId>mandala-proxy</artifactId>
+      <artifactId>mandala-http</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-identity</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-runtime</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-terminal</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-text</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-p2p</artifactId>
     </dependency>
     <dependency>
       <groupId>org.awaitility</groupId>
@@ -30,6 +50,11 @@
     <dependency>
       <groupId>network.mandala</groupId>
       <artifactId>mandala-fuzz</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-cli</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 

@@ -13,21 +13,11 @@
   <dependencies>
     <dependency>
       <groupId>network.mandala</groupId>
-      <artifactId>mandala-manifest</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>network.mandala</groupId>
       <artifactId>mandala-http</artifactId>
     </dependency>
     <dependency>
       <groupId>network.mandala</groupId>
       <artifactId>mandala-crds</artifactId>
-    </dependency>
-    <dependency>
-      <!-- For the package "runner" alone. -->
-      <groupId>network.mandala</groupId>
-      <artifactId>mandala-scheduler</artifactId>
-      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>

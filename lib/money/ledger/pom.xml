@@ -13,11 +13,11 @@
   <dependencies>
     <dependency>
       <groupId>network.mandala</groupId>
-      <artifactId>mandala-crds</artifactId>
+      <artifactId>mandala-identity</artifactId>
     </dependency>
     <dependency>
       <groupId>network.mandala</groupId>
-      <artifactId>mandala-identity</artifactId>
+      <artifactId>mandala-accounting</artifactId>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

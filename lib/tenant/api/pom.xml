@@ -30,7 +30,7 @@
     </dependency>
     <dependency>
       <groupId>network.mandala</groupId>
-      <artifactId>mandala-source</artifactId>
+      <artifactId>mandala-plan</artifactId>
     </dependency>
     <dependency>
       <groupId>com.github.victools</groupId>

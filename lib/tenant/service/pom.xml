@@ -35,5 +35,21 @@
       <groupId>network.mandala</groupId>
       <artifactId>mandala-domain-verification</artifactId>
     </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-plan</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-source</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-accounting</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-pricing</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -28,5 +28,9 @@ class ArchitectureTest {
       noClasses()
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage("io.fabric8..", "network.mandala.crds..", "network.mandala.ledger..");
+          .resideInAnyPackage(
+              "io.fabric8..",
+              "network.mandala.crds..",
+              "network.mandala.ledger..",
+              "network.mandala.accounting..");
 }

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import network.mandala.ledger.money.Satoshis;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.project.Projects;
 import org.slf4j.Logger;

@@ -1,8 +1,8 @@
 package network.mandala.billing.alert;
 
 import java.time.Instant;
-import network.mandala.ledger.journal.EntryKind;
-import network.mandala.ledger.money.Satoshis;
+import network.mandala.accounting.money.EntryKind;
+import network.mandala.accounting.money.Satoshis;
 
 /** What one entry of the journal did to the balance of a project. */
 record BalanceChange(long entryId, EntryKind kind, Satoshis balanceAfter, Instant at) {}

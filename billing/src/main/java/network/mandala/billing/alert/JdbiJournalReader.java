@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import network.mandala.accounting.money.EntryKind;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.ledger.database.LedgerDatabase;
 import network.mandala.ledger.deposit.JdbiDeposits;
-import network.mandala.ledger.journal.EntryKind;
-import network.mandala.ledger.money.Satoshis;
 import org.jdbi.v3.core.Handle;
 
 /**

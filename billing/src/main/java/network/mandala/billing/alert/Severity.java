@@ -1,6 +1,6 @@
 package network.mandala.billing.alert;
 
-import network.mandala.ledger.money.Satoshis;
+import network.mandala.accounting.money.Satoshis;
 
 /** How urgent an alert is. */
 enum Severity {

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import network.mandala.ledger.journal.EntryKind;
-import network.mandala.ledger.money.Satoshis;
+import network.mandala.accounting.money.EntryKind;
+import network.mandala.accounting.money.Satoshis;
 
 /**
  * An entry of the journal by which the balance went past thresholds.

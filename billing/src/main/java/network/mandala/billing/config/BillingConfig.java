@@ -8,14 +8,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import network.mandala.accounting.money.Millisatoshis;
+import network.mandala.accounting.usage.Meter;
+import network.mandala.accounting.usage.MeterItem;
 import network.mandala.billing.alert.AlertSettings;
 import network.mandala.billing.alert.ProviderAlertSettings;
 import network.mandala.billing.pricing.PriceSettings;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.ledger.archiver.Archiver;
-import network.mandala.ledger.money.Millisatoshis;
-import network.mandala.ledger.usage.Meter;
-import network.mandala.ledger.usage.MeterItem;
 import network.mandala.runtime.config.ConfigProblems;
 import network.mandala.runtime.config.ConfigReader;
 

@@ -2,7 +2,7 @@ package network.mandala.billing.metering;
 
 import java.util.HashMap;
 import java.util.List;
-import network.mandala.ledger.usage.Meter;
+import network.mandala.accounting.usage.Meter;
 
 /** Turns what pods reserved and used, and what the registry holds, into the optional meters. */
 public final class Reservations {

@@ -2,7 +2,7 @@ package network.mandala.billing.metering;
 
 import java.time.Duration;
 import java.time.Instant;
-import network.mandala.ledger.usage.Window;
+import network.mandala.accounting.usage.Window;
 
 /**
  * Consecutive windows that are computed together, in milliseconds since the epoch.

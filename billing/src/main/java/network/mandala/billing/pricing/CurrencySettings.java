@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import network.mandala.ledger.price.ExchangeRate;
-import network.mandala.ledger.usage.MeterItem;
+import network.mandala.accounting.price.ExchangeRate;
+import network.mandala.accounting.usage.MeterItem;
 import network.mandala.runtime.config.ConfigReader;
 
 /**

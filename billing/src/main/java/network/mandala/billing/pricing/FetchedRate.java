@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.regex.Pattern;
-import network.mandala.ledger.price.ExchangeRate;
+import network.mandala.accounting.price.ExchangeRate;
 
 /** A service's answer, in the format of WhatsOnChain's {@code /v1/bsv/main/exchangerate}. */
 record FetchedRate(ExchangeRate rate, Instant time) {

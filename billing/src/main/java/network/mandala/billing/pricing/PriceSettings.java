@@ -6,10 +6,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
-import network.mandala.ledger.money.Millisatoshis;
-import network.mandala.ledger.price.ExchangeRate;
-import network.mandala.ledger.usage.Meter;
-import network.mandala.ledger.usage.MeterItem;
+import network.mandala.accounting.money.Millisatoshis;
+import network.mandala.accounting.price.ExchangeRate;
+import network.mandala.accounting.usage.Meter;
+import network.mandala.accounting.usage.MeterItem;
 import network.mandala.runtime.config.ConfigReader;
 
 /** The provider's prices: in millisatoshis, in a currency, or some of each. */

@@ -2,7 +2,7 @@ package network.mandala.billing.pricing;
 
 import java.time.Duration;
 import java.time.Instant;
-import network.mandala.ledger.price.ExchangeRate;
+import network.mandala.accounting.price.ExchangeRate;
 
 /** Decides whether prices follow a fetched rate. Pure. */
 final class RatePolicy {

@@ -8,8 +8,8 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import network.mandala.accounting.usage.Meter;
 import network.mandala.ledger.debit.MissingTotals;
-import network.mandala.ledger.usage.Meter;
 import network.mandala.prometheus.Answer;
 import network.mandala.prometheus.PrometheusFault;
 

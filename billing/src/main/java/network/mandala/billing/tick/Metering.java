@@ -2,11 +2,11 @@ package network.mandala.billing.tick;
 
 import java.util.ArrayList;
 import java.util.List;
+import network.mandala.accounting.usage.Meter;
 import network.mandala.billing.config.BillingConfig.Disk;
 import network.mandala.billing.config.BillingConfig.Sources;
 import network.mandala.billing.metering.MeterConversion;
 import network.mandala.crds.project.Namespaces;
-import network.mandala.ledger.usage.Meter;
 
 /**
  * The query for one meter.

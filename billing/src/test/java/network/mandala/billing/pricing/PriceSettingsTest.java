@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.math.BigDecimal;
 import java.util.Map;
+import network.mandala.accounting.money.Millisatoshis;
+import network.mandala.accounting.price.ExchangeRate;
+import network.mandala.accounting.usage.MeterItem;
 import network.mandala.billing.config.BillingConfig;
-import network.mandala.ledger.money.Millisatoshis;
-import network.mandala.ledger.price.ExchangeRate;
-import network.mandala.ledger.usage.MeterItem;
 import network.mandala.runtime.config.ConfigReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

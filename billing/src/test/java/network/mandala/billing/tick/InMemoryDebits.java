@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import network.mandala.accounting.receipt.Receipt;
+import network.mandala.accounting.usage.Meter;
+import network.mandala.accounting.usage.MeterItem;
+import network.mandala.accounting.usage.Window;
 import network.mandala.ledger.debit.DebitWindow;
 import network.mandala.ledger.debit.Debits;
 import network.mandala.ledger.debit.MissingTotals;
 import network.mandala.ledger.debit.MissingWindow;
-import network.mandala.ledger.receipt.Receipt;
-import network.mandala.ledger.usage.Meter;
-import network.mandala.ledger.usage.MeterItem;
-import network.mandala.ledger.usage.Window;
 
 /** Charges each (project, item, window) once, in memory; can be told to break after some calls. */
 final class InMemoryDebits implements Debits {

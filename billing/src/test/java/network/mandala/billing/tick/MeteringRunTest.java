@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
-import network.mandala.ledger.usage.MeterItem;
+import network.mandala.accounting.usage.MeterItem;
 import network.mandala.prometheus.PrometheusFault;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,12 @@
 package network.mandala.admin;
 
 import java.util.List;
+import network.mandala.admin.abuse.BlockCommand;
+import network.mandala.admin.abuse.FindCommand;
+import network.mandala.admin.abuse.UnblockCommand;
 import network.mandala.admin.backup.BackupCommand;
+import network.mandala.admin.code.InvitationCommand;
+import network.mandala.admin.code.VoucherCommand;
 import network.mandala.admin.doctor.DoctorCommand;
 import network.mandala.admin.install.DemoCommand;
 import network.mandala.admin.install.DownCommand;
@@ -9,10 +14,24 @@ import network.mandala.admin.install.EnvCommand;
 import network.mandala.admin.install.InstallCommand;
 import network.mandala.admin.install.StatusCommand;
 import network.mandala.admin.install.UpCommand;
+import network.mandala.admin.ledger.AdjustCommand;
+import network.mandala.admin.ledger.ArchiveCommand;
+import network.mandala.admin.ledger.AuditCommand;
+import network.mandala.admin.ledger.ChangesCommand;
+import network.mandala.admin.ledger.CreditCommand;
+import network.mandala.admin.ledger.PaymentsCommand;
+import network.mandala.admin.ledger.RefundCommand;
+import network.mandala.admin.ledger.ReportCommand;
+import network.mandala.admin.ledger.SpendsCommand;
+import network.mandala.admin.ledger.TransferCommand;
+import network.mandala.admin.ledger.WalletsCommand;
+import network.mandala.admin.ledger.WithdrawCommand;
 import network.mandala.admin.migrate.MigrateCommand;
+import network.mandala.admin.prices.PricingCommand;
 import network.mandala.admin.rotation.RotateCommand;
 import network.mandala.admin.server.ServerCommand;
-import network.mandala.cli.CommandProvider;
+import network.mandala.terminal.CommandProvider;
+import network.mandala.terminal.Insertion;
 
 /** Adds the provider's commands to {@code mandala}. */
 public final class AdminCommands implements CommandProvider {
@@ -30,5 +49,39 @@ public final class AdminCommands implements CommandProvider {
         BackupCommand.class,
         RotateCommand.class,
         MigrateCommand.class);
+  }
+
+  @Override
+  public List<Insertion> insertions() {
+    return List.of(
+        Insertion.before(
+            "mandala",
+            "quote",
+            InvitationCommand.class,
+            VoucherCommand.class,
+            PaymentsCommand.class),
+        Insertion.before("mandala", "offer", PricingCommand.class),
+        Insertion.before(
+            "mandala project",
+            "topup",
+            FindCommand.class,
+            BlockCommand.class,
+            UnblockCommand.class),
+        Insertion.before(
+            "mandala ledger",
+            "export",
+            CreditCommand.class,
+            AdjustCommand.class,
+            TransferCommand.class,
+            RefundCommand.class,
+            WithdrawCommand.class),
+        Insertion.before("mandala ledger", "statement", ReportCommand.class),
+        Insertion.last(
+            "mandala ledger",
+            AuditCommand.class,
+            ArchiveCommand.class,
+            ChangesCommand.class,
+            WalletsCommand.class,
+            SpendsCommand.class));
   }
 }

@@ -4,13 +4,10 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.ServiceLoader;
 import network.mandala.cli.agent.AgentCommand;
 import network.mandala.cli.browser.ConsoleCommand;
 import network.mandala.cli.call.CallCommand;
-import network.mandala.cli.code.InvitationCommand;
-import network.mandala.cli.code.VoucherCommand;
 import network.mandala.cli.connection.DefaultProject;
 import network.mandala.cli.connection.FolderLinks;
 import network.mandala.cli.connection.WhoamiCommand;
@@ -32,21 +29,23 @@ import network.mandala.cli.infer.ReceiptCommand;
 import network.mandala.cli.job.JobCommand;
 import network.mandala.cli.key.KeyCommand;
 import network.mandala.cli.ledger.LedgerCommand;
-import network.mandala.cli.ledger.PaymentsCommand;
 import network.mandala.cli.mcp.McpCommand;
 import network.mandala.cli.model.ModelCommand;
 import network.mandala.cli.network.OfferCommand;
 import network.mandala.cli.network.PayerKeyCommand;
-import network.mandala.cli.prices.PricingCommand;
 import network.mandala.cli.project.ProjectCommand;
 import network.mandala.cli.provider.ProvidersCommand;
 import network.mandala.cli.quote.QuoteCommand;
-import network.mandala.cli.remote.ConfigFolder;
 import network.mandala.cli.remote.LoginCommand;
 import network.mandala.cli.remote.LogoutCommand;
 import network.mandala.cli.runner.RunnerCommand;
+import network.mandala.cli.spore.BuildCommand;
+import network.mandala.cli.spore.PublishCommand;
 import network.mandala.cli.spore.SporeCommand;
 import network.mandala.cli.token.TokenCommand;
+import network.mandala.terminal.CommandProvider;
+import network.mandala.terminal.Insertion;
+import network.mandala.terminal.file.ConfigFolder;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -82,16 +81,16 @@ public final class Main {
           DatabaseCommand.class,
           DataCommand.class,
           LedgerCommand.class,
-          InvitationCommand.class,
-          VoucherCommand.class,
-          PaymentsCommand.class,
           QuoteCommand.class,
-          PricingCommand.class,
           OfferCommand.class,
           ProvidersCommand.class,
           PayerKeyCommand.class,
           VersionCommand.class,
           CompletionCommand.class);
+
+  /** The mesh shares these with {@code mandala spore}, and publishing can need a cluster. */
+  private static final Insertion MESH_COMMANDS =
+      Insertion.before("mandala mesh", "run", BuildCommand.class, PublishCommand.class);
 
   private Main() {}
 
@@ -123,14 +122,16 @@ public final class Main {
     // memory. Stretching that store's fixed password would take a fifth of a short run.
     System.setProperty("keystore.pkcs12.keyPbeIterationCount", "1");
     var all = new ArrayList<>(COMMANDS);
-    ServiceLoader.load(CommandProvider.class).forEach(module -> all.addAll(module.commands()));
+    var insertions = new ArrayList<>(List.of(MESH_COMMANDS));
+    for (var module : ServiceLoader.load(CommandProvider.class)) {
+      all.addAll(module.commands());
+      insertions.addAll(module.insertions());
+    }
     all.addAll(extraCommands);
     var line = new CommandLine(new Main());
     boolean needsAll = arguments.length > 0 && arguments[0].equals("completion");
-    CommandTree.add(line, all, needsAll ? List.of() : List.of(arguments));
+    new CommandTree(insertions).add(line, all, needsAll ? List.of() : List.of(arguments));
     line.addSubcommand(CommandLine.HelpCommand.class);
-    Optional.ofNullable(line.getSubcommands().get("ledger"))
-        .ifPresent(LedgerCommand::takeNegativeAmounts);
     HelpLayout.install(line);
     // After the commands: they take what is set here too.
     return line.registerConverter(Duration.class, new DurationConverter())

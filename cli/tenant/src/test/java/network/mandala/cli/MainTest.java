@@ -30,13 +30,6 @@ class MainTest {
         "agent push . --project demo --name hello --timeout soon",
         "agent list --output xml",
         "project create",
-        "ledger credit demo 1.5 --reason test",
-        "ledger credit demo 0 --reason test",
-        "ledger credit demo -5 --reason test",
-        "ledger credit demo 9223372036854775808 --reason test",
-        "ledger credit demo 5",
-        "ledger adjust demo -5.5 --reason test",
-        "ledger adjust demo -5 --resaon test",
         "ledger entries demo --from yesterday",
         "ledger entries demo --kind gift",
         "ledger verify",
@@ -64,15 +57,15 @@ class MainTest {
   void aCommandIsTheSameWithAndWithoutTheOthers() {
     var all = Main.commandLine();
     all.setOut(new PrintWriter(out, true));
-    assertThat(all.execute("ledger", "credit", "--help")).isZero();
+    assertThat(all.execute("ledger", "entries", "--help")).isZero();
     var among = out.toString();
     out.getBuffer().setLength(0);
 
-    var alone = Main.commandLine("ledger", "credit");
+    var alone = Main.commandLine("ledger", "entries");
     alone.setOut(new PrintWriter(out, true));
 
     assertThat(alone.getSubcommands()).containsOnlyKeys("ledger", "help");
-    assertThat(alone.execute("ledger", "credit", "--help")).isZero();
+    assertThat(alone.execute("ledger", "entries", "--help")).isZero();
     assertThat(out).hasToString(among);
     assertThat(Main.commandLine("nonsense").getSubcommands()).hasSizeGreaterThan(1);
   }

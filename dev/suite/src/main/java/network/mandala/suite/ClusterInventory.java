@@ -6,11 +6,11 @@ import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.util.ArrayList;
 import java.util.List;
 import network.mandala.admin.install.Installation;
-import network.mandala.cli.console.Failure;
 import network.mandala.cluster.Cluster;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.runner.Runner;
+import network.mandala.terminal.Failure;
 
 /** The projects, runners and nodes of a cluster. A test that leaves one changes later tests. */
 record ClusterInventory(List<String> names) {

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import network.mandala.cli.console.Console;
 import network.mandala.suite.GroupResult.Verdict;
+import network.mandala.terminal.Console;
 
 /**
  * Runs groups in batches while their time fits, and says how each ended and which were left.

@@ -6,9 +6,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import network.mandala.cli.console.Failure;
 import network.mandala.cli.process.Program;
 import network.mandala.cluster.Cluster;
+import network.mandala.terminal.Failure;
 
 /** The steps that run Maven. Their classes are given by the name of their group. */
 record MavenSteps(Path checkout, StepRunner steps) {

@@ -1,7 +1,7 @@
 package network.mandala.suite;
 
 import java.util.Map;
-import network.mandala.cli.process.Checkout;
+import network.mandala.terminal.file.Checkout;
 
 /** Ties the results of one command to the files that the checkout had when it began. */
 final class RecordedRun {

@@ -11,8 +11,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import network.mandala.cli.console.Failure;
 import network.mandala.suite.GroupResult.Verdict;
+import network.mandala.terminal.Failure;
 
 /**
  * The results of all checkouts that share a cache. Each line is {@code TREE GROUP SECONDS VERDICT},

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import network.mandala.cli.console.Failure;
+import network.mandala.terminal.Failure;
 
 /**
  * What Git says of a checkout. Results are kept by the tree, so a reworded commit keeps them.

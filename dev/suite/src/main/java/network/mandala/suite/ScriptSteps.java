@@ -8,10 +8,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import network.mandala.cli.console.Failure;
 import network.mandala.cli.process.Program;
 import network.mandala.cli.process.ProgramRunner;
 import network.mandala.cluster.Cluster;
+import network.mandala.terminal.Failure;
 
 /** The steps that run a script of the checkout. */
 record ScriptSteps(Path checkout, StepRunner steps) {

@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
 import network.mandala.cli.process.Program;
 import network.mandala.cli.process.ProgramRunner;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
 
 /**
  * Runs and times the steps of some groups. A step returns how it ended, and does not throw for a

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.Table;
+import network.mandala.terminal.Failure;
 
 /**
  * The content of {@code tests/groups.yaml}.

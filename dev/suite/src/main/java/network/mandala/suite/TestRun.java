@@ -16,14 +16,14 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import network.mandala.admin.install.Installation;
 import network.mandala.cli.connection.ClusterOption;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.process.Checkout;
 import network.mandala.cli.process.Program;
 import network.mandala.cli.process.ProgramRunner;
 import network.mandala.cluster.Cluster;
 import network.mandala.cluster.ClusterSelection;
 import network.mandala.suite.TestGroup.ClusterUse;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.file.Checkout;
 
 /** Which steps a batch of groups has, and in which order. */
 final class TestRun {

@@ -10,10 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.OutputFormat;
 import network.mandala.suite.GroupResult.Verdict;
 import network.mandala.suite.TestGroup.ClusterUse;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.OutputFormat;
 import org.junit.jupiter.api.Test;
 
 class GroupScheduleTest {

@@ -1,8 +1,9 @@
 package network.mandala.operator.funding;
 
 import java.net.URI;
+import network.mandala.accounting.money.Network;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.crds.project.Project;
-import network.mandala.ledger.money.Satoshis;
 import network.mandala.ledger.project.Contacts;
 import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.project.Webhook;
@@ -21,7 +22,7 @@ final class LedgerProjects {
         name,
         namespace,
         spec.displayName() == null ? name : spec.displayName(),
-        spec.network(),
+        Network.valueOf(spec.network().name()),
         funding.alertsAtSatoshis().stream().map(Satoshis::of).toList(),
         new Contacts(
             funding.contacts().emails(),

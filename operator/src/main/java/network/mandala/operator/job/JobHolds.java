@@ -3,6 +3,7 @@ package network.mandala.operator.job;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.crds.job.InferenceJobSpec;
 import network.mandala.crds.job.Mode;
 import network.mandala.crds.job.PaymentMode;
@@ -11,7 +12,6 @@ import network.mandala.ledger.hold.HoldSettled;
 import network.mandala.ledger.hold.HoldState;
 import network.mandala.ledger.hold.Holds;
 import network.mandala.ledger.hold.InsufficientFunds;
-import network.mandala.ledger.money.Satoshis;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

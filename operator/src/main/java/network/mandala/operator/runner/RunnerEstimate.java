@@ -1,8 +1,8 @@
 package network.mandala.operator.runner;
 
 import network.mandala.crds.price.Estimate;
-import network.mandala.ledger.quote.PodShape;
-import network.mandala.ledger.quote.Quote;
+import network.mandala.pricing.PodShape;
+import network.mandala.pricing.Quote;
 
 /** A runner's minimum and maximum cost at current prices. */
 final class RunnerEstimate {

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.bridge.testing.Documented;
 import network.mandala.bridge.testing.RawClient;
 import network.mandala.bridge.testing.RawClient.Answer;
@@ -32,7 +33,6 @@ import network.mandala.crds.project.Network;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.identity.bsv.WalletKey;
-import network.mandala.ledger.money.Satoshis;
 import network.mandala.ledger.project.Contacts;
 import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.testing.MySqlServer;
@@ -192,7 +192,13 @@ class ApiV2RoutesIT {
         .projects()
         .register(
             new LedgerProject(
-                id, id, "mandala-project-" + id, "a", Network.MAIN, List.of(), Contacts.NONE));
+                id,
+                id,
+                "mandala-project-" + id,
+                "a",
+                network.mandala.accounting.money.Network.MAIN,
+                List.of(),
+                Contacts.NONE));
     for (int i = 1; i <= 3; i++) {
       ledger.journal().credit(id, Satoshis.of(i * 100L), id + i, "top-up " + i, "a test");
     }

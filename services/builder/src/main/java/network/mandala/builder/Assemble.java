@@ -15,6 +15,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import network.mandala.plan.BuildPlan;
+import network.mandala.plan.Step;
 import network.mandala.registry.RegistryClient;
 import network.mandala.registry.RegistryFault;
 import network.mandala.registry.artifact.Folders;
@@ -22,8 +24,6 @@ import network.mandala.registry.artifact.LayerWriter;
 import network.mandala.registry.sbom.Packages;
 import network.mandala.registry.sbom.Sbom;
 import network.mandala.registry.template.TopLayerBuild;
-import network.mandala.source.BuildPlan;
-import network.mandala.source.Step;
 
 /**
  * Base, dependencies and application become an image. The same three give the same digest. The

@@ -3,7 +3,7 @@ package network.mandala.builder;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
-import network.mandala.source.Step;
+import network.mandala.plan.Step;
 
 /**
  * The steps of a plan as calls of the function {@code step}, which the script that runs them

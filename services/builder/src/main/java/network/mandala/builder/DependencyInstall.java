@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.mandala.http.Json;
+import network.mandala.plan.Language;
 import network.mandala.registry.Digest;
-import network.mandala.source.Language;
 
 /**
  * What the installation of a program's dependencies depends on. It is decided before anything of

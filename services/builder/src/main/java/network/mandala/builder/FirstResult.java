@@ -10,8 +10,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import network.mandala.http.Json;
+import network.mandala.plan.Step;
 import network.mandala.registry.Digest;
-import network.mandala.source.Step;
 
 /**
  * What the first step has found out for those after it: the image, when nothing was to be installed

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import network.mandala.source.BuildPlan;
-import network.mandala.source.Site;
+import network.mandala.plan.BuildPlan;
+import network.mandala.plan.Site;
 import network.mandala.source.host.CommandLine;
 
 /**

@@ -3,10 +3,10 @@ package network.mandala.builder;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
 import network.mandala.http.Json;
+import network.mandala.plan.Language;
 import network.mandala.registry.Digest;
 import network.mandala.registry.Reference;
 import network.mandala.registry.template.TopLayerBuild;
-import network.mandala.source.Language;
 
 /**
  * From what an image was built and by whom: an in-toto statement with SLSA provenance v1. It is not

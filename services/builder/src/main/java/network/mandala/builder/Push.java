@@ -8,13 +8,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import network.mandala.http.Json;
+import network.mandala.plan.Language;
 import network.mandala.registry.Digest;
 import network.mandala.registry.Manifest;
 import network.mandala.registry.Progress;
 import network.mandala.registry.image.NumericUser;
 import network.mandala.registry.sbom.PackageFiles;
 import network.mandala.registry.sbom.Packages;
-import network.mandala.source.Language;
 
 /**
  * The last step for a Dockerfile and for buildpacks: the image that was left in a folder goes to

@@ -20,16 +20,16 @@ import network.mandala.manifest.ManifestInvalid;
 import network.mandala.manifest.ManifestReader;
 import network.mandala.manifest.Service;
 import network.mandala.manifest.SourceTree;
-import network.mandala.source.Found;
-import network.mandala.source.Language;
-import network.mandala.source.PlanRefused;
-import network.mandala.source.PlanRequest;
-import network.mandala.source.Setting;
+import network.mandala.plan.ApplicationChoice;
+import network.mandala.plan.ApplicationPlan;
+import network.mandala.plan.Deployed;
+import network.mandala.plan.Found;
+import network.mandala.plan.Language;
+import network.mandala.plan.PlanRefused;
+import network.mandala.plan.PlanRequest;
+import network.mandala.plan.Setting;
 import network.mandala.source.SourceFiles;
-import network.mandala.source.application.ApplicationChoice;
-import network.mandala.source.application.ApplicationPlan;
 import network.mandala.source.application.ApplicationPlanner;
-import network.mandala.source.application.Deployed;
 import network.mandala.source.plan.BuildPlanner;
 
 /**

@@ -5,10 +5,10 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import network.mandala.plan.Language;
 import network.mandala.registry.Reference;
 import network.mandala.registry.Transport;
 import network.mandala.registry.artifact.Limits;
-import network.mandala.source.Language;
 
 /**
  * What the operator tells a build, all by environment variables.

@@ -1,9 +1,9 @@
 package network.mandala.builder;
 
-import network.mandala.source.BuildPlan;
-import network.mandala.source.PlanRefused;
-import network.mandala.source.PlanRequest;
-import network.mandala.source.Setting;
+import network.mandala.plan.BuildPlan;
+import network.mandala.plan.PlanRefused;
+import network.mandala.plan.PlanRequest;
+import network.mandala.plan.Setting;
 import network.mandala.source.SourceFiles;
 import network.mandala.source.node.AgentSetup;
 import network.mandala.source.plan.BuildPlanner;

@@ -3,7 +3,7 @@ package network.mandala.builder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import network.mandala.source.Step;
+import network.mandala.plan.Step;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

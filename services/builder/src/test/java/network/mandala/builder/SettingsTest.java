@@ -8,10 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import network.mandala.plan.Language;
 import network.mandala.registry.Credentials;
 import network.mandala.registry.Transport;
 import network.mandala.registry.artifact.Limits;
-import network.mandala.source.Language;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

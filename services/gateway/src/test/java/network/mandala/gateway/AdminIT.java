@@ -17,7 +17,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import network.mandala.crds.project.Network;
+import network.mandala.accounting.money.Network;
 import network.mandala.gateway.testing.PlayGateway;
 import network.mandala.identity.Sha256;
 import network.mandala.identity.fedai.NostrEvent;

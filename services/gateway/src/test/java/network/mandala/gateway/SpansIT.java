@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
-import network.mandala.crds.project.Network;
+import network.mandala.accounting.money.Network;
 import network.mandala.gateway.telemetry.Tracing;
 import network.mandala.gateway.testing.PlayGateway;
 import network.mandala.gateway.testing.SpanCollector;

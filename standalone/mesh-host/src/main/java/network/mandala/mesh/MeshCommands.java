@@ -1,7 +1,7 @@
 package network.mandala.mesh;
 
 import java.util.List;
-import network.mandala.cli.CommandProvider;
+import network.mandala.terminal.CommandProvider;
 
 /** Adds {@code mandala mesh}. */
 public final class MeshCommands implements CommandProvider {

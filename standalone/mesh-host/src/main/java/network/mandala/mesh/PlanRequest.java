@@ -11,11 +11,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import network.mandala.cli.console.Failure;
 import network.mandala.mesh.agent.Limits;
 import network.mandala.mesh.message.InvalidMessage;
 import network.mandala.mesh.message.Message;
 import network.mandala.mesh.message.Messages;
+import network.mandala.terminal.Failure;
 
 /** The Plan and Budget that {@code -app} and {@code -digest} ask for, as a file of messages. */
 record PlanRequest(RunSettings settings, RunFolder folder) {

@@ -12,10 +12,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.HexFormat;
 import java.util.Optional;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.file.FileModes;
 import network.mandala.identity.Sha256;
 import network.mandala.mesh.log.LogFile;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.file.FileModes;
 
 /** The files of one mesh. Whoever may write here may run programs as its user. */
 record RunFolder(Path path) {

@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import network.mandala.cli.console.Failure;
 import network.mandala.mesh.agent.Agents;
 import network.mandala.mesh.agent.AppStatus;
 import network.mandala.mesh.agent.Cgroups;
@@ -25,6 +24,7 @@ import network.mandala.mesh.message.Desired;
 import network.mandala.mesh.message.Issued;
 import network.mandala.mesh.message.Message;
 import network.mandala.mesh.message.MessageFolder;
+import network.mandala.terminal.Failure;
 
 /** Joins edge, agents and fabric, and reconciles them in one loop. */
 final class RunningMesh {

@@ -7,11 +7,11 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import network.mandala.cli.console.Failure;
 import network.mandala.http.Json;
 import network.mandala.mesh.agent.AppStatus;
 import network.mandala.mesh.edge.Backend;
 import network.mandala.mesh.log.Log;
+import network.mandala.terminal.Failure;
 
 /** What runs where, as JSON, for as long as the mesh runs. Not thread-safe. */
 final class StatusFile {

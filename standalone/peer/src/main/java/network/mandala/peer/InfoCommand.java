@@ -5,7 +5,6 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
-import network.mandala.cli.console.Failure;
 import network.mandala.p2p.KeyFile;
 import network.mandala.p2p.PeerId;
 import network.mandala.peer.config.Assignment;
@@ -13,6 +12,7 @@ import network.mandala.peer.config.PeerConfig;
 import network.mandala.peer.config.Setting;
 import network.mandala.peer.model.LlamaLocator;
 import network.mandala.peer.model.ModelChoice;
+import network.mandala.terminal.Failure;
 import picocli.CommandLine.Command;
 
 @Command(

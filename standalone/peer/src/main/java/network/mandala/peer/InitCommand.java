@@ -6,8 +6,8 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import network.mandala.cli.console.Failure;
 import network.mandala.peer.config.ConfigFile;
+import network.mandala.terminal.Failure;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

@@ -2,8 +2,8 @@ package network.mandala.peer;
 
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
-import network.mandala.cli.console.Failure;
 import network.mandala.peer.config.InvalidConfig;
+import network.mandala.terminal.Failure;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;

@@ -1,7 +1,7 @@
 package network.mandala.peer;
 
 import java.util.List;
-import network.mandala.cli.CommandProvider;
+import network.mandala.terminal.CommandProvider;
 
 /** Adds {@code mandala node}. */
 public final class PeerCommands implements CommandProvider {

@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
-import network.mandala.cli.console.Failure;
 import network.mandala.identity.fedai.Ed25519PrivateKey;
 import network.mandala.network.LocalPeer;
 import network.mandala.p2p.Host;
@@ -24,6 +23,7 @@ import network.mandala.peer.config.PeerConfig;
 import network.mandala.peer.config.Setting;
 import network.mandala.peer.monitor.NetworkCounts;
 import network.mandala.peer.monitor.RecentErrors;
+import network.mandala.terminal.Failure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

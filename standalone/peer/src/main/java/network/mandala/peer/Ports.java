@@ -6,7 +6,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import network.mandala.cli.console.Failure;
+import network.mandala.terminal.Failure;
 
 /** Chooses ports, so that several peers can start on one machine at the same time. */
 final class Ports {

@@ -12,8 +12,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.network.SightingFile;
 import network.mandala.network.directory.Sightings;
 import network.mandala.peer.config.PeerConfig;
 import network.mandala.peer.config.Setting;
@@ -27,6 +25,8 @@ import network.mandala.peer.monitor.MonitorServer;
 import network.mandala.peer.monitor.PeerStatus;
 import network.mandala.peer.monitor.RecentErrors;
 import network.mandala.runtime.PeriodicTasks;
+import network.mandala.sightings.SightingFile;
+import network.mandala.terminal.Failure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Optional;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.remote.ConfigFolder;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.file.ConfigFolder;
 
 /** One peer's files. The kernel holds the lock, so a killed peer leaves none behind. */
 record StateFolder(Path path, FileChannel lock) implements AutoCloseable {

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import network.mandala.cli.console.Failure;
 import network.mandala.model.BigramModel;
+import network.mandala.terminal.Failure;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

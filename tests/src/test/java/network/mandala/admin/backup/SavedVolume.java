@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Path;
-import network.mandala.cli.connection.LedgerAccess;
+import network.mandala.tenant.kubeconfig.LedgerAccess;
 
 /**
  * One volume as {@code mandala backup} saves and restores it, without the rest of the installation.

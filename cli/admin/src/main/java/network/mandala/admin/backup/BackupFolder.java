@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.file.FileModes;
 import network.mandala.http.Json;
 import network.mandala.registry.layout.ImageLayout;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.file.FileModes;
 
 /** The files of a backup. The manifest is written last, so a folder without it is incomplete. */
 record BackupFolder(Path root) {

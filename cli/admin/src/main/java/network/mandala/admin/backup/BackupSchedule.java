@@ -13,7 +13,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import network.mandala.cli.console.Failure;
+import network.mandala.terminal.Failure;
 
 /** The chart's CronJob, and its Jobs. */
 record BackupSchedule(KubernetesClient client, String namespace) {

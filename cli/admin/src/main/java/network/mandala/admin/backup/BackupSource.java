@@ -3,7 +3,7 @@ package network.mandala.admin.backup;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Function;
-import network.mandala.cli.console.Failure;
+import network.mandala.terminal.Failure;
 
 /** Stored backups of one series. */
 interface BackupSource {

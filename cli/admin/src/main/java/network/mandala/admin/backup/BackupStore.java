@@ -14,8 +14,8 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.regex.Pattern;
-import network.mandala.cli.console.Failure;
 import network.mandala.registry.artifact.Folders;
+import network.mandala.terminal.Failure;
 
 /**
  * The scheduled backups on a volume, locked for one writer. A folder has a backup's name only from

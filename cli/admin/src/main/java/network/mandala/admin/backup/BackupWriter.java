@@ -8,13 +8,13 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import network.mandala.admin.backup.BackupManifest.Volume;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
 import network.mandala.http.Json;
 import network.mandala.ledger.backup.JdbiBackup;
 import network.mandala.registry.RegistryFault;
 import network.mandala.registry.artifact.Folders;
 import network.mandala.registry.layout.ImageLayout;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
 
 /** Copies a running installation into a folder. */
 record BackupWriter(Installation source, Scope scope, Console console) {

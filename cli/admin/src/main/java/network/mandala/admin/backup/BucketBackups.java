@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import network.mandala.admin.backup.BackupSource.Entry;
 import network.mandala.bucket.Bucket;
-import network.mandala.cli.console.Failure;
 import network.mandala.http.Json;
+import network.mandala.terminal.Failure;
 
 /**
  * Backups in a bucket. Each has its files under numbers, which tell nothing about tenants, and an

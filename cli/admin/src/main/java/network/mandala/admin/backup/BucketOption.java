@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import network.mandala.bucket.BucketSettings;
 import network.mandala.cli.agent.EnvironmentFile;
-import network.mandala.cli.console.Failure;
+import network.mandala.terminal.Failure;
 import picocli.CommandLine.Option;
 
 /** Which bucket holds backups. */

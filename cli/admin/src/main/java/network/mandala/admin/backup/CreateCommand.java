@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import network.mandala.admin.backup.BackupWriter.Scope;
 import network.mandala.bucket.Bucket;
-import network.mandala.cli.console.OutputOption;
+import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

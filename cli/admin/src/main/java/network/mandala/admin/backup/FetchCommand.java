@@ -3,7 +3,7 @@ package network.mandala.admin.backup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Function;
-import network.mandala.cli.console.OutputOption;
+import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

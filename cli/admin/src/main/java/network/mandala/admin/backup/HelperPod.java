@@ -13,12 +13,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import network.mandala.cli.console.Failure;
 import network.mandala.kubernetes.LostNodes;
 import network.mandala.tenant.api.exec.ExecEvent;
 import network.mandala.tenant.api.exec.ExecSession;
 import network.mandala.tenant.service.exec.PodCommand;
 import network.mandala.tenant.service.exec.PodSession;
+import network.mandala.terminal.Failure;
 
 /** A pod that runs scripts with their input and output streamed. Closing deletes it. */
 record HelperPod(KubernetesClient client, Pod pod) implements AutoCloseable {

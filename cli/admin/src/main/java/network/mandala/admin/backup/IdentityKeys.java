@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import network.mandala.cli.connection.LedgerAccess;
 import network.mandala.runtime.config.KeyHistory;
+import network.mandala.tenant.kubeconfig.LedgerAccess;
 
 /**
  * The keys by which others know an installation, in Base64, by purpose. Its other keys only protect

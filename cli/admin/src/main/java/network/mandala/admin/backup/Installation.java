@@ -10,9 +10,9 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
-import network.mandala.cli.connection.LedgerAccess;
 import network.mandala.cli.image.InstallationRegistry;
 import network.mandala.http.Json;
+import network.mandala.tenant.kubeconfig.LedgerAccess;
 
 /** The installation that is backed up, or restored into. */
 record Installation(

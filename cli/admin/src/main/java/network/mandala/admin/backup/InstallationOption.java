@@ -3,11 +3,11 @@ package network.mandala.admin.backup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import network.mandala.cli.connection.KubeconfigOption;
-import network.mandala.cli.connection.LedgerAccess.Route;
-import network.mandala.cli.connection.LedgerFailure;
 import network.mandala.cli.connection.NamespaceOption;
-import network.mandala.cli.console.Failure;
 import network.mandala.registry.RegistryFault;
+import network.mandala.tenant.kubeconfig.LedgerAccess.Route;
+import network.mandala.tenant.kubeconfig.LedgerFailure;
+import network.mandala.terminal.Failure;
 import picocli.CommandLine.Mixin;
 
 /** Which installation a backup command works with. */

@@ -2,8 +2,8 @@ package network.mandala.admin.backup;
 
 import java.util.List;
 import network.mandala.admin.backup.BackupSource.Entry;
-import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.Table;
+import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import network.mandala.admin.backup.BackupSource.Entry;
-import network.mandala.cli.console.Failure;
+import network.mandala.terminal.Failure;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /** Reads a {@link BackupStore} from afar, through a shell in its folder. */

@@ -2,8 +2,8 @@ package network.mandala.admin.backup;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.console.OutputOption;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;

@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.rbac.RoleBindingBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
-import network.mandala.cli.connection.LedgerAccess.Route;
+import network.mandala.tenant.kubeconfig.LedgerAccess.Route;
 
 /** Who runs the checks. */
 sealed interface Caller {

@@ -8,12 +8,12 @@ import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Optional;
+import network.mandala.accounting.usage.Meter;
 import network.mandala.admin.doctor.Verdict.Pending;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.Visibility;
 import network.mandala.crds.condition.StatusConditions;
 import network.mandala.ledger.Ledger;
-import network.mandala.ledger.usage.Meter;
 
 /** Waits until a pod's usage has gone through Prometheus and billing into a receipt. */
 record ChargeCheck(

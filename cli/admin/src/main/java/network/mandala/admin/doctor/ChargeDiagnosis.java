@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import network.mandala.accounting.receipt.ReceiptLine;
+import network.mandala.accounting.usage.Meter;
 import network.mandala.admin.doctor.Verdict.Passed;
 import network.mandala.admin.doctor.Verdict.Pending;
 import network.mandala.crds.format.Formats;
 import network.mandala.http.Json;
-import network.mandala.ledger.receipt.ReceiptLine;
-import network.mandala.ledger.usage.Meter;
 
 /**
  * Explains why usage is not charged. Billing is the witness, since only it reaches Prometheus and

@@ -17,15 +17,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 import network.mandala.admin.doctor.Finding.Result;
-import network.mandala.cli.connection.LedgerAccess;
-import network.mandala.cli.connection.LedgerFailure;
 import network.mandala.cli.connection.Target;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.FailureReport;
 import network.mandala.cli.exec.AtExit;
 import network.mandala.cli.model.Models;
 import network.mandala.registry.artifact.Folders;
+import network.mandala.tenant.kubeconfig.LedgerAccess;
+import network.mandala.tenant.kubeconfig.LedgerFailure;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
 
 /** One run: makes a project, runs the checks side by side, and deletes what it made. */
 final class Doctor {

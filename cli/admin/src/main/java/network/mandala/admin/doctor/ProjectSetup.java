@@ -5,18 +5,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.admin.doctor.Verdict.Passed;
 import network.mandala.admin.doctor.Verdict.Pending;
-import network.mandala.cli.connection.LedgerAccess;
 import network.mandala.cli.connection.Target;
 import network.mandala.crds.condition.StatusConditions;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.ProjectReason;
 import network.mandala.crds.project.ProjectStatus;
 import network.mandala.http.Json;
-import network.mandala.ledger.money.Satoshis;
 import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
+import network.mandala.tenant.kubeconfig.LedgerAccess;
 
 /**
  * Makes a project that can run something. The provider creates and credits it, so sign-up rules and

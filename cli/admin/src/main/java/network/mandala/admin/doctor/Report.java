@@ -3,7 +3,7 @@ package network.mandala.admin.doctor;
 import java.util.List;
 import java.util.stream.Collectors;
 import network.mandala.cli.console.Table;
-import network.mandala.p2p.PlainText;
+import network.mandala.text.PlainText;
 
 /** The answer of a run. */
 record Report(boolean healthy, List<Finding> checks) {

@@ -15,16 +15,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import network.mandala.cli.agent.AgentPush;
 import network.mandala.cli.connection.Target;
-import network.mandala.cli.console.Console;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.agent.Visibility;
 import network.mandala.crds.condition.ConditionReason;
 import network.mandala.crds.condition.StatusConditions;
 import network.mandala.crds.project.Namespaces;
-import network.mandala.source.application.ApplicationChoice;
+import network.mandala.plan.ApplicationChoice;
 import network.mandala.tenant.api.ProjectApi;
 import network.mandala.tenant.api.request.PushFlags;
+import network.mandala.terminal.Console;
 
 /** Does in one project what its tenant would. Thread-safe. */
 final class Tenant {

@@ -17,8 +17,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
-import network.mandala.cli.console.Failure;
 import network.mandala.http.HttpClients;
+import network.mandala.terminal.Failure;
 
 /** Asks one of the installation's URLs as a visitor does. It sends no credentials. */
 final class UrlRequest {

@@ -10,11 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import network.mandala.cli.console.Console;
 import network.mandala.cli.follow.Polling;
 import network.mandala.cli.follow.Progress;
-import network.mandala.cli.process.Checkout;
 import network.mandala.cli.process.ProgramRunner;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.file.Checkout;
 
 /**
  * The process that adds what the first agent did not wait for: {@code mandala up --complete}, in

@@ -12,16 +12,11 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import network.mandala.cli.agent.AgentPush;
-import network.mandala.cli.connection.LedgerAccess;
-import network.mandala.cli.connection.LedgerFailure;
 import network.mandala.cli.connection.Target;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
 import network.mandala.cli.follow.Polling;
 import network.mandala.cli.follow.Progress;
 import network.mandala.cli.model.HubModel;
 import network.mandala.cli.model.Models;
-import network.mandala.cli.process.Checkout;
 import network.mandala.cli.project.ProjectWaiter;
 import network.mandala.cli.runner.RunnerWaiter;
 import network.mandala.crds.project.Namespaces;
@@ -30,9 +25,14 @@ import network.mandala.crds.runner.Runner;
 import network.mandala.http.HttpClients;
 import network.mandala.ledger.journal.EntryQuery;
 import network.mandala.model.ModelFile;
-import network.mandala.p2p.PlainText;
 import network.mandala.tenant.api.request.RequestedRunner;
+import network.mandala.tenant.kubeconfig.LedgerAccess;
+import network.mandala.tenant.kubeconfig.LedgerFailure;
 import network.mandala.tenant.service.LedgerViews;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.file.Checkout;
+import network.mandala.text.PlainText;
 
 /** The steps of {@code mandala demo}. A second run reuses the model and the agent. */
 record ChatDemo(Checkout checkout, KubernetesClient client, Console console, InstantSource clock) {

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import network.mandala.admin.preflight.ChartValues;
-import network.mandala.cli.console.Console;
 import network.mandala.cli.remote.OwnIdentity;
 import network.mandala.crds.project.Project;
+import network.mandala.terminal.Console;
 
 /** What the installers set and say about the web console. */
 public final class ConsoleValues {

@@ -4,26 +4,26 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.admin.preflight.ChartValues;
 import network.mandala.cli.agent.AgentPush;
-import network.mandala.cli.connection.LedgerAccess;
-import network.mandala.cli.connection.LedgerFailure;
 import network.mandala.cli.connection.Target;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
 import network.mandala.cli.follow.Polling;
 import network.mandala.cli.follow.Progress;
 import network.mandala.cli.model.Models;
-import network.mandala.cli.process.Checkout;
 import network.mandala.cli.project.ProjectWaiter;
 import network.mandala.cli.runner.RunnerWaiter;
 import network.mandala.cluster.Cluster;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.runner.Backend;
 import network.mandala.crds.runner.Runner;
-import network.mandala.ledger.money.Satoshis;
 import network.mandala.model.BigramModel;
 import network.mandala.tenant.api.request.RequestedRunner;
+import network.mandala.tenant.kubeconfig.LedgerAccess;
+import network.mandala.tenant.kubeconfig.LedgerFailure;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.file.Checkout;
 
 /**
  * The first agent, {@code examples/hello-node} as {@code hello} in the project {@code demo}; and

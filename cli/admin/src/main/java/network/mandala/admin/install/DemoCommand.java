@@ -2,14 +2,14 @@ package network.mandala.admin.install;
 
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.model.HubModel;
-import network.mandala.cli.process.Checkout;
 import network.mandala.cluster.Cluster;
 import network.mandala.cluster.ClusterChoice;
 import network.mandala.cluster.ClusterSelection;
-import network.mandala.p2p.PlainText;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.OutputOption;
+import network.mandala.terminal.file.Checkout;
+import network.mandala.text.PlainText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -2,7 +2,7 @@ package network.mandala.admin.install;
 
 import java.util.Locale;
 import java.util.function.UnaryOperator;
-import network.mandala.cli.console.Failure;
+import network.mandala.terminal.Failure;
 
 /**
  * The installation's domain: from the option, else from the values, else from the user.

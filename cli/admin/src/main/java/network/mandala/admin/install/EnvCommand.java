@@ -3,9 +3,9 @@ package network.mandala.admin.install;
 import java.util.LinkedHashMap;
 import java.util.stream.Collectors;
 import network.mandala.cli.connection.ClusterOption;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.console.OutputOption;
-import network.mandala.cli.process.Checkout;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.OutputOption;
+import network.mandala.terminal.file.Checkout;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

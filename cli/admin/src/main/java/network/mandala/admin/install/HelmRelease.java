@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import network.mandala.cli.process.Checkout;
 import network.mandala.cli.process.Program;
 import network.mandala.cli.process.ProgramRunner;
 import network.mandala.cluster.Cluster;
 import network.mandala.cluster.ClusterFacts;
+import network.mandala.terminal.file.Checkout;
 
 /** Installs the chart with Helm, as a provider does by hand. */
 final class HelmRelease {

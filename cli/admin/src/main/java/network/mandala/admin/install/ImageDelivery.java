@@ -4,14 +4,14 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
 import network.mandala.admin.preflight.ChartValues;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
 import network.mandala.registry.Progress;
 import network.mandala.registry.PushAccess;
 import network.mandala.registry.Reference;
 import network.mandala.registry.RegistryClient;
 import network.mandala.registry.RegistryFault;
 import network.mandala.registry.layout.ImageLayout;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
 
 /**
  * Brings the images of a package to where a cluster's nodes find them.

@@ -2,10 +2,10 @@ package network.mandala.admin.install;
 
 import java.util.List;
 import network.mandala.admin.preflight.ChartValues;
-import network.mandala.cli.console.Failure;
 import network.mandala.registry.Credentials;
 import network.mandala.registry.PushAccess;
 import network.mandala.registry.Transport;
+import network.mandala.terminal.Failure;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
 

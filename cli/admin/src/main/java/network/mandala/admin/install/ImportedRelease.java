@@ -8,11 +8,11 @@ import network.mandala.admin.preflight.ChartValues;
 import network.mandala.admin.preflight.ClusterObserver;
 import network.mandala.admin.preflight.NetworkPolicyCheck;
 import network.mandala.admin.preflight.Preflight;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
 import network.mandala.cli.image.InstallationRegistry;
-import network.mandala.cli.process.Checkout;
 import network.mandala.cli.process.ProgramRunner;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.file.Checkout;
 
 /**
  * The steps of {@code mandala install --image-import}, for a server with K3s, which has its own

@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.Map;
 import network.mandala.admin.preflight.ChartValues;
 import network.mandala.admin.preflight.CheckResult;
-import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.Table;
+import network.mandala.terminal.Failure;
 
 /**
  * What {@code mandala install} found, and the values that it keeps. Pure.

@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import network.mandala.admin.preflight.ChartValues;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
 import network.mandala.cli.image.RegistryAdministrator;
 import network.mandala.cli.infer.OwnKey;
-import network.mandala.cli.process.Checkout;
 import network.mandala.cli.process.ProgramRunner;
 import network.mandala.cluster.Cluster;
 import network.mandala.cluster.ClusterException;
 import network.mandala.cluster.ClusterSelection;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.file.Checkout;
 
 /**
  * A cluster with Mandala in it: how it comes to be, step by step. Each step does nothing where it

@@ -6,12 +6,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.process.Checkout;
 import network.mandala.cli.process.Program;
 import network.mandala.cli.process.ProgramRunner;
 import network.mandala.registry.Reference;
 import network.mandala.registry.layout.ImageLayout;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.file.Checkout;
 
 /**
  * The images of our own processes, built from this checkout; named after a hash of what they are

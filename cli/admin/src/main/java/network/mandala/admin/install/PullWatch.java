@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.function.Consumer;
-import network.mandala.cli.console.Failure;
+import network.mandala.terminal.Failure;
 
 /**
  * Tells of images that the installation's pods cannot pull, of which Helm only says that its time

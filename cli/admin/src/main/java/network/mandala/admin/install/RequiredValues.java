@@ -9,10 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.process.Checkout;
 import network.mandala.cli.process.Program;
 import network.mandala.cli.process.ProgramRunner;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.file.Checkout;
 
 /**
  * What only the provider of a cluster can say: under which domain it answers, and where its nodes

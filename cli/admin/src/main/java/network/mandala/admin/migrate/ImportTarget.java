@@ -10,13 +10,13 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.crds.project.Isolation;
 import network.mandala.crds.project.PodSecurity;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectSpec;
 import network.mandala.http.Json;
 import network.mandala.ledger.Ledger;
-import network.mandala.ledger.money.Satoshis;
 
 /**
  * The installation that projects are imported into. A Project is created without admins, so no

@@ -2,9 +2,9 @@ package network.mandala.admin.migrate;
 
 import java.nio.file.Path;
 import network.mandala.cli.agent.EnvironmentFile;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.console.OutputOption;
 import network.mandala.legacy.InvalidSettings;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;

@@ -6,7 +6,7 @@ import java.net.URLDecoder;
 import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Pattern;
-import network.mandala.cli.console.Failure;
+import network.mandala.terminal.Failure;
 
 /**
  * Where the older database is. It prints without its login.

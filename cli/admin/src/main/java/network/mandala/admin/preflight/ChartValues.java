@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import network.mandala.cli.console.Failure;
 import network.mandala.http.Json;
+import network.mandala.terminal.Failure;
 
 /** Chart values, merged as Helm does it: maps by key, and anything else as a whole. Immutable. */
 public final class ChartValues {

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.admin.preflight.ClusterSurvey.IngressController;
 import network.mandala.admin.preflight.ClusterSurvey.Release;
-import network.mandala.cli.console.Failure;
+import network.mandala.terminal.Failure;
 
 /** Reads a {@link ClusterSurvey}. Changes nothing. */
 public record ClusterObserver(KubernetesClient client) {

@@ -1,9 +1,9 @@
 package network.mandala.admin.rotation;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import network.mandala.cli.connection.LedgerAccess;
-import network.mandala.cli.console.Failure;
 import network.mandala.ledger.database.JdbiLogin;
+import network.mandala.tenant.kubeconfig.LedgerAccess;
+import network.mandala.terminal.Failure;
 
 /** Gives the ledger's MySQL the password that its Secret has. */
 record DatabasePassword(KubernetesClient client, String namespace) {

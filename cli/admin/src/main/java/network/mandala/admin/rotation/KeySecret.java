@@ -9,7 +9,7 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import network.mandala.cli.console.Failure;
+import network.mandala.terminal.Failure;
 
 /** A key's Secret, with the record of its rotation. Pure. */
 record KeySecret(Secret secret) {

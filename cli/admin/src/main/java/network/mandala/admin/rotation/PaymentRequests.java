@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
-import network.mandala.cli.console.Console;
+import network.mandala.terminal.Console;
 
 /** The bridge's open requests for payment. A session key seals them. */
 record PaymentRequests(KubernetesClient client, String namespace, Console console) {

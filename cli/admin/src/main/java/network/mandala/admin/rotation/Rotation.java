@@ -7,8 +7,8 @@ import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
 
 /** Runs the steps of a rotation, from the last one that its Secret records. */
 record Rotation(

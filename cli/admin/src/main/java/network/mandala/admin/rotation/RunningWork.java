@@ -5,11 +5,11 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
 import network.mandala.crds.agent.PodLabels;
 import network.mandala.crds.job.InferenceJob;
 import network.mandala.crds.job.JobPhase;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
 
 /** Tenants' work that depends on the old key. */
 record RunningWork(KubernetesClient client) {

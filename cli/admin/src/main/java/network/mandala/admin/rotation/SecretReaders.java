@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import network.mandala.cli.console.Failure;
+import network.mandala.terminal.Failure;
 
 /** The installation's Deployments that read a Secret. They do so only at startup. */
 record SecretReaders(KubernetesClient client, String namespace, String secret) {

@@ -7,8 +7,8 @@ import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import network.mandala.cli.console.Console;
 import network.mandala.runtime.config.KeyHistory;
+import network.mandala.terminal.Console;
 
 /** How each key is rotated. */
 record Steps(

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import network.mandala.admin.install.StatusLine;
-import network.mandala.cli.console.Failure;
+import network.mandala.terminal.Failure;
 
 /** The certificates of the installation's own hosts, which Traefik orders and renews. */
 record Certificates(KubernetesClient client, Distribution distribution, InstantSource clock) {

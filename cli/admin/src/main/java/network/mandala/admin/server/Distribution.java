@@ -2,7 +2,7 @@ package network.mandala.admin.server;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import network.mandala.cli.console.Failure;
+import network.mandala.terminal.Failure;
 
 /** The Kubernetes that a server runs on. */
 enum Distribution {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import network.mandala.cli.console.Failure;
+import network.mandala.terminal.Failure;
 
 /**
  * Whether a domain leads to this machine, as the certificate authority will expect.

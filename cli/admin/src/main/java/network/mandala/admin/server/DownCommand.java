@@ -2,7 +2,7 @@ package network.mandala.admin.server;
 
 import java.util.Map;
 import network.mandala.cli.console.ConfirmOption;
-import network.mandala.cli.console.OutputOption;
+import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

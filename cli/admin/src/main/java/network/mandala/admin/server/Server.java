@@ -13,14 +13,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import network.mandala.admin.install.Installation;
 import network.mandala.admin.preflight.ChartValues;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.process.Checkout;
 import network.mandala.cli.process.Program;
 import network.mandala.cli.process.ProgramRunner;
 import network.mandala.cluster.Cluster;
 import network.mandala.cluster.ClusterChoice;
 import network.mandala.cluster.ClusterSelection;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.file.Checkout;
 
 /** The server's files on this machine, and the script that changes the machine. */
 final class Server {

@@ -6,8 +6,8 @@ import java.util.Map;
 import network.mandala.admin.install.ImportedRelease;
 import network.mandala.admin.install.Installation;
 import network.mandala.admin.preflight.ChartValues;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
 
 /** The steps of {@code server up} on each distribution. Each does nothing where it is done. */
 record ServerInstall(Server server, Console console) {

@@ -7,7 +7,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.util.HashMap;
 import java.util.Map;
-import network.mandala.cli.console.Failure;
+import network.mandala.terminal.Failure;
 
 /**
  * What the provider said about the server. Scripts put these into YAML without quoting, so their

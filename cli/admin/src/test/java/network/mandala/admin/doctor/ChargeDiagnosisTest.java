@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import network.mandala.accounting.money.Millisatoshis;
+import network.mandala.accounting.receipt.ReceiptLine;
+import network.mandala.accounting.usage.Meter;
+import network.mandala.accounting.usage.MeterItem;
 import network.mandala.admin.doctor.Verdict.Passed;
 import network.mandala.admin.doctor.Verdict.Pending;
-import network.mandala.ledger.money.Millisatoshis;
-import network.mandala.ledger.receipt.ReceiptLine;
-import network.mandala.ledger.usage.Meter;
-import network.mandala.ledger.usage.MeterItem;
 import org.junit.jupiter.api.Test;
 
 class ChargeDiagnosisTest {

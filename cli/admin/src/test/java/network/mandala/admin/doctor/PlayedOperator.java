@@ -15,11 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import network.mandala.accounting.money.Network;
+import network.mandala.accounting.usage.Reading;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.job.InferenceJob;
 import network.mandala.crds.project.Namespaces;
-import network.mandala.crds.project.Network;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.runner.Runner;
 import network.mandala.http.Json;
@@ -28,7 +29,6 @@ import network.mandala.ledger.Ledger;
 import network.mandala.ledger.debit.DebitWindow;
 import network.mandala.ledger.project.Contacts;
 import network.mandala.ledger.project.LedgerProject;
-import network.mandala.ledger.usage.Reading;
 import network.mandala.registry.PushAccess;
 
 /** Writes the statuses and charges of a cluster on which some things work. No pod runs. */

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.List;
-import network.mandala.cli.console.Failure;
+import network.mandala.terminal.Failure;
 import org.junit.jupiter.api.Test;
 
 class OwnImagesTest {

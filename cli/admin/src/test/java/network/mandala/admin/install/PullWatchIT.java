@@ -10,8 +10,8 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
 import java.time.Duration;
 import java.util.concurrent.CopyOnWriteArrayList;
-import network.mandala.cli.console.Failure;
 import network.mandala.crds.testing.ApiServer;
+import network.mandala.terminal.Failure;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import network.mandala.accounting.money.Network;
 import network.mandala.bridge.environment.Environments;
 import network.mandala.bridge.environment.ProjectKeys;
 import network.mandala.bridge.testing.CarsCli;
@@ -286,7 +287,7 @@ class MandalaNodeImportIT {
       if (project.getStatus() == null) {
         var namespace = "mandala-project-" + name;
         bridge.give(name, namespace);
-        var network = project.getSpec().network();
+        var network = Network.valueOf(project.getSpec().network().name());
         MYSQL
             .ledger()
             .projects()

@@ -1,12 +1,12 @@
 package network.mandala.cli.agent;
 
 import network.mandala.cli.connection.TargetOption;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.TimeoutOption;
 import network.mandala.crds.agent.Agent;
 import network.mandala.tenant.api.ProjectApi;
 import network.mandala.tenant.api.request.AccessChoice;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import network.mandala.cli.console.Console;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.price.Estimate;
 import network.mandala.kubernetes.agent.DataPart;
 import network.mandala.tenant.api.ProjectApi;
+import network.mandala.terminal.Console;
 
 /**
  * Says what the agents of a push cost with their databases and volumes, by the operator's estimate.

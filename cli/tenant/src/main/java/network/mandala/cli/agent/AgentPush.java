@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import network.mandala.cli.connection.Target;
-import network.mandala.cli.console.Console;
 import network.mandala.crds.agent.Agent;
 import network.mandala.tenant.api.request.GitChoice;
 import network.mandala.tenant.api.request.ModelsChoice;
@@ -15,6 +14,7 @@ import network.mandala.tenant.service.folder.PushRequest;
 import network.mandala.tenant.service.folder.PushSource;
 import network.mandala.tenant.service.folder.SourceFolder;
 import network.mandala.tenant.service.folder.SourcePush;
+import network.mandala.terminal.Console;
 
 /** Pushes from this machine, and follows each agent to its URL. */
 public record AgentPush(Target target, Console console) {

@@ -3,12 +3,12 @@ package network.mandala.cli.agent;
 import java.time.Duration;
 import java.util.stream.Stream;
 import network.mandala.cli.connection.Target;
-import network.mandala.cli.console.Console;
 import network.mandala.cli.follow.Polling;
 import network.mandala.cli.follow.Progress;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentCondition;
 import network.mandala.crds.condition.StatusConditions;
+import network.mandala.terminal.Console;
 
 /** Follows an agent for commands of other groups. */
 public record AgentState(Target target, String project, String name, Console console) {

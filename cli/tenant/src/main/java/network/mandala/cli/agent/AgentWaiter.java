@@ -4,8 +4,6 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
 import network.mandala.cli.exec.AtExit;
 import network.mandala.cli.follow.Polling;
 import network.mandala.cli.follow.Progress;
@@ -13,12 +11,14 @@ import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.PodLabels;
 import network.mandala.crds.condition.StatusConditions;
-import network.mandala.p2p.PlainText;
 import network.mandala.tenant.api.ProjectApi;
 import network.mandala.tenant.api.request.AccessChoice;
 import network.mandala.tenant.api.request.LogFilter;
 import network.mandala.tenant.api.view.AgentChange;
 import network.mandala.tenant.api.view.LogPage;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
+import network.mandala.text.PlainText;
 
 /** Waits until a change of an agent is in effect. */
 public record AgentWaiter(ProjectApi project, Console console) {

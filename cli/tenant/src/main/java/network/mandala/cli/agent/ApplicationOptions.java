@@ -2,9 +2,9 @@ package network.mandala.cli.agent;
 
 import java.util.List;
 import java.util.Map;
-import network.mandala.cli.console.Failure;
-import network.mandala.source.application.ApplicationChoice;
+import network.mandala.plan.ApplicationChoice;
 import network.mandala.tenant.api.request.Engine;
+import network.mandala.terminal.Failure;
 import picocli.CommandLine.Option;
 
 /** Options about the whole application. Later pushes remember them. */

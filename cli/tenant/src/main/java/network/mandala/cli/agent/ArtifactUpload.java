@@ -9,9 +9,6 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.file.TemporaryFile;
 import network.mandala.registry.CountedStream;
 import network.mandala.registry.artifact.Limits;
 import network.mandala.tenant.api.ProjectApi;
@@ -19,6 +16,9 @@ import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.request.Blob;
 import network.mandala.tenant.service.folder.SourceFolder;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.file.TemporaryFile;
 
 /** Brings sources, models and spores to a project's registry. What is there already is not sent. */
 public record ArtifactUpload(ProjectApi project, Console console) {

@@ -3,10 +3,10 @@ package network.mandala.cli.agent;
 import java.util.Map;
 import java.util.function.BiFunction;
 import network.mandala.cli.connection.TargetOption;
-import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.TimeoutOption;
 import network.mandala.tenant.api.ProjectApi;
 import network.mandala.tenant.api.view.AgentChange;
+import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 

@@ -3,11 +3,11 @@ package network.mandala.cli.agent;
 import java.util.Map;
 import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.ConfirmOption;
-import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.TimeoutOption;
 import network.mandala.cli.follow.Polling;
 import network.mandala.cli.follow.Progress;
 import network.mandala.tenant.api.error.TenantError;
+import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

@@ -1,9 +1,9 @@
 package network.mandala.cli.agent;
 
 import network.mandala.cli.connection.LedgerTargetOption;
-import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.Table;
 import network.mandala.tenant.api.view.EarningsView;
+import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

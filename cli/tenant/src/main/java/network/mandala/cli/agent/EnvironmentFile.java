@@ -8,9 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import network.mandala.cli.console.Failure;
-import network.mandala.source.host.DataFile;
-import network.mandala.source.host.Dotenv;
+import network.mandala.terminal.Failure;
+import network.mandala.text.Dotenv;
 
 /** Variables from a dotenv file that a person names. */
 public final class EnvironmentFile {
@@ -38,7 +37,7 @@ public final class EnvironmentFile {
   static Map<String, String> parse(String text, String name) {
     try {
       return Dotenv.parse(text, name);
-    } catch (DataFile.Unreadable e) {
+    } catch (Dotenv.Unreadable e) {
       throw new Failure(e.getMessage(), e);
     }
   }

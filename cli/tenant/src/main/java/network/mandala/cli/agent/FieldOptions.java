@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.regex.Pattern;
-import network.mandala.source.Setting;
+import network.mandala.plan.Setting;
 
 /** The operator speaks of fields of the Agent. Who pushes knows them as options. */
 final class FieldOptions {

@@ -4,10 +4,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.TreeMap;
-import network.mandala.cli.console.Failure;
 import network.mandala.crds.agent.Previews;
 import network.mandala.tenant.api.request.GitChoice;
 import network.mandala.tenant.service.folder.AgentName;
+import network.mandala.terminal.Failure;
 import picocli.CommandLine.Option;
 
 /** Options for a repository that the cluster follows. */

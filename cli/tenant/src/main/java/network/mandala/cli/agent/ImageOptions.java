@@ -1,13 +1,13 @@
 package network.mandala.cli.agent;
 
 import network.mandala.cli.connection.Target;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
 import network.mandala.crds.agent.Agent;
 import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.request.ProgramChoice;
 import network.mandala.tenant.service.folder.NamedImage;
 import network.mandala.tenant.service.folder.PushSource;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
 import picocli.CommandLine.Option;
 
 /** Options for an image that is run in place of a folder. */

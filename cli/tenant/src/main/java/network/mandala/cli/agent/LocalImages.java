@@ -7,14 +7,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import network.mandala.cli.connection.Target;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
 import network.mandala.cluster.Cluster;
 import network.mandala.cluster.ClusterChoice;
 import network.mandala.cluster.ClusterException;
 import network.mandala.cluster.ClusterSelection;
-import network.mandala.source.BuildPlan;
+import network.mandala.plan.BuildPlan;
 import network.mandala.tenant.service.folder.SourceFolder;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
 
 /**
  * The images of this machine's local cluster, which are made when they are first wanted. Other

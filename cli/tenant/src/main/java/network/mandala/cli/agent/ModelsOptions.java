@@ -1,8 +1,8 @@
 package network.mandala.cli.agent;
 
-import network.mandala.cli.console.Failure;
 import network.mandala.cli.ledger.SatoshisConverter;
 import network.mandala.tenant.api.request.ModelsChoice;
+import network.mandala.terminal.Failure;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 

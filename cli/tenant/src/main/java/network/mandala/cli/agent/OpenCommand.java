@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.Optional;
 import network.mandala.cli.browser.Browser;
 import network.mandala.cli.connection.TargetOption;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.console.OutputOption;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import network.mandala.cli.console.Table;
-import network.mandala.source.BuildPlan;
-import network.mandala.source.application.ApplicationPlan;
+import network.mandala.plan.ApplicationPlan;
+import network.mandala.plan.BuildPlan;
 import network.mandala.tenant.service.folder.ServiceAdditions;
 
 /** The whole plan of a folder as text for a person. */

@@ -1,8 +1,8 @@
 package network.mandala.cli.agent;
 
 import java.util.List;
-import network.mandala.cli.console.Failure;
 import network.mandala.tenant.api.request.ProgramChoice;
+import network.mandala.terminal.Failure;
 import picocli.CommandLine.Option;
 
 /** Options about the program in a folder, where its files say nothing or something else. */

@@ -3,10 +3,10 @@ package network.mandala.cli.agent;
 import java.time.Duration;
 import java.util.Map;
 import network.mandala.cli.connection.Target;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
 import network.mandala.cli.project.ProjectWaiter;
 import network.mandala.identity.HexId;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
 
 /** The project that a push needs at a provider where a person may be new. */
 final class ProviderProject {

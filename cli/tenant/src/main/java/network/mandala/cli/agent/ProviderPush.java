@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import network.mandala.cli.connection.Target;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
 import network.mandala.cli.network.Providers;
-import network.mandala.cli.remote.ConfigFolder;
 import network.mandala.cli.remote.KnownProviders;
 import network.mandala.cli.remote.ProviderLogin;
 import network.mandala.crds.agent.Agent;
-import network.mandala.p2p.PlainText;
 import network.mandala.tenant.api.error.TenantError;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.file.ConfigFolder;
+import network.mandala.text.PlainText;
 
 /** Pushes to providers of the network, one after the other. A failure at one stops no other. */
 final class ProviderPush {

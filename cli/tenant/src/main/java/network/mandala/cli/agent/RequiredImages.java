@@ -9,9 +9,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.mandala.http.Json;
 import network.mandala.manifest.SourceTree;
-import network.mandala.source.BuildPlan;
-import network.mandala.source.Language;
-import network.mandala.source.Step;
+import network.mandala.plan.BuildPlan;
+import network.mandala.plan.Language;
+import network.mandala.plan.Step;
 
 /** Which of the local cluster's images a push needs, as {@code NAME:TAG}. Pure. */
 final class RequiredImages {

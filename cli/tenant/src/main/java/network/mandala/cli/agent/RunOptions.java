@@ -1,10 +1,10 @@
 package network.mandala.cli.agent;
 
 import java.util.Map;
-import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.SizeConverter;
 import network.mandala.crds.agent.Schedule;
 import network.mandala.tenant.api.request.RunChoice;
+import network.mandala.terminal.Failure;
 import picocli.CommandLine.Option;
 
 /** Options about when an agent runs, its memory, and which pod a visitor reaches. */

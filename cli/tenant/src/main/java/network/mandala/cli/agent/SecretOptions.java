@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import network.mandala.cli.console.Failure;
 import network.mandala.manifest.SecretVariable;
+import network.mandala.terminal.Failure;
 import picocli.CommandLine.Option;
 
 /** Options for variables whose values nobody may read. */

@@ -2,7 +2,7 @@ package network.mandala.cli.agent;
 
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import network.mandala.cli.console.Failure;
+import network.mandala.terminal.Failure;
 
 /** Reads {@code NAME=VALUE}, or finds the value of a {@code NAME}. No message has a value. */
 final class SecretValues {

@@ -4,17 +4,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.List;
 import network.mandala.cli.connection.Target;
-import network.mandala.cli.console.Console;
 import network.mandala.cli.follow.Polling;
 import network.mandala.cli.follow.Progress;
 import network.mandala.crds.agent.Agent;
-import network.mandala.source.BuildPlan;
+import network.mandala.plan.BuildPlan;
 import network.mandala.tenant.api.ProjectApi;
 import network.mandala.tenant.api.request.ProgramChoice;
 import network.mandala.tenant.api.request.Push;
 import network.mandala.tenant.api.view.AgentChange;
 import network.mandala.tenant.service.folder.PushSteps;
 import network.mandala.tenant.service.folder.SourceFolder;
+import network.mandala.terminal.Console;
 
 /**
  * The steps of a push from this machine: it uploads, shows its progress, and waits.

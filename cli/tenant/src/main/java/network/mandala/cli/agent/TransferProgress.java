@@ -1,8 +1,8 @@
 package network.mandala.cli.agent;
 
-import network.mandala.cli.console.Console;
 import network.mandala.registry.Progress;
 import network.mandala.registry.ProgressLogger;
+import network.mandala.terminal.Console;
 
 /** Tells of long transfers, once per tenth of each. */
 public final class TransferProgress {

@@ -11,11 +11,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentStatus;
 import network.mandala.http.HttpClients;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
 
 /**
  * Probes an Agent's URL until the ingress controller has its route: it learns of a new route a

@@ -2,8 +2,8 @@ package network.mandala.cli.agent;
 
 import network.mandala.cli.connection.Target;
 import network.mandala.cli.connection.TargetOption;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.console.OutputOption;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

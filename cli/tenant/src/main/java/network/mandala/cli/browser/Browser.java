@@ -3,8 +3,8 @@ package network.mandala.cli.browser;
 import java.io.IOException;
 import java.util.List;
 import java.util.regex.Pattern;
-import network.mandala.cli.console.Console;
 import network.mandala.cli.exec.StreamCopier;
+import network.mandala.terminal.Console;
 
 /** The system's web browser. */
 public final class Browser {

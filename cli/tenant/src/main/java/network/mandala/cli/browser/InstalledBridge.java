@@ -5,8 +5,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import network.mandala.cli.console.Failure;
 import network.mandala.tenant.client.BridgeUrl;
+import network.mandala.terminal.Failure;
 
 /** Finds a cluster's bridge in the configuration that the chart wrote for it. */
 final class InstalledBridge {

@@ -19,6 +19,7 @@ import network.mandala.tenant.api.request.Blob;
 import network.mandala.tenant.client.BridgeClient;
 import network.mandala.tenant.client.BridgeUrl;
 import network.mandala.tenant.client.TokenConnection;
+import network.mandala.tenant.kubeconfig.LedgerFailure;
 import network.mandala.tenant.service.NamespaceProof;
 import network.mandala.tenant.service.TenantService;
 

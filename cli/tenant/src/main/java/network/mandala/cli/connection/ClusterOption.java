@@ -1,11 +1,11 @@
 package network.mandala.cli.connection;
 
 import java.util.Map;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.process.Checkout;
 import network.mandala.cluster.ClusterChoice;
 import network.mandala.cluster.ClusterException;
 import network.mandala.cluster.ClusterSelection;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.file.Checkout;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
 

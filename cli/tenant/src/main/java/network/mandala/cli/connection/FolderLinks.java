@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.remote.ConfigFile;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.file.ConfigFile;
 
 /**
  * Where each folder was last pushed to. It is kept in the user's configuration, so that no source

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import network.mandala.cli.console.Failure;
 import network.mandala.cli.remote.TlsWarmUp;
 import network.mandala.cluster.ClusterException;
 import network.mandala.cluster.Kubeconfig;
 import network.mandala.cluster.KubeconfigContext;
 import network.mandala.kubernetes.admission.WarningHeaders;
+import network.mandala.terminal.Failure;
 import picocli.CommandLine.Option;
 
 /**

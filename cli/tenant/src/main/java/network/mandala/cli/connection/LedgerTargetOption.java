@@ -1,6 +1,7 @@
 package network.mandala.cli.connection;
 
 import java.util.function.Consumer;
+import network.mandala.tenant.kubeconfig.LedgerFailure;
 import picocli.CommandLine.Mixin;
 
 /** Where the commands that tenants have too find the ledger. */

@@ -9,16 +9,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import network.mandala.cli.console.Failure;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.kubernetes.FieldManager;
-import network.mandala.ledger.project.LedgerProject;
 import network.mandala.registry.PushAccess;
 import network.mandala.tenant.api.ProjectApi;
 import network.mandala.tenant.api.TenantApi;
 import network.mandala.tenant.client.BridgeClient;
 import network.mandala.tenant.client.TenantClient;
+import network.mandala.tenant.kubeconfig.ClusterInstallation;
+import network.mandala.tenant.kubeconfig.KubeconfigUser;
 import network.mandala.tenant.service.TenantService;
+import network.mandala.terminal.Failure;
 
 /** Where a command does its work. */
 public sealed interface Target extends AutoCloseable {
@@ -112,12 +113,7 @@ public sealed interface Target extends AutoCloseable {
 
     @Override
     public List<String> accounts() {
-      return asProvider(
-              () ->
-                  installation.ledger().projects().open().stream()
-                      .map(LedgerProject::name)
-                      .toList())
-          .orElseGet(Target.super::accounts);
+      return asProvider(installation::openAccounts).orElseGet(Target.super::accounts);
     }
 
     private static <T> Optional<T> asProvider(Supplier<T> request) {

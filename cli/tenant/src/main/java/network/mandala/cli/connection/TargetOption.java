@@ -3,10 +3,10 @@ package network.mandala.cli.connection;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import network.mandala.cli.console.Failure;
 import network.mandala.cli.remote.ProviderLogin;
 import network.mandala.cli.remote.RemoteOption;
 import network.mandala.cluster.KubeconfigContext;
+import network.mandala.terminal.Failure;
 import picocli.CommandLine.Mixin;
 
 /**

@@ -1,8 +1,8 @@
 package network.mandala.cli.connection;
 
 import io.fabric8.kubernetes.api.model.authentication.SelfSubjectReview;
-import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.Table;
+import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;

@@ -1,6 +1,7 @@
 package network.mandala.cli.console;
 
 import java.util.function.UnaryOperator;
+import network.mandala.terminal.Failure;
 import picocli.CommandLine.Option;
 
 /** The option {@code --yes} of commands that destroy data. Only users at a terminal are asked. */

@@ -1,2 +1,2 @@
-/** How the command line speaks: progress and failures for a person, answers as text or JSON. */
+/** Commands share these options, converters, tables and failure reports. */
 package network.mandala.cli.console;

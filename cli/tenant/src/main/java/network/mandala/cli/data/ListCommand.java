@@ -3,10 +3,10 @@ package network.mandala.cli.data;
 import java.util.List;
 import java.util.Objects;
 import network.mandala.cli.connection.TargetOption;
-import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.Table;
 import network.mandala.cli.project.ProjectOption;
 import network.mandala.tenant.api.view.RemovedVolume;
+import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

@@ -3,11 +3,11 @@ package network.mandala.cli.data;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
-import network.mandala.cli.console.Console;
 import network.mandala.cli.follow.Polling;
 import network.mandala.cli.follow.Progress;
 import network.mandala.tenant.api.Volumes;
 import network.mandala.tenant.api.view.RemovedVolume;
+import network.mandala.terminal.Console;
 
 /** Waits for requests about removed volumes. */
 record ProjectData(Volumes operations, Console console) {

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import network.mandala.cli.console.Console;
 import network.mandala.cli.exec.HeldPod;
 import network.mandala.cli.follow.Polling;
 import network.mandala.cli.follow.Progress;
@@ -14,6 +13,7 @@ import network.mandala.crds.agent.DatabaseRequestState;
 import network.mandala.crds.agent.DatabaseState;
 import network.mandala.crds.agent.DatabaseStatus;
 import network.mandala.tenant.api.ProjectApi;
+import network.mandala.terminal.Console;
 
 /** Makes requests about one database, and waits for their answers. */
 record DatabaseRequests(ProjectApi project, DatabaseReference reference, Console console) {

@@ -3,7 +3,7 @@ package network.mandala.cli.database;
 import java.util.Map;
 import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.ConfirmOption;
-import network.mandala.cli.console.OutputOption;
+import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -1,8 +1,8 @@
 package network.mandala.cli.exec;
 
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
 import network.mandala.tenant.api.exec.ExecEvent;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
 
 /** Says how a command ended, where its exit code does not say it. */
 final class ExecEnd {

@@ -3,7 +3,6 @@ package network.mandala.cli.exec;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HexFormat;
-import network.mandala.cli.console.Console;
 import network.mandala.cli.follow.Polling;
 import network.mandala.cli.follow.Progress;
 import network.mandala.runtime.PeriodicTasks;
@@ -11,6 +10,7 @@ import network.mandala.tenant.api.ProjectApi;
 import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.request.Engine;
+import network.mandala.terminal.Console;
 
 /** A one-off pod, kept for as long as this is open. */
 public final class HeldPod implements AutoCloseable {

@@ -11,12 +11,12 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
-import network.mandala.p2p.PlainText;
 import network.mandala.tenant.api.ProjectApi;
 import network.mandala.tenant.api.exec.ExecEvent;
 import network.mandala.tenant.api.exec.ExecSession;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
+import network.mandala.text.PlainText;
 
 /**
  * Runs commands in one pod.

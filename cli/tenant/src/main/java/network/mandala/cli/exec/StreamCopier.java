@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.time.Duration;
-import network.mandala.cli.console.Failure;
 import network.mandala.tenant.api.exec.ExecEvent;
 import network.mandala.tenant.api.exec.ExecSession;
+import network.mandala.terminal.Failure;
 import sun.misc.Signal;
 
 /** Hands on what a person types, and shows what comes, until the command ends. */

@@ -7,10 +7,10 @@ import java.time.Clock;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
 import network.mandala.inference.relay.Discovery;
 import network.mandala.inference.relay.DiscoverySettings;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
 import picocli.CommandLine.Option;
 
 /** The options of relay discovery. */

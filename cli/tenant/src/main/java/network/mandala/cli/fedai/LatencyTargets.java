@@ -6,8 +6,8 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.util.List;
-import network.mandala.cli.console.Failure;
 import network.mandala.http.Json;
+import network.mandala.terminal.Failure;
 import picocli.CommandLine.Option;
 
 /** The option {@code --latency-targets}, and its measurement. */

@@ -3,8 +3,8 @@ package network.mandala.cli.fedai;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
-import network.mandala.cli.console.Failure;
 import network.mandala.http.Json;
+import network.mandala.terminal.Failure;
 
 /**
  * What a machine has, and the bands and limits that follow from it. Pure.

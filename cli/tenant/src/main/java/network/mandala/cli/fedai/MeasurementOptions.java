@@ -3,8 +3,8 @@ package network.mandala.cli.fedai;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.Optional;
-import network.mandala.cli.console.Failure;
 import network.mandala.cli.infer.JsonFiles;
+import network.mandala.terminal.Failure;
 import picocli.CommandLine.Option;
 
 /** The files that {@code fedai profile} and {@code fedai bench} printed. */

@@ -1,7 +1,7 @@
 package network.mandala.cli.fedai;
 
-import network.mandala.cli.console.OutputOption;
 import network.mandala.http.Json;
+import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

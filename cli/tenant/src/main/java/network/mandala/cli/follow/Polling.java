@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
 import network.mandala.cli.follow.Progress.Arrived;
 import network.mandala.cli.follow.Progress.Stuck;
 import network.mandala.cli.follow.Progress.Underway;
 import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
 
 /** Waits by asking again and again. A server that is away for a while does not end the wait. */
 public final class Polling {

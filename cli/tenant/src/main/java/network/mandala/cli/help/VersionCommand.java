@@ -1,7 +1,7 @@
 package network.mandala.cli.help;
 
 import java.util.Map;
-import network.mandala.cli.console.OutputOption;
+import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;

@@ -9,12 +9,12 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
-import network.mandala.cli.console.Failure;
 import network.mandala.http.Json;
 import network.mandala.registry.Progress;
 import network.mandala.registry.Reference;
 import network.mandala.registry.RegistryClient;
 import network.mandala.registry.layout.ImagePush;
+import network.mandala.terminal.Failure;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarFile;
 

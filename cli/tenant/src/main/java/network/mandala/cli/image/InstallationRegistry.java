@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
-import network.mandala.cli.console.Failure;
 import network.mandala.cluster.RegistryLogin;
 import network.mandala.registry.Credentials;
 import network.mandala.registry.PushAccess;
 import network.mandala.registry.Transport;
+import network.mandala.terminal.Failure;
 
 /** Where the operator keeps sources and images, as its own configuration names it. */
 public final class InstallationRegistry {

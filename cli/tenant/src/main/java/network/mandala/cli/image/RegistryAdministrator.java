@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import network.mandala.cli.console.Failure;
 import network.mandala.cluster.RegistryLogin;
 import network.mandala.http.Json;
+import network.mandala.terminal.Failure;
 
 /**
  * Signs a grant for the repositories {@code mandala/*}, where the base images and our own are kept.

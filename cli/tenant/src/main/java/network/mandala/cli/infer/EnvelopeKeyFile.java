@@ -6,11 +6,11 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.file.FileModes;
 import network.mandala.identity.InvalidKey;
 import network.mandala.identity.fedai.EnvelopePrivateKey;
 import network.mandala.identity.fedai.KeyProfile;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.file.FileModes;
 
 /** A key in a file of its own, for its owner only: nsec, PEM or 64 hexadecimal digits. */
 final class EnvelopeKeyFile {

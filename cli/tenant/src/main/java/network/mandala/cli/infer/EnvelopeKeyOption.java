@@ -1,11 +1,11 @@
 package network.mandala.cli.infer;
 
 import java.nio.file.Path;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
 import network.mandala.identity.InvalidKey;
 import network.mandala.identity.fedai.EnvelopePrivateKey;
 import network.mandala.identity.fedai.KeyProfile;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;

@@ -16,12 +16,12 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
-import network.mandala.cli.console.Failure;
 import network.mandala.http.HttpClients;
 import network.mandala.http.Json;
 import network.mandala.identity.fedai.Envelope;
 import network.mandala.identity.fedai.EnvelopePrivateKey;
 import network.mandala.tenant.client.BridgeEvents;
+import network.mandala.terminal.Failure;
 
 /** One signed call over HTTP: as a stream, or as a whole where a router knows no streams. */
 final class InferenceCall {

@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import network.mandala.cli.console.Failure;
 import network.mandala.http.Json;
+import network.mandala.terminal.Failure;
 
 /** The JSON files that the commands of the fed-ai network pass to each other. */
 public final class JsonFiles {

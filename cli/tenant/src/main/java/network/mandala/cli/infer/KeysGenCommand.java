@@ -2,11 +2,11 @@ package network.mandala.cli.infer;
 
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import network.mandala.cli.console.OutputOption;
 import network.mandala.identity.fedai.Ed25519PrivateKey;
 import network.mandala.identity.fedai.EnvelopePrivateKey;
 import network.mandala.identity.fedai.KeyProfile;
 import network.mandala.identity.fedai.SchnorrPrivateKey;
+import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -1,6 +1,6 @@
 package network.mandala.cli.infer;
 
-import network.mandala.cli.console.OutputOption;
+import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

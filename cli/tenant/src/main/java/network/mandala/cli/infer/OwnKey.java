@@ -2,12 +2,12 @@ package network.mandala.cli.infer;
 
 import java.io.IOException;
 import java.security.SecureRandom;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.remote.ConfigFolder;
 import network.mandala.identity.fedai.EnvelopePrivateKey;
 import network.mandala.identity.fedai.KeyProfile;
 import network.mandala.identity.fedai.SchnorrPrivateKey;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.file.ConfigFolder;
 
 /** The key with which a person calls models who names no other. It is made once, and kept. */
 public final class OwnKey {

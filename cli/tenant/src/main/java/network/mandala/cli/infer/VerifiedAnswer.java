@@ -6,11 +6,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import network.mandala.cli.console.Failure;
 import network.mandala.http.Json;
 import network.mandala.identity.fedai.Envelope;
 import network.mandala.identity.fedai.EnvelopePublicKey;
 import network.mandala.identity.fedai.InvalidEnvelope;
+import network.mandala.terminal.Failure;
 
 /**
  * An answer whose signatures are good.

@@ -1,9 +1,9 @@
 package network.mandala.cli.job;
 
 import network.mandala.cli.connection.TargetOption;
-import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.TimeoutOption;
 import network.mandala.cli.follow.Polling;
+import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

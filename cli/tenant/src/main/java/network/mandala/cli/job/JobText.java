@@ -2,12 +2,12 @@ package network.mandala.cli.job;
 
 import java.util.List;
 import java.util.Locale;
-import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.Table;
 import network.mandala.crds.job.InferenceJob;
 import network.mandala.crds.job.JobPhase;
 import network.mandala.crds.job.Tokens;
 import network.mandala.tenant.api.view.JobOutput;
+import network.mandala.terminal.Failure;
 
 /** InferenceJobs, for a person. */
 final class JobText {

@@ -2,10 +2,10 @@ package network.mandala.cli.key;
 
 import java.time.Duration;
 import java.util.List;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.cli.connection.LedgerTargetOption;
-import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.ledger.SatoshisConverter;
-import network.mandala.ledger.money.Satoshis;
+import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.regex.Pattern;
-import network.mandala.cli.console.Failure;
+import network.mandala.accounting.receipt.CallReceipt;
 import network.mandala.identity.PublicKey;
-import network.mandala.ledger.call.CallReceipt;
+import network.mandala.terminal.Failure;
 
 /** What the receipts of calls in a file prove. A receipt that is repeated counts once. */
 record CallVerification(long calls, long paidSatoshis, long earnedSatoshis) {

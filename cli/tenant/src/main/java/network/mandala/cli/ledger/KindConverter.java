@@ -3,7 +3,7 @@ package network.mandala.cli.ledger;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Collectors;
-import network.mandala.ledger.journal.EntryKind;
+import network.mandala.accounting.money.EntryKind;
 import network.mandala.tenant.service.LedgerViews;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;

@@ -1,7 +1,5 @@
 package network.mandala.cli.ledger;
 
-import java.util.Optional;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** The group of commands about money. */
@@ -13,28 +11,9 @@ import picocli.CommandLine.Command;
     subcommands = {
       ShowCommand.class,
       EntriesCommand.class,
-      CreditCommand.class,
-      AdjustCommand.class,
-      TransferCommand.class,
-      RefundCommand.class,
-      WithdrawCommand.class,
       ExportCommand.class,
       VerifyCommand.class,
-      ReportCommand.class,
       StatementCommand.class,
-      PricesCommand.class,
-      AuditCommand.class,
-      ArchiveCommand.class,
-      ChangesCommand.class,
-      WalletsCommand.class,
-      SpendsCommand.class
+      PricesCommand.class
     })
-public final class LedgerCommand {
-  /** Without this, -500 would be an option that nobody knows. */
-  public static void takeNegativeAmounts(CommandLine ledger) {
-    for (var name : new String[] {"adjust", "credit"}) {
-      Optional.ofNullable(ledger.getSubcommands().get(name))
-          .ifPresent(command -> command.setUnmatchedOptionsArePositionalParams(true));
-    }
-  }
-}
+public final class LedgerCommand {}

@@ -3,8 +3,8 @@ package network.mandala.cli.ledger;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.List;
 import java.util.stream.Stream;
+import network.mandala.accounting.price.PriceList;
 import network.mandala.cli.console.Table;
-import network.mandala.ledger.price.PriceList;
 
 /** One price of one list, as it is shown. */
 @JsonPropertyOrder({"version", "effectiveFrom", "meter", "millisatoshis", "per"})

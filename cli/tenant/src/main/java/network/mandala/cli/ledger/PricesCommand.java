@@ -2,11 +2,11 @@ package network.mandala.cli.ledger;
 
 import java.time.Clock;
 import java.util.List;
+import network.mandala.accounting.price.PriceListJson;
 import network.mandala.cli.connection.DefaultProject;
 import network.mandala.cli.connection.LedgerTargetOption;
-import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.RowsOption;
-import network.mandala.ledger.price.PriceListJson;
+import network.mandala.terminal.Failure;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;

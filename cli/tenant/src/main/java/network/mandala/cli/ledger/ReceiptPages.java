@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.ByteArrayInputStream;
 import java.util.ArrayList;
 import java.util.List;
+import network.mandala.accounting.receipt.Receipt;
+import network.mandala.accounting.receipt.ReceiptFile;
 import network.mandala.identity.PublicKey;
-import network.mandala.ledger.receipt.Receipt;
-import network.mandala.ledger.receipt.ReceiptFile;
 import network.mandala.tenant.api.Billing;
 
 /** All receipts of a project, fetched page by page, and the provider's keys. */

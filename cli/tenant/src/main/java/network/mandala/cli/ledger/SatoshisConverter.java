@@ -2,7 +2,7 @@ package network.mandala.cli.ledger;
 
 import java.math.BigInteger;
 import java.util.regex.Pattern;
-import network.mandala.ledger.money.Satoshis;
+import network.mandala.accounting.money.Satoshis;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 

@@ -3,10 +3,10 @@ package network.mandala.cli.ledger;
 import java.time.Duration;
 import network.mandala.cli.connection.LedgerTargetOption;
 import network.mandala.cli.connection.Target;
-import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.Table;
 import network.mandala.cli.project.ProjectParameter;
 import network.mandala.tenant.api.view.FundsView;
+import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

@@ -3,10 +3,10 @@ package network.mandala.cli.ledger;
 import java.time.Clock;
 import network.mandala.cli.connection.LedgerTargetOption;
 import network.mandala.cli.connection.Target;
-import network.mandala.cli.console.Failure;
 import network.mandala.cli.console.RowsOption;
 import network.mandala.tenant.api.view.StatementView;
 import network.mandala.tenant.service.StatementViews;
+import network.mandala.terminal.Failure;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -53,7 +53,6 @@ final class StatementCommand implements Runnable {
     }
     var now = Clock.systemUTC().instant();
     var wanted = StatementViews.month(month, now);
-    return StatementViews.of(
-        cluster.installation().ledger().statements().ofInstallation(wanted), now);
+    return cluster.installation().statement(wanted, now);
   }
 }

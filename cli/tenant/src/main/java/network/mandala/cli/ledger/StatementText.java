@@ -3,8 +3,8 @@ package network.mandala.cli.ledger;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import network.mandala.cli.console.Table;
-import network.mandala.p2p.PlainText;
 import network.mandala.tenant.api.view.StatementView;
+import network.mandala.text.PlainText;
 
 /** A statement for a person to read. Pure. */
 final class StatementText {

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import network.mandala.accounting.receipt.Verification;
 import network.mandala.identity.PublicKey;
-import network.mandala.ledger.receipt.Verification;
 
 /**
  * What was proved, as it is shown.

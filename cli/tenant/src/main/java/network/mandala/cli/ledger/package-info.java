@@ -1,2 +1,2 @@
-/** The provider's view of the money: who has what, why, and whether it is right. */
+/** These commands show a project's money and verify its charges. */
 package network.mandala.cli.ledger;

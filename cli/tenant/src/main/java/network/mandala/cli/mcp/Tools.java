@@ -18,9 +18,6 @@ import java.util.function.BiFunction;
 import network.mandala.cli.agent.AgentPush;
 import network.mandala.cli.agent.AgentWaiter;
 import network.mandala.cli.connection.Target;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.console.OutputFormat;
 import network.mandala.http.Json;
 import network.mandala.tenant.api.Catalog;
 import network.mandala.tenant.api.Effect;
@@ -31,6 +28,9 @@ import network.mandala.tenant.api.VariableValues;
 import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.request.PushFlags;
 import network.mandala.tenant.api.view.AgentChange;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.OutputFormat;
 
 /** The tools for one project: the catalog's operations, and one that pushes a folder. */
 record Tools(Target target, String project, Duration timeout) {

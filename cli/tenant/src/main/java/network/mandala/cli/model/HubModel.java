@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
 import network.mandala.http.Json;
 import network.mandala.model.InvalidModel;
 import network.mandala.model.SmolLmConverter;
 import network.mandala.registry.download.DownloadFault;
 import network.mandala.registry.download.ModelDownload;
 import network.mandala.registry.download.WebFile;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
 
 /** A chat model on Hugging Face, or on the mirror that HF_ENDPOINT names. */
 public record HubModel(String owner, String name) {

@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SequencedMap;
-import network.mandala.cli.console.Failure;
 import network.mandala.crds.runner.Backend;
 import network.mandala.registry.artifact.ModelParts;
+import network.mandala.terminal.Failure;
 
 /**
  * The files that make a model.

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
-import network.mandala.cli.console.Failure;
+import network.mandala.terminal.Failure;
 
 /** What a model is called in a registry. Pure. */
 final class ModelName {

@@ -7,8 +7,6 @@ import java.util.Map;
 import network.mandala.cli.agent.ArtifactUpload;
 import network.mandala.cli.agent.TransferProgress;
 import network.mandala.cli.connection.Target;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
 import network.mandala.crds.runner.Backend;
 import network.mandala.crds.runner.JobType;
 import network.mandala.model.InvalidModel;
@@ -20,6 +18,8 @@ import network.mandala.registry.artifact.ModelParts;
 import network.mandala.registry.download.DownloadFault;
 import network.mandala.registry.download.ModelDownload;
 import network.mandala.tenant.api.request.Blob;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
 
 /** Stores models in the registries of projects. */
 public final class Models {

@@ -2,9 +2,9 @@ package network.mandala.cli.model;
 
 import java.nio.file.Path;
 import network.mandala.cli.connection.TargetOption;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.project.ProjectOption;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -11,12 +11,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import network.mandala.cli.console.Failure;
 import network.mandala.crds.runner.Backend;
 import network.mandala.http.Json;
 import network.mandala.model.SafetensorsModel;
 import network.mandala.registry.artifact.ModelParts;
 import network.mandala.registry.artifact.SafetensorsParts;
+import network.mandala.terminal.Failure;
 
 /** Finds the files of a model for vLLM. */
 final class SafetensorsFiles {

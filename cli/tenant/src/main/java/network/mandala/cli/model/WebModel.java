@@ -4,12 +4,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.SequencedMap;
 import network.mandala.cli.agent.TransferProgress;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
 import network.mandala.registry.Digest;
 import network.mandala.registry.download.DownloadFault;
 import network.mandala.registry.download.ModelDownload;
 import network.mandala.registry.download.WebFile;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
 
 /**
  * A model of the web, and which one it must be.

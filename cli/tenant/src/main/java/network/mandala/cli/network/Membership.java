@@ -9,8 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
 import network.mandala.network.LocalPeer;
 import network.mandala.network.message.MessageType;
 import network.mandala.p2p.Host;
@@ -19,7 +17,9 @@ import network.mandala.p2p.HostSettings;
 import network.mandala.p2p.KeyFile;
 import network.mandala.p2p.P2pProcess;
 import network.mandala.p2p.P2pProgram;
-import network.mandala.p2p.PlainText;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
+import network.mandala.text.PlainText;
 
 /** A command's time as a peer. It dials others, and listens on no port. */
 final class Membership implements AutoCloseable {

@@ -7,10 +7,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.remote.ConfigFolder;
 import network.mandala.network.directory.Sightings;
+import network.mandala.sightings.SightingFile;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.file.ConfigFolder;
 import picocli.CommandLine.Option;
 
 /** The options that say how a command finds the network. */

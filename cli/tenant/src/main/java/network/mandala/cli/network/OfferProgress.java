@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
-import network.mandala.cli.console.Console;
 import network.mandala.network.Timeouts;
 import network.mandala.network.buyer.Bid;
 import network.mandala.network.buyer.PurchaseListener;
-import network.mandala.p2p.PlainText;
+import network.mandala.terminal.Console;
+import network.mandala.text.PlainText;
 
 /** Shows a purchase as it goes on, and notes what became of each claim. For one thread. */
 final class OfferProgress implements PurchaseListener {

@@ -11,7 +11,7 @@ import network.mandala.network.buyer.Order;
 import network.mandala.network.job.Terms;
 import network.mandala.network.message.ProviderAnnouncement;
 import network.mandala.network.message.ProviderOffering;
-import network.mandala.p2p.PlainText;
+import network.mandala.text.PlainText;
 
 /** What {@code mandala offer} tells a person. */
 final class OfferText {

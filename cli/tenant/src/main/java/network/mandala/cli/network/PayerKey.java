@@ -9,11 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.remote.ConfigFolder;
 import network.mandala.identity.fedai.Ed25519PublicKey;
 import network.mandala.p2p.KeyFile;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.file.ConfigFolder;
 
 /** The key that signs a person's offers. It is also their peer ID while they buy. */
 record PayerKey(Path file, Ed25519PublicKey publicKey) {

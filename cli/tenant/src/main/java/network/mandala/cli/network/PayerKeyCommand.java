@@ -1,9 +1,9 @@
 package network.mandala.cli.network;
 
-import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.Table;
-import network.mandala.cli.remote.ConfigFolder;
 import network.mandala.p2p.PeerId;
+import network.mandala.terminal.OutputOption;
+import network.mandala.terminal.file.ConfigFolder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

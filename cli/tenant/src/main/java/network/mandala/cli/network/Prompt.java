@@ -5,8 +5,8 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import network.mandala.cli.console.Failure;
 import network.mandala.network.job.JobRequest;
+import network.mandala.terminal.Failure;
 
 /** Reads the prompt of an offer. */
 final class Prompt {

@@ -3,12 +3,12 @@ package network.mandala.cli.network;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
 import network.mandala.cli.remote.KnownProviders;
 import network.mandala.network.directory.Reputation;
 import network.mandala.network.message.ProviderAnnouncement;
 import network.mandala.p2p.PeerId;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
 
 /**
  * The providers whose signed announcements were current when the network was asked. Anybody can

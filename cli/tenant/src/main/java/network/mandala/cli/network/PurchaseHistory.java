@@ -4,9 +4,9 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Function;
-import network.mandala.cli.remote.ConfigFile;
 import network.mandala.network.buyer.Experience;
 import network.mandala.p2p.PeerId;
+import network.mandala.terminal.file.ConfigFile;
 
 /** How a person's own jobs ended at each provider. Nobody else can fake it. */
 public final class PurchaseHistory {

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.remote.ConfigFile;
 import network.mandala.p2p.Peer;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.file.ConfigFile;
 
 /** The addresses at which the network was last reached. Losing them never fails a command. */
 final class RememberedPeers {

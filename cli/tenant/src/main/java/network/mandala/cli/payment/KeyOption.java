@@ -1,7 +1,7 @@
 package network.mandala.cli.payment;
 
 import java.util.UUID;
-import network.mandala.cli.console.Console;
+import network.mandala.terminal.Console;
 import picocli.CommandLine.Option;
 
 /** The idempotency key of a transfer. */

@@ -8,10 +8,10 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.regex.Pattern;
-import network.mandala.cli.console.Failure;
+import network.mandala.accounting.money.Address;
 import network.mandala.http.HttpClients;
 import network.mandala.http.Json;
-import network.mandala.ledger.wallet.Address;
+import network.mandala.terminal.Failure;
 
 /** A BRC-100 wallet, by the JSON substrate of {@code @bsv/sdk}: a POST to the name of each call. */
 record LocalWallet(URI url) {

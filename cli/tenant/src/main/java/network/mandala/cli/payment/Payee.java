@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Optional;
 import java.util.stream.Stream;
 import network.mandala.cli.connection.Target;
-import network.mandala.cli.console.Console;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.kubernetes.tenant.ProjectCopy;
 import network.mandala.tenant.api.Deposits;
@@ -12,14 +11,15 @@ import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.view.DepositView;
 import network.mandala.tenant.client.BridgeUrl;
+import network.mandala.terminal.Console;
 
 /**
  * A project that is to be paid, reached as its member if possible.
  *
  * @param first its deposits before the payment
  */
-record Payee(String name, Deposits deposits, DepositView first) {
-  static Payee find(Target at, String name, Console console) {
+public record Payee(String name, Deposits deposits, DepositView first) {
+  public static Payee find(Target at, String name, Console console) {
     var deposits = at.project(name).deposits();
     try {
       return new Payee(name, deposits, deposits.deposit());

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.time.Duration;
-import network.mandala.cli.console.Failure;
 import network.mandala.http.HttpClients;
 import network.mandala.http.Json;
 import network.mandala.tenant.api.Deposits;
@@ -13,6 +12,7 @@ import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.view.DepositView;
 import network.mandala.tenant.client.BridgeClient;
 import network.mandala.tenant.client.BridgeUrl;
+import network.mandala.terminal.Failure;
 
 /** A project's deposits as anybody sees them, without a key. */
 record PublicDeposits(BridgeUrl bridge, String project) implements Deposits {

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
 
 /**
  * Runs programs, one log file each, with a line of progress every half minute. Safe for use by

@@ -2,13 +2,13 @@ package network.mandala.cli.project;
 
 import java.util.Map;
 import network.mandala.cli.connection.TargetOption;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.Table;
 import network.mandala.crds.project.Admin;
 import network.mandala.crds.project.Role;
 import network.mandala.identity.InvalidKey;
 import network.mandala.identity.PublicKey;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

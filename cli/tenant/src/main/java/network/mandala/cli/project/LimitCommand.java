@@ -1,8 +1,8 @@
 package network.mandala.cli.project;
 
 import network.mandala.cli.connection.LedgerTargetOption;
-import network.mandala.cli.console.OutputOption;
 import network.mandala.tenant.api.view.LimitView;
+import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

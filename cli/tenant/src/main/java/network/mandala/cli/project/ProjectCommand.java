@@ -1,8 +1,5 @@
 package network.mandala.cli.project;
 
-import network.mandala.cli.abuse.BlockCommand;
-import network.mandala.cli.abuse.FindCommand;
-import network.mandala.cli.abuse.UnblockCommand;
 import network.mandala.cli.payment.ProjectTransferCommand;
 import network.mandala.cli.payment.TopUpCommand;
 import picocli.CommandLine.Command;
@@ -21,9 +18,6 @@ import picocli.CommandLine.Command;
       ChangesCommand.class,
       LimitCommand.class,
       RedeemCommand.class,
-      FindCommand.class,
-      BlockCommand.class,
-      UnblockCommand.class,
       TopUpCommand.class,
       ProjectTransferCommand.class,
       DeleteCommand.class

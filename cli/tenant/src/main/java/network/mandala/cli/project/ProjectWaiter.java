@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import network.mandala.cli.connection.Target;
-import network.mandala.cli.console.Console;
 import network.mandala.cli.follow.Polling;
 import network.mandala.cli.follow.Progress;
 import network.mandala.crds.condition.StatusConditions;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectReason;
+import network.mandala.terminal.Console;
 
 /** Waits for projects. */
 public record ProjectWaiter(Target target, Console console) {

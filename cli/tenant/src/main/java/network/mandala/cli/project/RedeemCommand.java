@@ -2,7 +2,7 @@ package network.mandala.cli.project;
 
 import java.util.List;
 import network.mandala.cli.connection.LedgerTargetOption;
-import network.mandala.cli.console.OutputOption;
+import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;

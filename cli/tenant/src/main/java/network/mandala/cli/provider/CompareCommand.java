@@ -1,12 +1,12 @@
 package network.mandala.cli.provider;
 
 import java.nio.file.Path;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.network.NetworkOption;
 import network.mandala.cli.quote.AgentsToPrice;
-import network.mandala.cli.remote.ConfigFolder;
 import network.mandala.cli.remote.KnownProviders;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.OutputOption;
+import network.mandala.terminal.file.ConfigFolder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -13,7 +13,7 @@ import network.mandala.cli.network.Providers;
 import network.mandala.cli.quote.AgentsToPrice;
 import network.mandala.network.message.ProviderAnnouncement;
 import network.mandala.network.message.ProviderOffering;
-import network.mandala.p2p.PlainText;
+import network.mandala.text.PlainText;
 
 /** What some agents would cost at each provider, the cheapest first. */
 record Comparison(List<Row> rows) {

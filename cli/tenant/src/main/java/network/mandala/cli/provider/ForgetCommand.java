@@ -1,9 +1,9 @@
 package network.mandala.cli.provider;
 
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.console.OutputOption;
-import network.mandala.cli.remote.ConfigFolder;
 import network.mandala.cli.remote.KnownProviders;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.OutputOption;
+import network.mandala.terminal.file.ConfigFolder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;

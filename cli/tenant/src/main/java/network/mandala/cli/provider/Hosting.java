@@ -4,16 +4,16 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.util.Optional;
+import network.mandala.accounting.money.Millisatoshis;
+import network.mandala.accounting.price.PriceList;
+import network.mandala.accounting.price.PriceListJson;
+import network.mandala.accounting.usage.Meter;
+import network.mandala.accounting.usage.MeterItem;
 import network.mandala.cli.quote.AgentsToPrice;
-import network.mandala.ledger.money.Millisatoshis;
-import network.mandala.ledger.price.PriceList;
-import network.mandala.ledger.price.PriceListJson;
-import network.mandala.ledger.quote.PricingContext;
-import network.mandala.ledger.quote.Quote;
-import network.mandala.ledger.quote.QuoteLine;
-import network.mandala.ledger.usage.Meter;
-import network.mandala.ledger.usage.MeterItem;
 import network.mandala.network.message.ProviderOffering;
+import network.mandala.pricing.PricingContext;
+import network.mandala.pricing.Quote;
+import network.mandala.pricing.QuoteLine;
 
 /** Whether a provider can host some agents and at what cost, going by its announcement. */
 sealed interface Hosting {

@@ -11,7 +11,7 @@ import network.mandala.cli.console.Table;
 import network.mandala.cli.network.Providers;
 import network.mandala.inference.Rates;
 import network.mandala.network.message.ProviderAnnouncement;
-import network.mandala.p2p.PlainText;
+import network.mandala.text.PlainText;
 
 /** What an inference job would cost at each provider, the cheapest first. */
 record JobComparison(List<Row> rows) {

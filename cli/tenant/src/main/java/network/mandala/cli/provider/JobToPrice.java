@@ -8,8 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import network.mandala.cli.console.Failure;
 import network.mandala.network.job.JobRequest;
+import network.mandala.terminal.Failure;
 
 /** What the price of an InferenceJob depends on. */
 record JobToPrice(String model, int inputBytes, int maxTokens) {

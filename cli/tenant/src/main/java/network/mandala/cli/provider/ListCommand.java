@@ -1,10 +1,10 @@
 package network.mandala.cli.provider;
 
-import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.network.NetworkOption;
 import network.mandala.cli.network.PurchaseHistory;
-import network.mandala.cli.remote.ConfigFolder;
 import network.mandala.cli.remote.KnownProviders;
+import network.mandala.terminal.OutputOption;
+import network.mandala.terminal.file.ConfigFolder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

@@ -3,12 +3,12 @@ package network.mandala.cli.provider;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import network.mandala.accounting.usage.MeterItem;
 import network.mandala.cli.console.Table;
 import network.mandala.cli.network.NetworkText;
-import network.mandala.ledger.quote.Runway;
-import network.mandala.ledger.usage.MeterItem;
 import network.mandala.network.message.ProviderOffering;
-import network.mandala.p2p.PlainText;
+import network.mandala.pricing.Runway;
+import network.mandala.text.PlainText;
 
 /** Providers, for people. */
 final class ProviderText {

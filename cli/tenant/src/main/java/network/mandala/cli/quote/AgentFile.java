@@ -11,8 +11,8 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import network.mandala.cli.console.Failure;
 import network.mandala.crds.project.Namespaces;
+import network.mandala.terminal.Failure;
 
 /** The Agents in the text of a YAML or JSON file, which may have several documents and kinds. */
 final class AgentFile {

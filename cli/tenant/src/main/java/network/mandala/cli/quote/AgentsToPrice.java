@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import network.mandala.cli.console.Failure;
-import network.mandala.ledger.price.PriceList;
-import network.mandala.ledger.quote.PricingContext;
-import network.mandala.ledger.quote.Quote;
+import network.mandala.accounting.price.PriceList;
 import network.mandala.manifest.Manifest;
+import network.mandala.pricing.PricingContext;
+import network.mandala.pricing.Quote;
+import network.mandala.terminal.Failure;
 
 /** The agents of a file or a manifest, to be priced without a cluster that checks them. */
 public final class AgentsToPrice {

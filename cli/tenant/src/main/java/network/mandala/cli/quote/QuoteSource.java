@@ -7,16 +7,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import network.mandala.cli.console.Failure;
 import network.mandala.http.Json;
 import network.mandala.manifest.Deployment;
 import network.mandala.manifest.Manifest;
-import network.mandala.source.application.Deployed;
-import network.mandala.source.application.ServicePlan;
+import network.mandala.plan.Deployed;
+import network.mandala.plan.ServicePlan;
 import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.request.ProgramChoice;
 import network.mandala.tenant.service.folder.AgentName;
 import network.mandala.tenant.service.folder.SourceFolder;
+import network.mandala.terminal.Failure;
 
 /** Where the agents of a quote are read: a file with resources, or a source folder. */
 final class QuoteSource {

@@ -8,17 +8,17 @@ import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import network.mandala.accounting.money.Millisatoshis;
+import network.mandala.accounting.money.Satoshis;
+import network.mandala.accounting.price.ExchangeRate;
+import network.mandala.accounting.price.PriceList;
+import network.mandala.accounting.usage.Meter;
+import network.mandala.accounting.usage.MeterItem;
 import network.mandala.cli.console.Table;
-import network.mandala.ledger.money.Millisatoshis;
-import network.mandala.ledger.money.Satoshis;
-import network.mandala.ledger.price.ExchangeRate;
-import network.mandala.ledger.price.PriceList;
-import network.mandala.ledger.quote.Affordability;
-import network.mandala.ledger.quote.Quote;
-import network.mandala.ledger.quote.QuoteLine;
-import network.mandala.ledger.quote.Runway;
-import network.mandala.ledger.usage.Meter;
-import network.mandala.ledger.usage.MeterItem;
+import network.mandala.pricing.Affordability;
+import network.mandala.pricing.Quote;
+import network.mandala.pricing.QuoteLine;
+import network.mandala.pricing.Runway;
 
 /**
  * A quote as an answer, for people and as JSON.

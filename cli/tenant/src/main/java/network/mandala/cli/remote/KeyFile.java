@@ -6,10 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.file.FileModes;
 import network.mandala.identity.InvalidKey;
 import network.mandala.identity.bsv.WalletKey;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.file.ConfigFolder;
+import network.mandala.terminal.file.FileModes;
 
 /**
  * A key in a file of its own: 64 hexadecimal digits, for its owner only. It is made once and never

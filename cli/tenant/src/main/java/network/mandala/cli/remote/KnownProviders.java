@@ -5,8 +5,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import network.mandala.cli.console.Failure;
 import network.mandala.tenant.client.BridgeUrl;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.file.ConfigFile;
 
 /**
  * The providers of the network that a person has used: which peer each name meant at first use, as

@@ -5,6 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import network.mandala.tenant.client.BridgeUrl;
+import network.mandala.terminal.file.ConfigFile;
+import network.mandala.terminal.file.ConfigFolder;
 
 /**
  * What {@code mandala login} remembers: for each bridge the file of the key and who the bridge said

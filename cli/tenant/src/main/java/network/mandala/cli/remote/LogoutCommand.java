@@ -1,8 +1,8 @@
 package network.mandala.cli.remote;
 
 import java.util.Collections;
-import network.mandala.cli.console.OutputOption;
 import network.mandala.tenant.client.BridgeUrl;
+import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

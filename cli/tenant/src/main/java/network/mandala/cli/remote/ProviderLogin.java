@@ -5,14 +5,14 @@ import java.security.SecureRandom;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
 import network.mandala.cli.remote.Logins.Login;
 import network.mandala.identity.PublicKey;
 import network.mandala.identity.bsv.WalletKey;
 import network.mandala.tenant.client.BridgeClient;
 import network.mandala.tenant.client.BridgeUrl;
 import network.mandala.tenant.client.SignedClient;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
 
 /**
  * Registers a person's key at a bridge that a provider has announced. Unlike {@code mandala login}

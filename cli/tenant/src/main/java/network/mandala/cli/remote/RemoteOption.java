@@ -4,13 +4,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import network.mandala.cli.console.Failure;
 import network.mandala.identity.PublicKey;
 import network.mandala.tenant.api.BearerToken;
 import network.mandala.tenant.client.BridgeClient;
 import network.mandala.tenant.client.BridgeUrl;
 import network.mandala.tenant.client.SignedClient;
 import network.mandala.tenant.client.TokenConnection;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.file.ConfigFolder;
 import picocli.CommandLine.Option;
 
 /** The options that name a bridge instead of a cluster, and the key to use there. */

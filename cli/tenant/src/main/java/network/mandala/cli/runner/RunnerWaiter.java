@@ -3,12 +3,12 @@ package network.mandala.cli.runner;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
-import network.mandala.cli.console.Console;
 import network.mandala.cli.follow.Polling;
 import network.mandala.cli.follow.Progress;
 import network.mandala.crds.runner.Runner;
 import network.mandala.http.Json;
 import network.mandala.tenant.api.Runners;
+import network.mandala.terminal.Console;
 
 /** Waits for runners. */
 public record RunnerWaiter(Runners runners, Console console) {

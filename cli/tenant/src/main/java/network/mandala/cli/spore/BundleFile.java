@@ -7,12 +7,12 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.util.HexFormat;
-import network.mandala.cli.console.Failure;
 import network.mandala.identity.Sha256;
 import network.mandala.identity.spore.BundleLimits;
 import network.mandala.identity.spore.BundleReader;
 import network.mandala.identity.spore.InvalidSpore;
 import network.mandala.identity.spore.Spore;
+import network.mandala.terminal.Failure;
 
 /** A bundle in a file, checked. */
 record BundleFile(Path path, Spore spore, String digest) {

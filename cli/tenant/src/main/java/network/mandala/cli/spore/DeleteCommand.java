@@ -3,9 +3,9 @@ package network.mandala.cli.spore;
 import java.util.Map;
 import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.ConfirmOption;
-import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.TimeoutOption;
 import network.mandala.cli.follow.Polling;
+import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

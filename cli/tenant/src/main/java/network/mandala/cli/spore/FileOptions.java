@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import network.mandala.cli.console.Failure;
 import network.mandala.tenant.api.request.RequestedFiles;
+import network.mandala.terminal.Failure;
 import picocli.CommandLine.Option;
 
 /** The option {@code --file}: local files that a spore reads. */

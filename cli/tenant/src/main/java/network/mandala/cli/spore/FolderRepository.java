@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.file.FileModes;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.file.FileModes;
 
 /**
  * A folder of bundles as the older mesh has it: {@code <digest>.spore}. A name is not believed:

@@ -1,7 +1,7 @@
 package network.mandala.cli.spore;
 
 import network.mandala.cli.connection.TargetOption;
-import network.mandala.cli.console.OutputOption;
+import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

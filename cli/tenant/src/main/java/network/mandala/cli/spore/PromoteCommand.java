@@ -2,8 +2,8 @@ package network.mandala.cli.spore;
 
 import java.nio.file.Path;
 import network.mandala.cli.connection.TargetOption;
-import network.mandala.cli.console.OutputOption;
 import network.mandala.tenant.api.request.RequestedSpore;
+import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

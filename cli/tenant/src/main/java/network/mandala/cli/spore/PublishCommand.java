@@ -3,7 +3,7 @@ package network.mandala.cli.spore;
 import java.nio.file.Path;
 import java.util.Map;
 import network.mandala.cli.connection.TargetOption;
-import network.mandala.cli.console.OutputOption;
+import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -5,10 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import network.mandala.cli.agent.ArtifactUpload;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
 import network.mandala.tenant.api.ProjectApi;
 import network.mandala.tenant.api.request.Blob;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
 
 /** The bundles of a project in the registry. */
 record RegistryRepository(ProjectApi project, Console console) {

@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import network.mandala.cli.console.Failure;
 import network.mandala.identity.spore.InvalidSbom;
 import network.mandala.identity.spore.SbomAttestation;
 import network.mandala.identity.spore.SporeKey;
+import network.mandala.terminal.Failure;
 
 /** The SBOM beside a bundle: as it is, and signed. */
 record SbomFiles(BundleFile bundle) {

@@ -6,10 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.file.FileModes;
 import network.mandala.identity.InvalidKey;
 import network.mandala.identity.spore.SporeKey;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.file.FileModes;
 
 /**
  * A publisher's key in a file of its own, as the older mesh keeps it: 64 raw bytes, for its owner

@@ -6,8 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Optional;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.file.FileModes;
 import network.mandala.identity.spore.BinaryFormat;
 import network.mandala.identity.spore.BundleWriter;
 import network.mandala.identity.spore.InvalidSpore;
@@ -15,6 +13,8 @@ import network.mandala.identity.spore.SporeKey;
 import network.mandala.identity.spore.SporeManifest;
 import network.mandala.registry.sbom.Packages;
 import network.mandala.registry.sbom.Sbom;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.file.FileModes;
 
 /** From a manifest and a program to a bundle, with its documents beside it. */
 final class SporeBuild {

@@ -3,8 +3,8 @@ package network.mandala.cli.spore;
 import java.util.List;
 import java.util.stream.Collectors;
 import network.mandala.cli.connection.Target;
-import network.mandala.cli.console.Failure;
 import network.mandala.crds.project.Project;
+import network.mandala.terminal.Failure;
 import picocli.CommandLine.Option;
 
 /** The option {@code --project} of the commands about spores, which may be left out. */

@@ -1,11 +1,11 @@
 package network.mandala.cli.spore;
 
 import java.time.Duration;
-import network.mandala.cli.console.Console;
 import network.mandala.cli.follow.Polling;
 import network.mandala.cli.follow.Progress;
 import network.mandala.crds.spore.Spore;
 import network.mandala.tenant.api.Spores;
+import network.mandala.terminal.Console;
 
 /** Waits for spores. */
 record SporeWaiter(Spores spores, Console console) {

@@ -1,8 +1,8 @@
 package network.mandala.cli.spore;
 
 import network.mandala.cli.connection.TargetOption;
-import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.TimeoutOption;
+import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

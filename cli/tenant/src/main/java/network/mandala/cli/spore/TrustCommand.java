@@ -2,11 +2,11 @@ package network.mandala.cli.spore;
 
 import java.util.List;
 import network.mandala.cli.connection.TargetOption;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.console.OutputOption;
 import network.mandala.crds.project.TrustedSigner;
 import network.mandala.identity.InvalidKey;
 import network.mandala.identity.spore.SporePublicKey;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

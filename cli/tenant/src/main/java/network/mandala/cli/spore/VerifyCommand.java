@@ -1,10 +1,10 @@
 package network.mandala.cli.spore;
 
 import java.util.Map;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.console.OutputOption;
 import network.mandala.identity.InvalidKey;
 import network.mandala.identity.spore.SporePublicKey;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

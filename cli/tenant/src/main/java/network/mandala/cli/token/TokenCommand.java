@@ -2,10 +2,10 @@ package network.mandala.cli.token;
 
 import java.time.Duration;
 import network.mandala.cli.connection.LedgerTargetOption;
-import network.mandala.cli.console.OutputOption;
 import network.mandala.cli.console.Table;
 import network.mandala.cli.project.ProjectOption;
 import network.mandala.tenant.api.request.TenantRole;
+import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

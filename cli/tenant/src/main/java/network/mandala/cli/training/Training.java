@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import network.mandala.cli.Main;
 import network.mandala.cli.connection.DefaultProject;
 import network.mandala.cli.connection.FolderLinks;
-import network.mandala.cli.file.FileModes;
+import network.mandala.terminal.file.FileModes;
 
 /**
  * Runs common commands against stand-ins on loopback, so that the JVM sees the classes they need.

@@ -14,6 +14,8 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import network.mandala.accounting.money.Network;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.bridge.BridgeProcess;
 import network.mandala.bridge.config.BridgeConfig;
 import network.mandala.bridge.config.BridgeSecrets;
@@ -33,7 +35,6 @@ import network.mandala.http.Json;
 import network.mandala.identity.bsv.WalletKey;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.database.DatabaseSettings;
-import network.mandala.ledger.money.Satoshis;
 import network.mandala.ledger.project.Contacts;
 import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.testing.MySqlServer;
@@ -176,7 +177,13 @@ class ProviderPushIT {
         .projects()
         .register(
             new LedgerProject(
-                id, id, namespace, id, project.getSpec().network(), List.of(), Contacts.NONE));
+                id,
+                id,
+                namespace,
+                id,
+                Network.valueOf(project.getSpec().network().name()),
+                List.of(),
+                Contacts.NONE));
     ledger.journal().credit(id, Satoshis.of(1000), "test-" + id, "test", "test");
     makeProjectReady(cluster, "twice");
     return project;

@@ -12,11 +12,11 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.InstantSource;
 import java.util.Map;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.console.OutputFormat;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentStatus;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.OutputFormat;
 import org.junit.jupiter.api.Test;
 
 /** Against a server on this machine. */

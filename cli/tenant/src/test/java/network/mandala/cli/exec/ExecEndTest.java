@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Clock;
-import network.mandala.cli.console.Console;
-import network.mandala.cli.console.OutputFormat;
 import network.mandala.tenant.api.exec.ExecEvent;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.OutputFormat;
 import org.junit.jupiter.api.Test;
 
 class ExecEndTest {

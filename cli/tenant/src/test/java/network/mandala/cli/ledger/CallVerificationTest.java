@@ -8,10 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import network.mandala.accounting.receipt.CallReceipt;
+import network.mandala.accounting.receipt.CallReceiptBody;
+import network.mandala.accounting.receipt.ProviderShare;
 import network.mandala.identity.PrivateKey;
-import network.mandala.ledger.call.CallReceipt;
-import network.mandala.ledger.call.CallReceiptBody;
-import network.mandala.ledger.call.ProviderShare;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

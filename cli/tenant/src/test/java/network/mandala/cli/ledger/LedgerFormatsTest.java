@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Instant;
-import network.mandala.ledger.journal.EntryKind;
-import network.mandala.ledger.money.Satoshis;
+import network.mandala.accounting.money.EntryKind;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.tenant.service.LedgerViews;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,7 +2,7 @@ package network.mandala.cli.model;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import network.mandala.cli.console.Failure;
+import network.mandala.terminal.Failure;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -13,12 +13,12 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import network.mandala.accounting.money.Network;
 import network.mandala.bridge.BridgeProcess;
 import network.mandala.bridge.config.BridgeConfig;
 import network.mandala.bridge.config.BridgeSecrets;
 import network.mandala.bridge.session.SessionKeys;
 import network.mandala.cli.CommandRun;
-import network.mandala.crds.project.Network;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.http.Json;
 import network.mandala.identity.bsv.WalletKey;
@@ -29,7 +29,7 @@ import network.mandala.ledger.project.Contacts;
 import network.mandala.ledger.project.LedgerProject;
 
 /** A real bridge with its own ledger, and the command line of its provider and its tenants. */
-final class Provider implements AutoCloseable {
+public final class Provider implements AutoCloseable {
   private final ApiServer api;
   private final Path folder;
   private final DatabaseSettings database;
@@ -37,7 +37,7 @@ final class Provider implements AutoCloseable {
   private final String namespace = "provider-" + UUID.randomUUID();
   private BridgeProcess bridge;
 
-  Provider(ApiServer api, DatabaseSettings database, Path folder) {
+  public Provider(ApiServer api, DatabaseSettings database, Path folder) {
     this.api = api;
     this.folder = folder;
     this.database = database;
@@ -63,7 +63,7 @@ final class Provider implements AutoCloseable {
   }
 
   /** With these lines of configuration. */
-  void startBridge(String yaml) throws IOException {
+  public void startBridge(String yaml) throws IOException {
     var file =
         Files.writeString(
             folder.resolve("bridge.yaml"),
@@ -86,20 +86,20 @@ final class Provider implements AutoCloseable {
     bridge.close();
   }
 
-  String url() {
+  public String url() {
     return "http://127.0.0.1:" + bridge.port();
   }
 
-  Ledger ledger() {
+  public Ledger ledger() {
     return ledger;
   }
 
-  long balance(String projectId) {
+  public long balance(String projectId) {
     return ledger.accounts().balance(projectId).value();
   }
 
   /** Creates a project with a key, does the operator's part, and returns its ID. */
-  String createProject(String key, String name) throws IOException {
+  public String createProject(String key, String name) throws IOException {
     var id =
         json(asKey(key, "project create --wait=false -o json " + name))
             .at("/metadata/name")
@@ -125,7 +125,7 @@ final class Provider implements AutoCloseable {
   /**
    * @param key two hexadecimal digits, repeated
    */
-  CommandRun asKey(String key, String words) throws IOException {
+  public CommandRun asKey(String key, String words) throws IOException {
     var file = folder.resolve(key + ".key");
     if (!Files.exists(file)) {
       Files.writeString(file, key.repeat(32));
@@ -134,12 +134,12 @@ final class Provider implements AutoCloseable {
     return CommandRun.of("", words, "--remote", url(), "--key-file", file.toString());
   }
 
-  CommandRun asProvider(String words) {
+  public CommandRun asProvider(String words) {
     return CommandRun.of(
         "", words, "--kubeconfig", api.kubeconfig().toString(), "--namespace", namespace);
   }
 
-  static JsonNode json(CommandRun run) throws IOException {
+  public static JsonNode json(CommandRun run) throws IOException {
     return Json.PLAIN.readTree(run.ok());
   }
 

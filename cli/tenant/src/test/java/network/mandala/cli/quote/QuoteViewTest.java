@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import network.mandala.ledger.price.PriceListJson;
-import network.mandala.ledger.quote.PodShape;
-import network.mandala.ledger.quote.Quote;
+import network.mandala.accounting.price.PriceListJson;
+import network.mandala.pricing.PodShape;
+import network.mandala.pricing.Quote;
 import org.junit.jupiter.api.Test;
 
 class QuoteViewTest {

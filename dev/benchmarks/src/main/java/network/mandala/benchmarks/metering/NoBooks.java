@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import network.mandala.crds.project.Network;
+import network.mandala.accounting.money.Network;
+import network.mandala.accounting.receipt.Receipt;
+import network.mandala.accounting.usage.Meter;
 import network.mandala.ledger.debit.DebitWindow;
 import network.mandala.ledger.debit.Debits;
 import network.mandala.ledger.debit.MissingTotals;
@@ -14,8 +16,6 @@ import network.mandala.ledger.debit.MissingWindow;
 import network.mandala.ledger.project.Contacts;
 import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.project.Projects;
-import network.mandala.ledger.receipt.Receipt;
-import network.mandala.ledger.usage.Meter;
 
 /** Knows all projects and counts what it is to charge. */
 final class NoBooks implements Debits, Projects {

@@ -5,9 +5,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
+import network.mandala.accounting.usage.Meter;
 import network.mandala.ledger.debit.DebitWindow;
 import network.mandala.ledger.testing.MySqlServer;
-import network.mandala.ledger.usage.Meter;
 import org.junit.jupiter.api.Test;
 
 /** Prints; asserts nothing. {@code dev/benchmarks/ledger.sh} runs it. */

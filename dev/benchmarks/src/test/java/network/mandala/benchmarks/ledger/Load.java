@@ -6,18 +6,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import network.mandala.crds.project.Network;
+import network.mandala.accounting.money.Millisatoshis;
+import network.mandala.accounting.money.Network;
+import network.mandala.accounting.money.Satoshis;
+import network.mandala.accounting.usage.Meter;
+import network.mandala.accounting.usage.MeterItem;
+import network.mandala.accounting.usage.Reading;
+import network.mandala.accounting.usage.Window;
 import network.mandala.identity.PrivateKey;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.debit.DebitWindow;
-import network.mandala.ledger.money.Millisatoshis;
-import network.mandala.ledger.money.Satoshis;
 import network.mandala.ledger.project.Contacts;
 import network.mandala.ledger.project.LedgerProject;
-import network.mandala.ledger.usage.Meter;
-import network.mandala.ledger.usage.MeterItem;
-import network.mandala.ledger.usage.Reading;
-import network.mandala.ledger.usage.Window;
 
 /** Projects with money, and usage of theirs. */
 record Load(Ledger ledger, List<String> projects) {

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
+import network.mandala.accounting.usage.Meter;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.database.LedgerDatabase;
 import network.mandala.ledger.debit.DebitWindow;
 import network.mandala.ledger.testing.MySqlServer;
-import network.mandala.ledger.usage.Meter;
 import org.junit.jupiter.api.Test;
 
 /**

@@ -1,5 +1,8 @@
 package network.mandala.source;
 
+import network.mandala.plan.BuildPlan;
+import network.mandala.plan.PlanRequest;
+
 /** What is known of the programs of one language, or of a family of them. */
 public interface LanguageRules {
 

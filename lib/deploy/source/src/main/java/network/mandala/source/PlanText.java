@@ -3,6 +3,8 @@ package network.mandala.source;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import network.mandala.plan.BuildPlan;
+import network.mandala.plan.Found;
 
 /** A plan in a line, for a person who knows the folder. */
 public final class PlanText {

@@ -13,7 +13,9 @@ import com.tngtech.archunit.lang.ArchRule;
 import java.time.Instant;
 
 /** The books know no process and no cluster, and SQL is where its name says so. */
-@AnalyzeClasses(packages = "network.mandala.ledger", importOptions = DoNotIncludeTests.class)
+@AnalyzeClasses(
+    packages = {"network.mandala.ledger", "network.mandala.accounting"},
+    importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
   private static final String LEDGER = "network.mandala.ledger";
 
@@ -22,7 +24,7 @@ class ArchitectureTest {
       slices().matching("network.mandala.(**)").should().beFreeOfCycles();
 
   @ArchTest
-  static final ArchRule dependsOnTheResourcesAndOnKeysOnly =
+  static final ArchRule dependsOnAccountingAndOnKeysOnly =
       noClasses()
           .should()
           .dependOnClassesThat(
@@ -32,7 +34,7 @@ class ArchitectureTest {
                           JavaClass.Predicates.resideInAnyPackage(
                               LEDGER + "..",
                               "network.mandala.identity",
-                              "network.mandala.crds.."))));
+                              "network.mandala.accounting.."))));
 
   @ArchTest
   static final ArchRule knowsNoCluster =
@@ -54,14 +56,13 @@ class ArchitectureTest {
       classes()
           .that()
           .resideInAnyPackage(
-              LEDGER + ".money", LEDGER + ".usage", LEDGER + ".price", LEDGER + ".receipt")
+              "network.mandala.accounting..", LEDGER + ".price", LEDGER + ".receipt")
           .and()
           .haveSimpleNameNotStartingWith("Jdbi")
           .should()
           .onlyDependOnClassesThat()
           .resideInAnyPackage(
-              LEDGER + ".money",
-              LEDGER + ".usage",
+              "network.mandala.accounting..",
               LEDGER + ".price",
               LEDGER + ".receipt",
               "network.mandala.identity",

@@ -15,10 +15,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
+import network.mandala.accounting.usage.Reading;
 import network.mandala.ledger.debit.DebitWindow;
 import network.mandala.ledger.hold.InsufficientFunds;
 import network.mandala.ledger.testing.MySqlServer;
-import network.mandala.ledger.usage.Reading;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 

@@ -5,15 +5,15 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import network.mandala.crds.project.Network;
+import network.mandala.accounting.money.Millisatoshis;
+import network.mandala.accounting.money.Network;
+import network.mandala.accounting.money.Satoshis;
+import network.mandala.accounting.usage.Meter;
+import network.mandala.accounting.usage.MeterItem;
+import network.mandala.accounting.usage.Window;
 import network.mandala.identity.PrivateKey;
-import network.mandala.ledger.money.Millisatoshis;
-import network.mandala.ledger.money.Satoshis;
 import network.mandala.ledger.project.Contacts;
 import network.mandala.ledger.project.LedgerProject;
-import network.mandala.ledger.usage.Meter;
-import network.mandala.ledger.usage.MeterItem;
-import network.mandala.ledger.usage.Window;
 
 /** What tests of the ledger need again and again. */
 public final class Fixtures {

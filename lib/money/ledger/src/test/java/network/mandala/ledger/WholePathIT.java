@@ -14,13 +14,13 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.time.Instant;
 import java.util.List;
+import network.mandala.accounting.money.EntryKind;
+import network.mandala.accounting.receipt.ReceiptChain;
+import network.mandala.accounting.receipt.ReceiptFile;
+import network.mandala.accounting.usage.Reading;
 import network.mandala.ledger.debit.DebitWindow;
-import network.mandala.ledger.journal.EntryKind;
 import network.mandala.ledger.journal.EntryQuery;
-import network.mandala.ledger.receipt.ReceiptChain;
-import network.mandala.ledger.receipt.ReceiptFile;
 import network.mandala.ledger.testing.MySqlServer;
-import network.mandala.ledger.usage.Reading;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import network.mandala.text.PlainText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

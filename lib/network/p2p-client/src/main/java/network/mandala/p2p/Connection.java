@@ -22,6 +22,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import network.mandala.http.Json;
+import network.mandala.text.PlainText;
 
 /**
  * The lines of JSON on the program's socket, as services/p2p/README.md describes them. Thread-safe.

@@ -9,6 +9,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import network.mandala.text.PlainText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -8,14 +8,14 @@ import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import network.mandala.accounting.usage.Meter;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.Earnings;
-import network.mandala.ledger.quote.PricingContext;
-import network.mandala.ledger.quote.Quote;
-import network.mandala.ledger.usage.Meter;
 import network.mandala.operator.agent.observed.LiveDeployment;
 import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.project.ProjectGate;
+import network.mandala.pricing.PricingContext;
+import network.mandala.pricing.Quote;
 
 /**
  * Earned against spent, for an agent with a price. The ledger charges hosting by project, so the

@@ -4,13 +4,13 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import network.mandala.crds.price.Estimate;
-import network.mandala.ledger.quote.PricingContext;
-import network.mandala.ledger.quote.Quote;
 import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.agent.workload.FrontendDeployment;
 import network.mandala.operator.config.OperatorConfig;
 import network.mandala.operator.funding.ProjectFunds;
 import network.mandala.operator.project.ProjectGate;
+import network.mandala.pricing.PricingContext;
+import network.mandala.pricing.Quote;
 
 /**
  * An agent's minimum and maximum hourly cost, from the ledger's prices or else the configured ones.

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import network.mandala.accounting.money.EntryKind;
+import network.mandala.accounting.receipt.Receipt;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.journal.Entry;
-import network.mandala.ledger.journal.EntryKind;
 import network.mandala.ledger.journal.EntryQuery;
-import network.mandala.ledger.receipt.Receipt;
 
 /** Reads a project's ledger entries with their receipts. */
 public final class BillingStats {

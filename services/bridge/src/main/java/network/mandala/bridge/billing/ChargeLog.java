@@ -4,9 +4,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
+import network.mandala.accounting.money.EntryKind;
+import network.mandala.accounting.receipt.Receipt;
 import network.mandala.bridge.log.LogLine;
-import network.mandala.ledger.journal.EntryKind;
-import network.mandala.ledger.receipt.Receipt;
 
 /** A project's charges as lines of its log, where older servers write them. None is stored. */
 public record ChargeLog(BillingStats stats) {

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.util.EnumMap;
 import java.util.Map;
+import network.mandala.accounting.receipt.Receipt;
+import network.mandala.accounting.receipt.ReceiptLine;
+import network.mandala.accounting.usage.Meter;
 import network.mandala.http.Json;
-import network.mandala.ledger.receipt.Receipt;
-import network.mandala.ledger.receipt.ReceiptLine;
-import network.mandala.ledger.usage.Meter;
 
 /** A charge in the format of /api/v1. Older servers round costs up; these are exact decimals. */
 final class ChargeMetadata {

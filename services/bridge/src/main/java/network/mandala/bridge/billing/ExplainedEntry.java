@@ -1,8 +1,8 @@
 package network.mandala.bridge.billing;
 
 import java.util.Optional;
+import network.mandala.accounting.receipt.Receipt;
 import network.mandala.ledger.journal.Entry;
-import network.mandala.ledger.receipt.Receipt;
 
 /**
  * A ledger entry and the receipt that explains it.

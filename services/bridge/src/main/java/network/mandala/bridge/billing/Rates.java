@@ -2,8 +2,8 @@ package network.mandala.bridge.billing;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import network.mandala.ledger.money.Millisatoshis;
-import network.mandala.ledger.usage.Meter;
+import network.mandala.accounting.money.Millisatoshis;
+import network.mandala.accounting.usage.Meter;
 
 /** Prices in the format of /api/v1: satoshis per five minutes. */
 public final class Rates {

@@ -8,14 +8,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import network.mandala.access.AccessApi.Call;
 import network.mandala.access.AccessApi.Settle;
-import network.mandala.crds.project.Network;
+import network.mandala.accounting.money.Network;
+import network.mandala.accounting.money.Satoshis;
+import network.mandala.accounting.receipt.CallReceipt;
 import network.mandala.ledger.apikey.ApiKey;
 import network.mandala.ledger.call.CallPayments;
-import network.mandala.ledger.call.CallReceipt;
 import network.mandala.ledger.call.CallRefused;
 import network.mandala.ledger.call.NewCall;
 import network.mandala.ledger.hold.HoldSettled;
-import network.mandala.ledger.money.Satoshis;
 import network.mandala.runtime.http.Refusal;
 
 /** Holds and settles the proxy's calls in the ledger, whoever pays. Thread-safe. */

@@ -3,7 +3,7 @@ package network.mandala.bridge.chain;
 import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.Optional;
-import network.mandala.crds.project.Network;
+import network.mandala.accounting.money.Network;
 import network.mandala.identity.InvalidKey;
 import network.mandala.identity.PublicKey;
 import network.mandala.identity.bsv.PaymentKeys;

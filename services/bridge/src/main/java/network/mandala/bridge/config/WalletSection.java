@@ -1,12 +1,12 @@
 package network.mandala.bridge.config;
 
 import java.time.Duration;
+import network.mandala.accounting.money.Network;
 import network.mandala.bridge.chain.Destination;
 import network.mandala.bridge.chain.InvalidChainData;
 import network.mandala.bridge.chain.TxOutput;
 import network.mandala.bridge.wallet.WalletSettings;
 import network.mandala.bridge.wallet.WalletSettings.SweepRules;
-import network.mandala.crds.project.Network;
 import network.mandala.runtime.config.ConfigReader;
 
 /** The keys that begin with wallet. */

@@ -1,7 +1,7 @@
 package network.mandala.bridge.deposit;
 
+import network.mandala.accounting.money.Network;
 import network.mandala.bridge.chain.Destination;
-import network.mandala.crds.project.Network;
 import network.mandala.identity.bsv.Counterparty;
 import network.mandala.identity.bsv.PaymentKeys;
 import network.mandala.identity.bsv.WalletKey;

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import network.mandala.crds.project.Network;
+import network.mandala.accounting.money.Network;
 import network.mandala.ledger.database.LedgerDatabase;
 import network.mandala.ledger.deposit.JdbiDeposits;
 import org.jdbi.v3.core.Handle;

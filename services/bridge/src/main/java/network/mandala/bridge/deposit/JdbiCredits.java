@@ -8,14 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import network.mandala.accounting.money.Network;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.bridge.chain.ChainRoot;
 import network.mandala.bridge.chain.Destination;
 import network.mandala.bridge.chain.TxId;
-import network.mandala.crds.project.Network;
 import network.mandala.ledger.database.LedgerDatabase;
 import network.mandala.ledger.deposit.JdbiDeposits;
 import network.mandala.ledger.journal.JdbiTopUps;
-import network.mandala.ledger.money.Satoshis;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.StatementContext;
 

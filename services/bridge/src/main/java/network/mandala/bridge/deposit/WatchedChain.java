@@ -1,9 +1,9 @@
 package network.mandala.bridge.deposit;
 
 import java.util.List;
+import network.mandala.accounting.money.Network;
 import network.mandala.bridge.chain.AddressIndex;
 import network.mandala.bridge.chain.HeadersAtAddress;
-import network.mandala.crds.project.Network;
 
 /**
  * A network on which deposits are taken.

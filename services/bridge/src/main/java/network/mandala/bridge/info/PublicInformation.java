@@ -3,13 +3,13 @@ package network.mandala.bridge.info;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.RoundingMode;
 import java.util.Optional;
+import network.mandala.accounting.money.Millisatoshis;
+import network.mandala.accounting.price.PriceList;
+import network.mandala.accounting.usage.Meter;
+import network.mandala.accounting.usage.MeterItem;
 import network.mandala.bridge.billing.Rates;
 import network.mandala.http.Json;
 import network.mandala.identity.PublicKey;
-import network.mandala.ledger.money.Millisatoshis;
-import network.mandala.ledger.price.PriceList;
-import network.mandala.ledger.usage.Meter;
-import network.mandala.ledger.usage.MeterItem;
 
 /** The body of {@code GET /api/v1/public}, with the fields of all older networks. */
 final class PublicInformation {

@@ -3,10 +3,10 @@ package network.mandala.bridge.lightning;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.ledger.database.LedgerDatabase;
 import network.mandala.ledger.database.RowClaims;
 import network.mandala.ledger.journal.JdbiTopUps;
-import network.mandala.ledger.money.Satoshis;
 import network.mandala.tenant.api.view.InvoiceView;
 import org.jdbi.v3.core.Handle;
 

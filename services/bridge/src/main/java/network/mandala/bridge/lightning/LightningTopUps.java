@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import network.mandala.crds.project.Network;
+import network.mandala.accounting.money.Network;
 import network.mandala.identity.Sha256;
 import network.mandala.ledger.database.LedgerDatabase;
 import network.mandala.ledger.project.LedgerProject;

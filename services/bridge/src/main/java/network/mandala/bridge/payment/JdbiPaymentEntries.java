@@ -1,10 +1,10 @@
 package network.mandala.bridge.payment;
 
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.identity.PublicKey;
 import network.mandala.ledger.call.JdbiKeyAccounts;
 import network.mandala.ledger.call.KeyAccount;
 import network.mandala.ledger.journal.JdbiTopUps;
-import network.mandala.ledger.money.Satoshis;
 import org.jdbi.v3.core.Handle;
 
 /** Posts the entries of a payment, for a project or for a key's calls, and returns their IDs. */

@@ -1,7 +1,7 @@
 package network.mandala.bridge.payment;
 
+import network.mandala.accounting.money.Network;
 import network.mandala.bridge.chain.TxId;
-import network.mandala.crds.project.Network;
 
 /**
  * A stored payment.

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Predicate;
+import network.mandala.accounting.money.Network;
 import network.mandala.bridge.route.Call;
-import network.mandala.crds.project.Network;
 import network.mandala.crds.project.Project;
 import network.mandala.identity.PublicKey;
 import network.mandala.ledger.project.Projects;
@@ -50,7 +50,7 @@ public final class PaymentEndpoints {
       throw Refusal.of(
           400, "Invalid amount. At most " + most + " satoshis are accepted per payment.");
     }
-    var network = project.getSpec().network();
+    var network = Network.valueOf(project.getSpec().network().name());
     var id = project.getMetadata().getName();
     var blocker = topUps.blocker(network);
     if (blocker.isPresent()) {

@@ -2,13 +2,13 @@ package network.mandala.bridge.payment;
 
 import java.time.Duration;
 import java.util.Optional;
+import network.mandala.accounting.money.Network;
 import network.mandala.bridge.chain.InvalidChainData;
 import network.mandala.bridge.chain.SpvProof;
 import network.mandala.bridge.chain.TxOutput;
 import network.mandala.bridge.chain.WalletKeys;
 import network.mandala.bridge.metric.MoneyMetrics;
 import network.mandala.bridge.metric.PaymentResult;
-import network.mandala.crds.project.Network;
 import network.mandala.identity.PublicKey;
 import network.mandala.identity.bsv.PaymentKeys;
 import network.mandala.identity.bsv.WalletKey;

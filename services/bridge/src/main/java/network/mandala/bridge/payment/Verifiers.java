@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import network.mandala.accounting.money.Network;
 import network.mandala.bridge.chain.Arc;
 import network.mandala.bridge.chain.HeadersAtAddress;
-import network.mandala.crds.project.Network;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.crds.condition.StatusConditions;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectCondition;
@@ -12,7 +13,6 @@ import network.mandala.crds.project.ProjectReason;
 import network.mandala.crds.project.ProjectStatus;
 import network.mandala.http.Json;
 import network.mandala.ledger.account.Funds;
-import network.mandala.ledger.money.Satoshis;
 
 /** A project as the provider sees it. What is unknown or does not apply is null. */
 @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Set;
 import java.util.function.Consumer;
+import network.mandala.accounting.money.Network;
 import network.mandala.bridge.environment.ProjectKeys;
 import network.mandala.bridge.project.ProjectKeyring;
 import network.mandala.bridge.project.ProjectStore;
@@ -44,7 +45,7 @@ public final class ProjectFunding implements ProjectKeyring {
   Project start(Project project) {
     var key = keys.keep(project, newKey());
     var id = project.getMetadata().getName();
-    fundings.request(id, project.getSpec().network(), key.publicKey());
+    fundings.request(id, Network.valueOf(project.getSpec().network().name()), key.publicKey());
     return projects.changeKeyHolders(id, before -> new KeyHolders(before.revealSecrets(), true));
   }
 

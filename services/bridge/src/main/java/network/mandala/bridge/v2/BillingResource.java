@@ -8,15 +8,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import network.mandala.accounting.money.EntryKind;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.bridge.route.Call;
 import network.mandala.bridge.session.SignedTokens;
 import network.mandala.crds.project.Project;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.account.Funds;
 import network.mandala.ledger.journal.Entry;
-import network.mandala.ledger.journal.EntryKind;
 import network.mandala.ledger.journal.EntryQuery;
-import network.mandala.ledger.money.Satoshis;
 import network.mandala.ledger.project.UnknownProject;
 import network.mandala.runtime.http.Reply;
 

@@ -4,6 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
+import network.mandala.accounting.money.AmountOutOfRange;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.bridge.project.ProjectStore;
 import network.mandala.bridge.provider.ProviderReports;
 import network.mandala.bridge.route.Call;
@@ -11,8 +13,6 @@ import network.mandala.crds.project.ProjectStatus;
 import network.mandala.identity.Sha256;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.journal.KeyReused;
-import network.mandala.ledger.money.AmountOutOfRange;
-import network.mandala.ledger.money.Satoshis;
 import network.mandala.ledger.project.LedgerProject;
 import network.mandala.runtime.http.Reply;
 

@@ -1,7 +1,7 @@
 package network.mandala.bridge.wallet;
 
 import java.util.Set;
-import network.mandala.crds.project.Network;
+import network.mandala.accounting.money.Network;
 import network.mandala.identity.PublicKey;
 import network.mandala.ledger.database.LedgerDatabase;
 

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import network.mandala.accounting.money.Network;
 import network.mandala.bridge.chain.Transaction;
-import network.mandala.crds.project.Network;
 import network.mandala.http.Json;
 import network.mandala.ledger.database.LedgerDatabase;
 

@@ -5,15 +5,15 @@ import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import network.mandala.accounting.money.Network;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.bridge.chain.Destination;
 import network.mandala.bridge.chain.TxOutput;
 import network.mandala.bridge.chain.WalletKeys;
-import network.mandala.crds.project.Network;
 import network.mandala.identity.PublicKey;
 import network.mandala.identity.bsv.PaymentKeys;
 import network.mandala.ledger.database.LedgerDatabase;
 import network.mandala.ledger.journal.JdbiTopUps;
-import network.mandala.ledger.money.Satoshis;
 import network.mandala.ledger.project.UnknownProject;
 import org.jdbi.v3.core.Handle;
 

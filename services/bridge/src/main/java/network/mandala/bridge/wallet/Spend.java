@@ -1,7 +1,7 @@
 package network.mandala.bridge.wallet;
 
+import network.mandala.accounting.money.Network;
 import network.mandala.bridge.chain.Transaction;
-import network.mandala.crds.project.Network;
 
 /**
  * A transaction of the wallet.

@@ -1,11 +1,11 @@
 package network.mandala.bridge.wallet;
 
+import network.mandala.accounting.money.Network;
 import network.mandala.bridge.chain.Destination;
 import network.mandala.bridge.chain.WalletKeys;
 import network.mandala.bridge.metric.MoneyMetrics;
 import network.mandala.bridge.payment.Verifier;
 import network.mandala.bridge.payment.Verifiers;
-import network.mandala.crds.project.Network;
 import network.mandala.ledger.database.LedgerDatabase;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

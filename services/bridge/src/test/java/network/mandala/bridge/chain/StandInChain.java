@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import network.mandala.crds.project.Network;
+import network.mandala.accounting.money.Network;
 
 /** A blockchain with real transactions and Merkle trees, which a test mines. Thread-safe. */
 public final class StandInChain {

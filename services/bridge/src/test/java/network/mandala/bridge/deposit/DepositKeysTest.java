@@ -2,7 +2,7 @@ package network.mandala.bridge.deposit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import network.mandala.crds.project.Network;
+import network.mandala.accounting.money.Network;
 import network.mandala.identity.bsv.WalletKey;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

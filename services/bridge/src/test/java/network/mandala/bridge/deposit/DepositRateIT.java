@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
-import network.mandala.crds.project.Network;
+import network.mandala.accounting.money.Network;
 import network.mandala.ledger.testing.MySqlServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;

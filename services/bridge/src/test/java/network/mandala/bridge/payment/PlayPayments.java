@@ -1,5 +1,8 @@
 package network.mandala.bridge.payment;
 
+import static network.mandala.crds.project.Network.MAIN;
+import static network.mandala.crds.project.Network.TEST;
+
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.security.SecureRandom;
@@ -12,6 +15,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import network.mandala.accounting.money.Network;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.bridge.audit.Audit;
 import network.mandala.bridge.auth.Authenticator;
 import network.mandala.bridge.auth.Handshake;
@@ -39,7 +44,6 @@ import network.mandala.bridge.testing.RawClient.Answer;
 import network.mandala.bridge.user.JdbiUsers;
 import network.mandala.bridge.user.UserEndpoints;
 import network.mandala.crds.project.Admin;
-import network.mandala.crds.project.Network;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectSpec;
 import network.mandala.crds.project.Role;
@@ -48,7 +52,6 @@ import network.mandala.identity.bsv.PaymentKeys;
 import network.mandala.identity.bsv.WalletKey;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.database.LedgerDatabase;
-import network.mandala.ledger.money.Satoshis;
 import network.mandala.ledger.project.Contacts;
 import network.mandala.ledger.project.LedgerProject;
 import network.mandala.runtime.http.HttpServer;
@@ -215,7 +218,7 @@ public final class PlayPayments implements AutoCloseable {
     project.setSpec(
         new ProjectSpec(
             null,
-            network,
+            network == Network.TEST ? TEST : MAIN,
             List.of(new Admin(owner.publicKey().hex(), Role.OWNER)),
             null,
             null,

@@ -19,6 +19,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import network.mandala.accounting.money.Network;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.bridge.audit.Audit;
 import network.mandala.bridge.audit.AuditLog;
 import network.mandala.bridge.auth.Authenticator;
@@ -46,7 +48,6 @@ import network.mandala.bridge.upload.UploadSettings;
 import network.mandala.bridge.upload.Uploads;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.project.Admin;
-import network.mandala.crds.project.Network;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectSpec;
 import network.mandala.crds.project.ProjectStatus;
@@ -55,7 +56,6 @@ import network.mandala.identity.PublicKey;
 import network.mandala.identity.bsv.WalletKey;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.change.JdbiChanges;
-import network.mandala.ledger.money.Satoshis;
 import network.mandala.ledger.project.Contacts;
 import network.mandala.ledger.project.LedgerProject;
 import network.mandala.registry.artifact.Limits;
@@ -175,7 +175,7 @@ public final class DeployRig implements AutoCloseable {
     project.setSpec(
         new ProjectSpec(
             null,
-            Network.TEST,
+            network.mandala.crds.project.Network.TEST,
             List.of(new Admin(OWNER.hex(), Role.OWNER)),
             null,
             null,

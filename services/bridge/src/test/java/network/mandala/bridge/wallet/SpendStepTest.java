@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import network.mandala.accounting.money.Network;
 import network.mandala.bridge.chain.BroadcastStatus;
 import network.mandala.bridge.chain.PlayCoins;
-import network.mandala.crds.project.Network;
 import network.mandala.identity.bsv.WalletKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

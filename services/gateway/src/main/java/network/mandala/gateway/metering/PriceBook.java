@@ -3,13 +3,13 @@ package network.mandala.gateway.metering;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import network.mandala.accounting.money.Millisatoshis;
+import network.mandala.accounting.price.PriceList;
+import network.mandala.accounting.usage.Meter;
+import network.mandala.accounting.usage.MeterItem;
 import network.mandala.inference.Rates;
-import network.mandala.ledger.money.Millisatoshis;
 import network.mandala.ledger.price.NoPriceList;
-import network.mandala.ledger.price.PriceList;
 import network.mandala.ledger.price.Prices;
-import network.mandala.ledger.usage.Meter;
-import network.mandala.ledger.usage.MeterItem;
 
 /** Model prices from the ledger, cached for a few seconds. */
 public final class PriceBook {

@@ -11,8 +11,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import network.mandala.gateway.telemetry.Tracing;
 import network.mandala.runtime.Program;
-import network.mandala.source.host.DataFile;
-import network.mandala.source.host.Dotenv;
+import network.mandala.text.Dotenv;
 
 /** The program fedai-node. It exits with 2 if its settings are wrong. */
 public final class Main {
@@ -36,7 +35,7 @@ public final class Main {
       var process =
           new NodeProcess(settings, Tracing.start("fedai-node", environment, clock), clock);
       Program.run("fedai-node", _ -> process);
-    } catch (IOException | IllegalArgumentException | DataFile.Unreadable e) {
+    } catch (IOException | IllegalArgumentException | Dotenv.Unreadable e) {
       e.getMessage().lines().forEach(problem -> System.err.println("fedai-node: " + problem));
       System.exit(WRONG_SETTINGS);
     }
@@ -44,7 +43,7 @@ public final class Main {
 
   /** The process's own variables win over those of the file. */
   private static Map<String, String> environment(List<String> arguments)
-      throws IOException, DataFile.Unreadable {
+      throws IOException, Dotenv.Unreadable {
     var environment = new HashMap<String, String>();
     if (arguments.size() == 2 && arguments.getFirst().equals("--env-file")) {
       environment.putAll(Dotenv.parse(text(arguments.getLast()), arguments.getLast()));

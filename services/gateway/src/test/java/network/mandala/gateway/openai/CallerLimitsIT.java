@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Clock;
 import java.util.List;
-import network.mandala.crds.project.Network;
+import network.mandala.accounting.money.Network;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.ledger.apikey.KeyLimits;
-import network.mandala.ledger.money.Satoshis;
 import network.mandala.ledger.project.Contacts;
 import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.testing.MySqlServer;

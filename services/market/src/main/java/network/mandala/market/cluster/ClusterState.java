@@ -6,13 +6,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import network.mandala.candidates.RunnerCandidates;
 import network.mandala.crds.condition.StatusConditions;
 import network.mandala.crds.job.InferenceJob;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectCondition;
 import network.mandala.crds.project.ProjectReason;
 import network.mandala.crds.runner.Runner;
-import network.mandala.kubernetes.runner.RunnerCandidates;
 import network.mandala.scheduler.job.RunnerCandidate;
 
 /**

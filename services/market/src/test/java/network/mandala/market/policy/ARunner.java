@@ -2,8 +2,8 @@ package network.mandala.market.policy;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
+import network.mandala.candidates.RunnerCandidates;
 import network.mandala.crds.runner.Runner;
-import network.mandala.kubernetes.runner.RunnerCandidates;
 import network.mandala.scheduler.job.RunnerCandidate;
 
 /** Builds Runners. Those of the project {@code models} are shared. */

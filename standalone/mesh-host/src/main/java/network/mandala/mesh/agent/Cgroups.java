@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import network.mandala.cli.console.Failure;
 import network.mandala.mesh.log.Log;
+import network.mandala.terminal.Failure;
 
 /**
  * Limits instances with cgroups, version 1 or 2. The mesh makes one cgroup inside its own, and one

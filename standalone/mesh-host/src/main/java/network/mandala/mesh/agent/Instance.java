@@ -7,10 +7,10 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import network.mandala.cli.console.Failure;
 import network.mandala.mesh.edge.Backend;
 import network.mandala.mesh.log.Log;
 import network.mandala.mesh.message.Message;
+import network.mandala.terminal.Failure;
 
 /** One process from its bundle to its end, on a thread of its own. Thread-safe. */
 final class Instance {

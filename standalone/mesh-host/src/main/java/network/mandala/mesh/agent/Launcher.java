@@ -10,9 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.file.FileModes;
 import network.mandala.identity.spore.SporeManifest;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.file.FileModes;
 
 /** From a digest to a process: fetches, verifies, extracts and limits. Thread-safe. */
 public final class Launcher {

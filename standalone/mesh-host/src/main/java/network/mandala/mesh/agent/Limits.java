@@ -1,7 +1,7 @@
 package network.mandala.mesh.agent;
 
-import network.mandala.cli.console.Failure;
 import network.mandala.identity.spore.SporeManifest;
+import network.mandala.terminal.Failure;
 
 /** What one instance may use. */
 public record Limits(long cpuMilli, long memoryMb) {

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.net.ServerSocket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import network.mandala.cli.console.Failure;
 import network.mandala.mesh.message.Messages;
+import network.mandala.terminal.Failure;
 
 /** Hands out free ports, and none twice while its program has yet to listen. Thread-safe. */
 final class Ports {

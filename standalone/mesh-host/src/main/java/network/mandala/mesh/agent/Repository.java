@@ -8,13 +8,13 @@ import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.util.HexFormat;
 import java.util.Set;
-import network.mandala.cli.console.Failure;
 import network.mandala.identity.Sha256;
 import network.mandala.identity.spore.BundleLimits;
 import network.mandala.identity.spore.BundleReader;
 import network.mandala.identity.spore.InvalidSpore;
 import network.mandala.identity.spore.SporeManifest;
 import network.mandala.identity.spore.SporePublicKey;
+import network.mandala.terminal.Failure;
 
 /**
  * The folder that {@code mesh publish} fills, as an agent reads it.

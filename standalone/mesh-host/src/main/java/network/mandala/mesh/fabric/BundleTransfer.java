@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Pattern;
-import network.mandala.cli.console.Failure;
 import network.mandala.identity.Sha256;
 import network.mandala.identity.spore.BundleLimits;
 import network.mandala.mesh.agent.Repository;
@@ -22,6 +21,7 @@ import network.mandala.mesh.log.Log;
 import network.mandala.p2p.Host;
 import network.mandala.p2p.PeerId;
 import network.mandala.p2p.RequestFailed;
+import network.mandala.terminal.Failure;
 
 /**
  * Copies bundles between trusted machines. The request {@code DIGEST OFFSET} is answered with up to

@@ -17,7 +17,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import network.mandala.cli.console.Failure;
 import network.mandala.mesh.agent.AppStatus;
 import network.mandala.mesh.agent.Repository;
 import network.mandala.mesh.agent.Share;
@@ -33,6 +32,7 @@ import network.mandala.p2p.KeyFile;
 import network.mandala.p2p.P2pProcess;
 import network.mandala.p2p.P2pProgram;
 import network.mandala.p2p.PeerId;
+import network.mandala.terminal.Failure;
 
 /** A fabric of machines that announce themselves on one gossipsub topic. */
 public final class GossipFabric implements Fabric {

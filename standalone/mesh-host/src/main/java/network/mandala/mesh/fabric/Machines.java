@@ -11,12 +11,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import network.mandala.cli.console.Failure;
 import network.mandala.mesh.log.Log;
 import network.mandala.mesh.message.InvalidMessage;
 import network.mandala.mesh.message.Issued;
 import network.mandala.p2p.PeerId;
 import network.mandala.p2p.Verdict;
+import network.mandala.terminal.Failure;
 
 /**
  * The last announcement of each trusted machine. Its endpoints expire. Its Plans stay, also on

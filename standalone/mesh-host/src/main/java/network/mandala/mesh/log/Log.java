@@ -3,7 +3,7 @@ package network.mandala.mesh.log;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
 import java.util.function.Consumer;
-import network.mandala.p2p.PlainText;
+import network.mandala.text.PlainText;
 
 /** Prints what happens, one line each, whatever a message or manifest has put into the text. */
 public record Log(Consumer<String> out, Clock clock) {

@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import network.mandala.p2p.PlainText;
+import network.mandala.text.PlainText;
 
 /** Reads the members of one message, and collects all that is wrong with them. */
 final class Members {

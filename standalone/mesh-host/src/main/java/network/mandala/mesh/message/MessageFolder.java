@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import network.mandala.cli.console.Failure;
 import network.mandala.mesh.log.Log;
+import network.mandala.terminal.Failure;
 
 /**
  * The messages in the {@code *.json} files of a folder, issued when their file was saved. A file

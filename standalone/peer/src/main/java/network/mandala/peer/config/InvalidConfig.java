@@ -1,7 +1,7 @@
 package network.mandala.peer.config;
 
 import java.util.List;
-import network.mandala.p2p.PlainText;
+import network.mandala.text.PlainText;
 
 /** The settings cannot be used. The message has one line for each problem. */
 public final class InvalidConfig extends RuntimeException {

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import network.mandala.http.Json;
-import network.mandala.p2p.PlainText;
+import network.mandala.text.PlainText;
 import org.slf4j.event.Level;
 
 /** How a log entry is written. */

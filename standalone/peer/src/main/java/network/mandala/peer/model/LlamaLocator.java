@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import network.mandala.cli.console.Failure;
-import network.mandala.cli.process.Checkout;
 import network.mandala.llama.Gpu;
 import network.mandala.llama.LlamaProgram;
 import network.mandala.network.job.Capacity;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.file.Checkout;
 
 /**
  * Finds llama-server.

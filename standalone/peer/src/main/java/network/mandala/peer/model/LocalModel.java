@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Consumer;
-import network.mandala.cli.console.Failure;
 import network.mandala.http.HttpClients;
 import network.mandala.inference.client.RunnerApiKey;
 import network.mandala.llama.LlamaProgram;
@@ -16,6 +15,7 @@ import network.mandala.llama.MemoryBudget;
 import network.mandala.llama.ModelLoadException;
 import network.mandala.network.job.Capacity;
 import network.mandala.peer.job.ServedModel;
+import network.mandala.terminal.Failure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

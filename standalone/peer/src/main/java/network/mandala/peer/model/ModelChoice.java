@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import network.mandala.cli.console.Failure;
 import network.mandala.model.InvalidModel;
 import network.mandala.model.ModelFile;
 import network.mandala.peer.config.PeerConfig;
 import network.mandala.peer.config.Setting;
+import network.mandala.terminal.Failure;
 
 /**
  * A model file whose header has been checked.

@@ -1,7 +1,7 @@
 package network.mandala.peer.model;
 
-import network.mandala.cli.console.Failure;
 import network.mandala.llama.ModelLoadException;
+import network.mandala.terminal.Failure;
 
 /** Failures of the model, with the older node's first words. */
 final class ModelProblem {

@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import network.mandala.source.PlanRefused;
+import network.mandala.plan.Deployed;
+import network.mandala.plan.PlanRefused;
 import network.mandala.source.SourceFiles;
-import network.mandala.source.host.DataFile;
-import network.mandala.source.host.Dotenv;
+import network.mandala.text.Dotenv;
 
 /** An application while it is planned. */
 final class Application {
@@ -87,7 +87,7 @@ final class Application {
       var values = Dotenv.parse(files.text(path).orElse(""), path);
       requireFewVariables(values.size(), path);
       return values;
-    } catch (DataFile.Unreadable e) {
+    } catch (Dotenv.Unreadable e) {
       note("%s. The file is not used.", e.getMessage());
       return Map.of();
     }

@@ -10,10 +10,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import network.mandala.source.Language;
-import network.mandala.source.PlanRefused;
-import network.mandala.source.PlanRequest;
-import network.mandala.source.Process;
+import network.mandala.plan.ApplicationChoice;
+import network.mandala.plan.ApplicationPlan;
+import network.mandala.plan.Deployed;
+import network.mandala.plan.Language;
+import network.mandala.plan.PlanRefused;
+import network.mandala.plan.PlanRequest;
+import network.mandala.plan.Process;
+import network.mandala.plan.ServicePlan;
 import network.mandala.source.SourceFiles;
 import network.mandala.source.plan.BuildPlanner;
 

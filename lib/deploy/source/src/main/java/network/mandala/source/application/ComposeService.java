@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.List;
 import java.util.regex.Pattern;
-import network.mandala.source.PlanRefused;
+import network.mandala.plan.PlanRefused;
 
 /** Reads how one service of a Compose file is built and run. */
 record ComposeService(Application application, String path, Service service, JsonNode definition) {

@@ -3,7 +3,7 @@ package network.mandala.source.application;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import network.mandala.source.Language;
+import network.mandala.plan.Language;
 import network.mandala.source.SourceFiles;
 import network.mandala.source.host.DataFile;
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.List;
 import java.util.Locale;
+import network.mandala.plan.SpecEdits;
 import network.mandala.source.host.UsualInstallation;
 
 /**

@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.mandala.http.Json;
-import network.mandala.source.BuildPlan;
+import network.mandala.plan.BuildPlan;
 import network.mandala.source.host.CommandLine;
 
 /** A service while it is planned. Readers fill it in, and the planner completes it. */

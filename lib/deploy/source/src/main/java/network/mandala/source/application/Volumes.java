@@ -2,6 +2,8 @@ package network.mandala.source.application;
 
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import network.mandala.plan.ApplicationChoice;
+import network.mandala.plan.SpecEdits;
 import network.mandala.source.SourceFiles;
 
 /** The folders of a service that outlive its pods. */

@@ -3,7 +3,7 @@ package network.mandala.source.compiled;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import network.mandala.source.PlanRequest;
+import network.mandala.plan.PlanRequest;
 import network.mandala.source.SourceFiles;
 
 /** The programs that a command for a shell starts. */

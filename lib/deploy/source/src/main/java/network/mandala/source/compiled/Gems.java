@@ -3,7 +3,7 @@ package network.mandala.source.compiled;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import network.mandala.source.Found;
+import network.mandala.plan.Found;
 import network.mandala.source.SourceFiles;
 
 /**

@@ -1,7 +1,7 @@
 package network.mandala.source.compiled;
 
-import static network.mandala.source.PlanRefused.Cause.NO_START;
-import static network.mandala.source.PlanRefused.Cause.NO_VERSION;
+import static network.mandala.plan.PlanRefused.Cause.NO_START;
+import static network.mandala.plan.PlanRefused.Cause.NO_VERSION;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import network.mandala.source.Found;
-import network.mandala.source.Language;
-import network.mandala.source.PlanRefused;
-import network.mandala.source.PlanRequest;
+import network.mandala.plan.Found;
+import network.mandala.plan.Language;
+import network.mandala.plan.PlanRefused;
+import network.mandala.plan.PlanRequest;
+import network.mandala.plan.Step;
 import network.mandala.source.SourceFiles;
-import network.mandala.source.Step;
 
 /** Programs that Gradle builds. */
 final class GradleBuild {

@@ -1,8 +1,8 @@
 package network.mandala.source.compiled;
 
 import java.util.List;
-import network.mandala.source.Found;
-import network.mandala.source.Step;
+import network.mandala.plan.Found;
+import network.mandala.plan.Step;
 
 /**
  * How a program in Java is built and started.

@@ -1,6 +1,6 @@
 package network.mandala.source.compiled;
 
-import static network.mandala.source.PlanRefused.Cause.NO_START;
+import static network.mandala.plan.PlanRefused.Cause.NO_START;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import network.mandala.source.Found;
-import network.mandala.source.Language;
-import network.mandala.source.PlanRefused;
-import network.mandala.source.PlanRequest;
+import network.mandala.plan.Found;
+import network.mandala.plan.Language;
+import network.mandala.plan.PlanRefused;
+import network.mandala.plan.PlanRequest;
+import network.mandala.plan.Step;
 import network.mandala.source.SourceFiles;
-import network.mandala.source.Step;
 
 /** Programs that Maven builds. */
 final class MavenBuild {

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import network.mandala.source.PlanRefused;
-import network.mandala.source.Site;
+import network.mandala.plan.PlanRefused;
+import network.mandala.plan.Site;
 import network.mandala.source.SourceFiles;
 import network.mandala.source.host.DataFile;
 

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import network.mandala.source.PlanRefused;
+import network.mandala.plan.PlanRefused;
 import network.mandala.source.SourceFiles;
 import network.mandala.source.host.DataFile;
 

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import network.mandala.source.BuildPlan;
-import network.mandala.source.Language;
+import network.mandala.plan.BuildPlan;
+import network.mandala.plan.Language;
+import network.mandala.plan.PlanRefused;
+import network.mandala.plan.PlanRequest;
+import network.mandala.plan.Site;
 import network.mandala.source.LanguageRules;
-import network.mandala.source.PlanRefused;
-import network.mandala.source.PlanRequest;
-import network.mandala.source.Site;
 import network.mandala.source.SourceFiles;
 
 /** Pages that are shown as they are. */

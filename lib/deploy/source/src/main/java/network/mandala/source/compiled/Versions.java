@@ -2,9 +2,9 @@ package network.mandala.source.compiled;
 
 import java.util.Optional;
 import java.util.regex.Pattern;
-import network.mandala.source.Found;
-import network.mandala.source.Language;
-import network.mandala.source.PlanRefused;
+import network.mandala.plan.Found;
+import network.mandala.plan.Language;
+import network.mandala.plan.PlanRefused;
 
 /** Finds the image for the version that a program asks for. */
 final class Versions {

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.StreamSupport;
-import network.mandala.source.Found;
-import network.mandala.source.Process;
+import network.mandala.plan.Found;
+import network.mandala.plan.Process;
 
 /** Collects what one file says. What is empty or of another type than usual is passed over. */
 final class FactsBuilder {

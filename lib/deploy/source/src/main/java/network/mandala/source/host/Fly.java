@@ -3,7 +3,7 @@ package network.mandala.source.host;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.LinkedHashMap;
 import java.util.List;
-import network.mandala.source.Process;
+import network.mandala.plan.Process;
 
 /** fly.toml. */
 final class Fly {

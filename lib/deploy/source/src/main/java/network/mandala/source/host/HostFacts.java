@@ -3,8 +3,8 @@ package network.mandala.source.host;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import network.mandala.source.Found;
-import network.mandala.source.Process;
+import network.mandala.plan.Found;
+import network.mandala.plan.Process;
 
 /**
  * What a Procfile and the files of other hosts say.

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import network.mandala.source.Found;
-import network.mandala.source.Process;
+import network.mandala.plan.Found;
+import network.mandala.plan.Process;
 import network.mandala.source.SourceFiles;
 
 /** Reads what a program's owner once told another host. */

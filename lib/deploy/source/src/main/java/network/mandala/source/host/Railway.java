@@ -3,7 +3,7 @@ package network.mandala.source.host;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
-import network.mandala.source.Process;
+import network.mandala.plan.Process;
 
 /** The files of Railway and of its two builders, Railpack and Nixpacks. */
 final class Railway {

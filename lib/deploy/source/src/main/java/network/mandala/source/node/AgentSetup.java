@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
-import network.mandala.source.Found;
-import network.mandala.source.PlanRequest;
+import network.mandala.plan.Found;
+import network.mandala.plan.PlanRequest;
 import network.mandala.source.SourceFiles;
 
 /**

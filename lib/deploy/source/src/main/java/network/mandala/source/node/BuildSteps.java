@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import network.mandala.source.Found;
-import network.mandala.source.PlanRequest;
-import network.mandala.source.Step;
+import network.mandala.plan.Found;
+import network.mandala.plan.PlanRequest;
+import network.mandala.plan.Step;
 
 /** The steps from the source to what can be started. */
 record BuildSteps(

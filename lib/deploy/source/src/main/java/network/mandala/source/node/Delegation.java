@@ -3,7 +3,7 @@ package network.mandala.source.node;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import network.mandala.source.Found;
+import network.mandala.plan.Found;
 
 /**
  * A start script that only leads to a program in another folder.

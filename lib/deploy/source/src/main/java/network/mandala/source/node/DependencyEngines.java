@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.List;
 import java.util.stream.Stream;
 import network.mandala.http.Json;
-import network.mandala.source.Found;
+import network.mandala.plan.Found;
 
 /** The versions of Node.js that a program's direct dependencies ask for. */
 final class DependencyEngines {

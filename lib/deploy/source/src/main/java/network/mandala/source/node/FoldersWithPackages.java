@@ -3,7 +3,7 @@ package network.mandala.source.node;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import network.mandala.source.Step;
+import network.mandala.plan.Step;
 
 /**
  * Folders whose files run, and which have packages that nothing else installs.

@@ -2,7 +2,7 @@ package network.mandala.source.node;
 
 import java.util.ArrayList;
 import java.util.List;
-import network.mandala.source.Step;
+import network.mandala.plan.Step;
 
 /**
  * How the packages of a program are installed.

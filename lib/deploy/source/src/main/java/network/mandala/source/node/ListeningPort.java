@@ -3,7 +3,7 @@ package network.mandala.source.node;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import network.mandala.source.Found;
+import network.mandala.plan.Found;
 
 /** The port that a program listens at whatever PORT says. */
 final class ListeningPort {

@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import network.mandala.source.BuildPlan;
-import network.mandala.source.Found;
-import network.mandala.source.Language;
+import network.mandala.plan.BuildPlan;
+import network.mandala.plan.Found;
+import network.mandala.plan.Language;
+import network.mandala.plan.PlanRefused;
+import network.mandala.plan.PlanRequest;
+import network.mandala.plan.Process;
+import network.mandala.plan.Site;
+import network.mandala.plan.Step;
 import network.mandala.source.LanguageRules;
-import network.mandala.source.PlanRefused;
-import network.mandala.source.PlanRequest;
-import network.mandala.source.Process;
-import network.mandala.source.Site;
 import network.mandala.source.SourceFiles;
-import network.mandala.source.Step;
 
 /** Programs for Node.js, Bun and Deno, and sites that their tools build. */
 public final class NodeRules implements LanguageRules {

@@ -1,7 +1,7 @@
 package network.mandala.source.node;
 
 import java.util.Optional;
-import network.mandala.source.Site;
+import network.mandala.plan.Site;
 
 /** What there is in the end: a program or a site. */
 record Outcome(Optional<Start> start, Optional<Site> site) {

@@ -1,6 +1,6 @@
 package network.mandala.source.node;
 
-import network.mandala.source.PlanRefused;
+import network.mandala.plan.PlanRefused;
 import network.mandala.source.SourceFiles;
 
 /** Packages that a source takes from folders above its own, which are not pushed. */

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import network.mandala.http.Json;
 import network.mandala.http.JsonFault;
-import network.mandala.source.PlanRefused;
+import network.mandala.plan.PlanRefused;
 import network.mandala.source.SourceFiles;
 
 /** What package.json says. A folder without one has an empty one. */

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import network.mandala.source.Found;
+import network.mandala.plan.Found;
 import network.mandala.source.SourceFiles;
 import org.semver4j.Semver;
 

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import network.mandala.source.Found;
-import network.mandala.source.Site;
+import network.mandala.plan.Found;
+import network.mandala.plan.Site;
 
 /**
  * How what a framework builds is run or served for others.

@@ -2,9 +2,9 @@ package network.mandala.source.node;
 
 import java.util.List;
 import java.util.Optional;
-import network.mandala.source.Found;
-import network.mandala.source.PlanRefused;
-import network.mandala.source.PlanRequest;
+import network.mandala.plan.Found;
+import network.mandala.plan.PlanRefused;
+import network.mandala.plan.PlanRequest;
 
 /** Finds the folder of the program where package.json stands above it. */
 record ProgramFolder(Project root, PlanRequest request) {

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import network.mandala.source.Step;
+import network.mandala.plan.Step;
 
 /**
  * The programs that scripts call and that the packages of a program do not bring.

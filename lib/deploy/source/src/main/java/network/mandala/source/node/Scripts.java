@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import network.mandala.source.Found;
+import network.mandala.plan.Found;
 
 /** What the scripts of package.json run in the end. */
 record Scripts(Project project) {

@@ -1,7 +1,7 @@
 package network.mandala.source.node;
 
 import java.util.List;
-import network.mandala.source.Found;
+import network.mandala.plan.Found;
 
 /**
  * What starts a program.

@@ -3,7 +3,7 @@ package network.mandala.source.node;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import network.mandala.source.PlanRefused;
+import network.mandala.plan.PlanRefused;
 
 /** Whether the file that a command runs is there, or is made before it runs. */
 record StartCheck(Project project, Optional<Production> framework) {

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import network.mandala.source.Found;
+import network.mandala.plan.Found;
 import network.mandala.source.SourceFiles;
 
 /** The file that starts a program, where no script says it. */

@@ -3,9 +3,9 @@ package network.mandala.source.node;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import network.mandala.source.Found;
-import network.mandala.source.PlanRefused;
-import network.mandala.source.PlanRequest;
+import network.mandala.plan.Found;
+import network.mandala.plan.PlanRefused;
+import network.mandala.plan.PlanRequest;
 
 /** Finds what starts a program: the first that says so wins. */
 record StartFinder(Project project, PlanRequest request, Optional<Production> framework) {

@@ -2,8 +2,8 @@ package network.mandala.source.node;
 
 import java.util.Optional;
 import java.util.regex.Pattern;
-import network.mandala.source.Found;
-import network.mandala.source.Site;
+import network.mandala.plan.Found;
+import network.mandala.plan.Site;
 import network.mandala.source.SourceFiles;
 
 /** Programs that only show the files of a folder: a web server does that here. */

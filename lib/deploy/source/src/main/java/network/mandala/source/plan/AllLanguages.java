@@ -1,7 +1,7 @@
 package network.mandala.source.plan;
 
 import java.util.List;
-import network.mandala.source.Language;
+import network.mandala.plan.Language;
 import network.mandala.source.LanguageRules;
 import network.mandala.source.compiled.DotnetRules;
 import network.mandala.source.compiled.GoRules;

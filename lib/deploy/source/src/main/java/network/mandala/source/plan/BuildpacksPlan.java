@@ -3,11 +3,11 @@ package network.mandala.source.plan;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import network.mandala.source.BuildPlan;
-import network.mandala.source.Language;
-import network.mandala.source.PlanRefused;
-import network.mandala.source.PlanRequest;
-import network.mandala.source.Process;
+import network.mandala.plan.BuildPlan;
+import network.mandala.plan.Language;
+import network.mandala.plan.PlanRefused;
+import network.mandala.plan.PlanRequest;
+import network.mandala.plan.Process;
 import network.mandala.source.SourceFiles;
 import network.mandala.source.host.HostFiles;
 

@@ -3,7 +3,7 @@ package network.mandala.source.plan;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import network.mandala.source.Language;
+import network.mandala.plan.Language;
 
 /** Which language a command belongs to, by the program that it calls. */
 final class CommandLanguage {

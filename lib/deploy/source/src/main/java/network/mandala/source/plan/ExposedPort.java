@@ -2,7 +2,7 @@ package network.mandala.source.plan;
 
 import java.util.Optional;
 import java.util.regex.Pattern;
-import network.mandala.source.Found;
+import network.mandala.plan.Found;
 
 /** The port that a Dockerfile names. */
 final class ExposedPort {

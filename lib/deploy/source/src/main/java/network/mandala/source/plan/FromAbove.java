@@ -1,9 +1,9 @@
 package network.mandala.source.plan;
 
-import network.mandala.source.BuildPlan;
-import network.mandala.source.Process;
-import network.mandala.source.Site;
-import network.mandala.source.Step;
+import network.mandala.plan.BuildPlan;
+import network.mandala.plan.Process;
+import network.mandala.plan.Site;
+import network.mandala.plan.Step;
 
 /** The plan of a program in a folder, as it reads from the top of the source. */
 final class FromAbove {

@@ -4,8 +4,8 @@ import java.util.Collection;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import network.mandala.source.PlanRefused;
-import network.mandala.source.PlanRefused.Cause;
+import network.mandala.plan.PlanRefused;
+import network.mandala.plan.PlanRefused.Cause;
 import network.mandala.source.SourceFiles;
 
 /** What is said of a folder with no program at its top. */

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import network.mandala.source.Found;
+import network.mandala.plan.Found;
 
 /** A command that a person or a file names. */
 final class GivenCommand {

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
 import network.mandala.http.Json;
-import network.mandala.source.PlanRefused;
+import network.mandala.plan.PlanRefused;
+import network.mandala.plan.Step;
 import network.mandala.source.SourceFiles;
-import network.mandala.source.Step;
 
 /** Graphs that langgraph.json names. */
 final class LangGraph {

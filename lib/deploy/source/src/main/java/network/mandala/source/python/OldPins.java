@@ -10,9 +10,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import network.mandala.source.Found;
+import network.mandala.plan.Found;
+import network.mandala.plan.Step;
 import network.mandala.source.SourceFiles;
-import network.mandala.source.Step;
 
 /**
  * The Python of the time of a program's pinned packages, which newer ones cannot install or run.

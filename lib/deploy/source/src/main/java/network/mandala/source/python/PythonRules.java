@@ -6,13 +6,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import network.mandala.source.BuildPlan;
-import network.mandala.source.Found;
-import network.mandala.source.Language;
+import network.mandala.plan.BuildPlan;
+import network.mandala.plan.Found;
+import network.mandala.plan.Language;
+import network.mandala.plan.PlanRequest;
+import network.mandala.plan.Step;
 import network.mandala.source.LanguageRules;
-import network.mandala.source.PlanRequest;
 import network.mandala.source.SourceFiles;
-import network.mandala.source.Step;
 
 /** Programs in Python, with pip or whatever else installs what they need. */
 public final class PythonRules implements LanguageRules {

@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import network.mandala.source.Found;
+import network.mandala.plan.Found;
+import network.mandala.plan.Step;
 import network.mandala.source.SourceFiles;
-import network.mandala.source.Step;
 
 /** A list of packages for pip. */
 record Requirements(String path, String text, SourceFiles files) {

@@ -3,9 +3,9 @@ package network.mandala.source.python;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import network.mandala.source.Found;
+import network.mandala.plan.Found;
+import network.mandala.plan.Step;
 import network.mandala.source.SourceFiles;
-import network.mandala.source.Step;
 import network.mandala.source.host.DataFile;
 
 /**

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import network.mandala.source.Found;
-import network.mandala.source.Process;
-import network.mandala.source.Step;
+import network.mandala.plan.Found;
+import network.mandala.plan.Process;
+import network.mandala.plan.Step;
 
 /**
  * How a program is started.

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import network.mandala.source.Found;
-import network.mandala.source.PlanRefused;
+import network.mandala.plan.Found;
+import network.mandala.plan.PlanRefused;
 import network.mandala.source.SourceFiles;
 
 /** Finds what starts a program. */

@@ -3,7 +3,7 @@ package network.mandala.source.python;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import network.mandala.source.Found;
+import network.mandala.plan.Found;
 
 /** Programs that start as files, by {@code python}. */
 final class Starting {

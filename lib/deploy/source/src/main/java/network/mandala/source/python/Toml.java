@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
-import network.mandala.source.PlanRefused;
+import network.mandala.plan.PlanRefused;
 import network.mandala.source.SourceFiles;
 
 /** Reads the files that are written in TOML. */

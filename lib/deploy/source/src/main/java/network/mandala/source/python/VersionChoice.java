@@ -7,10 +7,10 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import network.mandala.source.Found;
-import network.mandala.source.Language;
-import network.mandala.source.PlanRefused;
-import network.mandala.source.PlanRequest;
+import network.mandala.plan.Found;
+import network.mandala.plan.Language;
+import network.mandala.plan.PlanRefused;
+import network.mandala.plan.PlanRequest;
 import network.mandala.source.SourceFiles;
 
 /**

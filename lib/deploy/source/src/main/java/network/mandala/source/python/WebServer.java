@@ -1,6 +1,6 @@
 package network.mandala.source.python;
 
-import network.mandala.source.Step;
+import network.mandala.plan.Step;
 
 /** Programs that serve an application. Their versions run with every Python that there is. */
 enum WebServer {

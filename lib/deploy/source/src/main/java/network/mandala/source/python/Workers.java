@@ -3,8 +3,8 @@ package network.mandala.source.python;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import network.mandala.source.Found;
-import network.mandala.source.Process;
+import network.mandala.plan.Found;
+import network.mandala.plan.Process;
 
 /** Programs that take tasks from a queue. */
 final class Workers {

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Optional;
-import network.mandala.source.BuildPlan;
-import network.mandala.source.Found;
-import network.mandala.source.PlanRefused;
-import network.mandala.source.PlanRequest;
+import network.mandala.plan.BuildPlan;
+import network.mandala.plan.Found;
+import network.mandala.plan.PlanRefused;
+import network.mandala.plan.PlanRequest;
+import network.mandala.plan.Step;
 import network.mandala.source.SourceFiles;
-import network.mandala.source.Step;
 import network.mandala.source.testing.FilesOf;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -5,7 +5,7 @@ import static network.mandala.source.node.Plans.plan;
 import static network.mandala.source.node.Plans.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import network.mandala.source.Found;
+import network.mandala.plan.Found;
 import org.junit.jupiter.api.Test;
 
 class DenoTest {

@@ -4,8 +4,8 @@ import static network.mandala.source.node.Plans.plan;
 import static network.mandala.source.node.Plans.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import network.mandala.source.Found;
-import network.mandala.source.Step;
+import network.mandala.plan.Found;
+import network.mandala.plan.Step;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -3,8 +3,8 @@ package network.mandala.source.node;
 import static network.mandala.source.node.Plans.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import network.mandala.source.Found;
-import network.mandala.source.Process;
+import network.mandala.plan.Found;
+import network.mandala.plan.Process;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -2,7 +2,7 @@ package network.mandala.source.node;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import network.mandala.source.PlanRefused;
+import network.mandala.plan.PlanRefused;
 import network.mandala.source.testing.FilesOf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -2,11 +2,11 @@ package network.mandala.source.node;
 
 import java.util.List;
 import java.util.TreeMap;
-import network.mandala.source.BuildPlan;
-import network.mandala.source.PlanRequest;
-import network.mandala.source.Process;
+import network.mandala.plan.BuildPlan;
+import network.mandala.plan.PlanRequest;
+import network.mandala.plan.Process;
+import network.mandala.plan.Step;
 import network.mandala.source.SourceFiles;
-import network.mandala.source.Step;
 import network.mandala.source.testing.FilesOf;
 
 /** Writes folders and plans in a short form. */

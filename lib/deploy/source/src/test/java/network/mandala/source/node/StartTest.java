@@ -7,8 +7,8 @@ import static network.mandala.source.node.Plans.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import network.mandala.source.PlanRefused;
-import network.mandala.source.PlanRequest;
+import network.mandala.plan.PlanRefused;
+import network.mandala.plan.PlanRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

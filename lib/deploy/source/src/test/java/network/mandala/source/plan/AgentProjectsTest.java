@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.stream.Stream;
-import network.mandala.source.BuildPlan;
-import network.mandala.source.Found;
-import network.mandala.source.Language;
-import network.mandala.source.PlanRefused;
-import network.mandala.source.PlanRequest;
-import network.mandala.source.Process;
+import network.mandala.plan.BuildPlan;
+import network.mandala.plan.Found;
+import network.mandala.plan.Language;
+import network.mandala.plan.PlanRefused;
+import network.mandala.plan.PlanRequest;
+import network.mandala.plan.Process;
 import network.mandala.source.testing.FilesOf;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

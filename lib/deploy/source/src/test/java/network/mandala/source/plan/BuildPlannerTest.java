@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import java.util.List;
-import network.mandala.source.BuildPlan;
-import network.mandala.source.Language;
-import network.mandala.source.PlanRefused;
-import network.mandala.source.PlanRequest;
-import network.mandala.source.Process;
-import network.mandala.source.Setting;
+import network.mandala.plan.BuildPlan;
+import network.mandala.plan.Language;
+import network.mandala.plan.PlanRefused;
+import network.mandala.plan.PlanRequest;
+import network.mandala.plan.Process;
+import network.mandala.plan.Setting;
 import network.mandala.source.SourceFiles;
 import network.mandala.source.testing.FilesOf;
 import org.junit.jupiter.api.Test;

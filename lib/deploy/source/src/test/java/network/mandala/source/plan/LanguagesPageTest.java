@@ -9,11 +9,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import network.mandala.source.BuildPlan;
-import network.mandala.source.Language;
-import network.mandala.source.PlanRequest;
-import network.mandala.source.Process;
-import network.mandala.source.Site;
+import network.mandala.plan.BuildPlan;
+import network.mandala.plan.Language;
+import network.mandala.plan.PlanRequest;
+import network.mandala.plan.Process;
+import network.mandala.plan.Site;
 import network.mandala.source.testing.FilesOf;
 import org.junit.jupiter.api.Test;
 

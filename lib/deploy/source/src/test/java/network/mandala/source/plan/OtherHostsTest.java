@@ -2,11 +2,11 @@ package network.mandala.source.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import network.mandala.source.BuildPlan;
-import network.mandala.source.Found;
-import network.mandala.source.PlanRequest;
-import network.mandala.source.Site;
-import network.mandala.source.Step;
+import network.mandala.plan.BuildPlan;
+import network.mandala.plan.Found;
+import network.mandala.plan.PlanRequest;
+import network.mandala.plan.Site;
+import network.mandala.plan.Step;
 import network.mandala.source.testing.FilesOf;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
-import network.mandala.source.PlanRefused;
-import network.mandala.source.Step;
+import network.mandala.plan.PlanRefused;
+import network.mandala.plan.Step;
 import network.mandala.source.testing.FilesOf;
 import org.junit.jupiter.api.Test;
 

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
-import network.mandala.source.BuildPlan;
-import network.mandala.source.PlanRefused;
-import network.mandala.source.PlanRequest;
-import network.mandala.source.Process;
-import network.mandala.source.Step;
+import network.mandala.plan.BuildPlan;
+import network.mandala.plan.PlanRefused;
+import network.mandala.plan.PlanRequest;
+import network.mandala.plan.Process;
+import network.mandala.plan.Step;
 import network.mandala.source.testing.FilesOf;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,9 +2,9 @@ package network.mandala.source.python;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import network.mandala.source.BuildPlan;
-import network.mandala.source.PlanRequest;
-import network.mandala.source.Step;
+import network.mandala.plan.BuildPlan;
+import network.mandala.plan.PlanRequest;
+import network.mandala.plan.Step;
 import network.mandala.source.testing.FilesOf;
 import org.junit.jupiter.api.Test;
 

@@ -3,8 +3,8 @@ package network.mandala.source.python;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.Stream;
-import network.mandala.source.BuildPlan;
-import network.mandala.source.PlanRequest;
+import network.mandala.plan.BuildPlan;
+import network.mandala.plan.PlanRequest;
 import network.mandala.source.testing.FilesOf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;

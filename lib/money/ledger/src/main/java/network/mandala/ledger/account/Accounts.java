@@ -2,7 +2,7 @@ package network.mandala.ledger.account;
 
 import java.time.Instant;
 import java.util.List;
-import network.mandala.ledger.money.Satoshis;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.ledger.project.UnknownProject;
 
 /** Reads project balances. */

@@ -1,7 +1,7 @@
 package network.mandala.ledger.account;
 
-import network.mandala.ledger.money.AmountOutOfRange;
-import network.mandala.ledger.money.Satoshis;
+import network.mandala.accounting.money.AmountOutOfRange;
+import network.mandala.accounting.money.Satoshis;
 
 /**
  * One amount for each account of a project, in satoshis: balances, or the lines of an entry. They

@@ -3,7 +3,7 @@ package network.mandala.ledger.account;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import network.mandala.ledger.money.Satoshis;
+import network.mandala.accounting.money.Satoshis;
 
 /**
  * A project's balance and burn rate.

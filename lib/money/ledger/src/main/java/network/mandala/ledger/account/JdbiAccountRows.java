@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import network.mandala.ledger.money.Millisatoshis;
+import network.mandala.accounting.money.Millisatoshis;
 import network.mandala.ledger.project.UnknownProject;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.StatementContext;

@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.ledger.database.LedgerDatabase;
-import network.mandala.ledger.money.Satoshis;
 import network.mandala.ledger.project.UnknownProject;
 import org.jdbi.v3.core.statement.StatementContext;
 

@@ -1,6 +1,6 @@
 package network.mandala.ledger.account;
 
-import network.mandala.ledger.money.Millisatoshis;
+import network.mandala.accounting.money.Millisatoshis;
 
 /**
  * A project's account row, locked until the transaction ends.

@@ -1,6 +1,6 @@
 package network.mandala.ledger.apikey;
 
-import network.mandala.ledger.money.Satoshis;
+import network.mandala.accounting.money.Satoshis;
 
 /** A call could exceed the key's monthly or daily budget. Nothing was reserved. */
 public final class BudgetSpent extends RuntimeException {

@@ -9,10 +9,10 @@ import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
+import network.mandala.accounting.money.Millisatoshis;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.ledger.archive.JdbiArchives;
 import network.mandala.ledger.database.LedgerDatabase;
-import network.mandala.ledger.money.Millisatoshis;
-import network.mandala.ledger.money.Satoshis;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.StatementContext;
 

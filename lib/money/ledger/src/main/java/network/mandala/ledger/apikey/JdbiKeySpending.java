@@ -4,11 +4,11 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
+import network.mandala.accounting.money.Millisatoshis;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.ledger.account.JdbiAccountRows;
 import network.mandala.ledger.hold.Hold;
 import network.mandala.ledger.hold.JdbiHolds;
-import network.mandala.ledger.money.Millisatoshis;
-import network.mandala.ledger.money.Satoshis;
 import org.jdbi.v3.core.Handle;
 
 /**

@@ -2,7 +2,7 @@ package network.mandala.ledger.apikey;
 
 import java.util.List;
 import java.util.regex.Pattern;
-import network.mandala.ledger.money.Satoshis;
+import network.mandala.accounting.money.Satoshis;
 
 /**
  * A key's rate limit and budgets, and what it pays for.

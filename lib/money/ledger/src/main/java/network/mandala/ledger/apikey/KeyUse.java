@@ -1,7 +1,7 @@
 package network.mandala.ledger.apikey;
 
 import java.time.Instant;
-import network.mandala.ledger.money.Millisatoshis;
+import network.mandala.accounting.money.Millisatoshis;
 
 /**
  * A key, and what was done with it in a month.

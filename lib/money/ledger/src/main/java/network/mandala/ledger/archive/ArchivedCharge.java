@@ -1,6 +1,6 @@
 package network.mandala.ledger.archive;
 
-import network.mandala.ledger.usage.Window;
+import network.mandala.accounting.usage.Window;
 
 /** A row of {@code charge}. Archives keep it as a line of its receipt. */
 public record ArchivedCharge(

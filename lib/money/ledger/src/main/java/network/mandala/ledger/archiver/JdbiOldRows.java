@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import network.mandala.accounting.usage.Window;
 import network.mandala.ledger.archive.ArchiveContent;
 import network.mandala.ledger.archive.ArchiveIndex;
 import network.mandala.ledger.archive.ArchivedCharge;
 import network.mandala.ledger.archive.JdbiArchives;
 import network.mandala.ledger.archive.Row;
-import network.mandala.ledger.usage.Window;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Query;
 

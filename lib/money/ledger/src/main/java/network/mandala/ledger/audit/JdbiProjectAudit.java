@@ -3,6 +3,7 @@ package network.mandala.ledger.audit;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
+import network.mandala.accounting.receipt.Receipt;
 import network.mandala.identity.PublicKey;
 import network.mandala.ledger.archive.ArchiveIndex;
 import network.mandala.ledger.archive.JdbiArchives;
@@ -12,7 +13,6 @@ import network.mandala.ledger.audit.AuditReport.Check;
 import network.mandala.ledger.audit.AuditReport.Finding;
 import network.mandala.ledger.call.JdbiCallAudit;
 import network.mandala.ledger.receipt.JdbiReceipts;
-import network.mandala.ledger.receipt.Receipt;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Query;
 

@@ -6,14 +6,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import network.mandala.accounting.receipt.Receipt;
+import network.mandala.accounting.receipt.ReceiptChain;
 import network.mandala.identity.InvalidKey;
 import network.mandala.identity.PublicKey;
 import network.mandala.ledger.archive.Position;
 import network.mandala.ledger.archive.Row;
 import network.mandala.ledger.audit.AuditReport.Check;
 import network.mandala.ledger.audit.AuditReport.Finding;
-import network.mandala.ledger.receipt.Receipt;
-import network.mandala.ledger.receipt.ReceiptChain;
 
 /** Checks a project's entries and receipts in their order, from a position on. No I/O. */
 public final class Replay {

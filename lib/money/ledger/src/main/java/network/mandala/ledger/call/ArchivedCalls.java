@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
+import network.mandala.accounting.receipt.CallReceipt;
 
 /** The content of an archive of calls: ID, signature, key and signed body on a line, in gzip. */
 final class ArchivedCalls {

@@ -2,7 +2,8 @@ package network.mandala.ledger.call;
 
 import java.time.Instant;
 import java.util.Optional;
-import network.mandala.crds.project.Network;
+import network.mandala.accounting.money.Network;
+import network.mandala.accounting.receipt.CallReceipt;
 import network.mandala.ledger.apikey.BudgetSpent;
 import network.mandala.ledger.hold.HoldSettled;
 import network.mandala.ledger.hold.InsufficientFunds;

@@ -1,5 +1,7 @@
 package network.mandala.ledger.call;
 
+import network.mandala.accounting.receipt.CallReceiptBody;
+
 /** A project's part in a call. */
 public enum CallSide {
   PAID("payer"),

@@ -1,6 +1,7 @@
 package network.mandala.ledger.call;
 
 import java.util.List;
+import network.mandala.accounting.receipt.CallReceiptBody;
 
 /**
  * The sums of some calls.

@@ -2,6 +2,7 @@ package network.mandala.ledger.call;
 
 import java.util.ArrayList;
 import java.util.List;
+import network.mandala.accounting.receipt.CallReceipt;
 import network.mandala.identity.PublicKey;
 import network.mandala.ledger.archive.JdbiArchives;
 import network.mandala.ledger.archive.Row;

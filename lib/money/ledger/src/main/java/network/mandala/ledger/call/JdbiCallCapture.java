@@ -6,6 +6,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import network.mandala.accounting.receipt.CallReceipt;
+import network.mandala.accounting.receipt.CallReceiptBody;
+import network.mandala.accounting.receipt.ProviderShare;
 import network.mandala.identity.PrivateKey;
 import network.mandala.ledger.archive.Row;
 

@@ -2,12 +2,12 @@ package network.mandala.ledger.call;
 
 import java.util.HashMap;
 import java.util.Map;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.ledger.apikey.BudgetSpent;
 import network.mandala.ledger.archive.Row;
 import network.mandala.ledger.call.CallRefused.Reason;
 import network.mandala.ledger.hold.InsufficientFunds;
 import network.mandala.ledger.limit.SpendingLimit;
-import network.mandala.ledger.money.Satoshis;
 import network.mandala.ledger.project.UnknownProject;
 
 /** Writes the hold and entry that {@code Holds} would, so that any release can expire it. */

@@ -2,7 +2,7 @@ package network.mandala.ledger.call;
 
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
-import network.mandala.crds.project.Network;
+import network.mandala.accounting.money.Network;
 import network.mandala.identity.PublicKey;
 import network.mandala.identity.Sha256;
 

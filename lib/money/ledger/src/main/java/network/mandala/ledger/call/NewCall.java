@@ -2,8 +2,8 @@ package network.mandala.ledger.call;
 
 import java.time.Instant;
 import java.util.regex.Pattern;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.ledger.apikey.ApiKey;
-import network.mandala.ledger.money.Satoshis;
 
 /**
  * A call whose price is to be held.

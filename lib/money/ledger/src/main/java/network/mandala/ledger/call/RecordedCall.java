@@ -1,5 +1,7 @@
 package network.mandala.ledger.call;
 
+import network.mandala.accounting.receipt.CallReceipt;
+
 /**
  * A call that was paid.
  *

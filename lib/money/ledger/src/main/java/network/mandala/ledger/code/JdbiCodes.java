@@ -8,10 +8,10 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.identity.PublicKey;
 import network.mandala.ledger.database.LedgerDatabase;
 import network.mandala.ledger.journal.JdbiTopUps;
-import network.mandala.ledger.money.Satoshis;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.StatementContext;
 

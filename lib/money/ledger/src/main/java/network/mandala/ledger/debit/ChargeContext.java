@@ -5,10 +5,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import network.mandala.accounting.price.PriceList;
+import network.mandala.accounting.usage.MeterItem;
+import network.mandala.accounting.usage.Window;
 import network.mandala.ledger.account.LockedAccount;
-import network.mandala.ledger.price.PriceList;
-import network.mandala.ledger.usage.MeterItem;
-import network.mandala.ledger.usage.Window;
 
 /**
  * The state needed to charge a batch, read with its accounts locked.

@@ -6,23 +6,23 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import network.mandala.accounting.money.AmountOutOfRange;
+import network.mandala.accounting.money.EntryKind;
+import network.mandala.accounting.money.Millisatoshis;
+import network.mandala.accounting.price.PriceList;
+import network.mandala.accounting.receipt.Receipt;
+import network.mandala.accounting.receipt.ReceiptBody;
+import network.mandala.accounting.receipt.ReceiptLine;
+import network.mandala.accounting.usage.Reading;
+import network.mandala.accounting.usage.Window;
 import network.mandala.identity.PrivateKey;
 import network.mandala.ledger.account.Amounts;
 import network.mandala.ledger.account.LockedAccount;
 import network.mandala.ledger.account.Purpose;
 import network.mandala.ledger.debit.ChargeContext.Key;
-import network.mandala.ledger.journal.EntryKind;
 import network.mandala.ledger.journal.Posted;
 import network.mandala.ledger.journal.Posting;
-import network.mandala.ledger.money.AmountOutOfRange;
-import network.mandala.ledger.money.Millisatoshis;
-import network.mandala.ledger.price.PriceList;
 import network.mandala.ledger.project.UnknownProject;
-import network.mandala.ledger.receipt.Receipt;
-import network.mandala.ledger.receipt.ReceiptBody;
-import network.mandala.ledger.receipt.ReceiptLine;
-import network.mandala.ledger.usage.Reading;
-import network.mandala.ledger.usage.Window;
 
 /**
  * The result of charging a batch, computed without I/O.

@@ -2,8 +2,8 @@ package network.mandala.ledger.debit;
 
 import java.util.HashSet;
 import java.util.List;
-import network.mandala.ledger.usage.Reading;
-import network.mandala.ledger.usage.Window;
+import network.mandala.accounting.usage.Reading;
+import network.mandala.accounting.usage.Window;
 
 /**
  * What a project used in a window.

@@ -5,9 +5,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import network.mandala.accounting.receipt.Receipt;
+import network.mandala.accounting.usage.Meter;
 import network.mandala.ledger.price.NoPriceList;
-import network.mandala.ledger.receipt.Receipt;
-import network.mandala.ledger.usage.Meter;
 
 /** Charges usage. Any number of processes may call it with the same windows at any time. */
 public interface Debits {

@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import network.mandala.accounting.usage.MeterItem;
+import network.mandala.accounting.usage.Window;
 import network.mandala.ledger.archive.ArchiveIndex;
 import network.mandala.ledger.archive.ArchivedCharge;
 import network.mandala.ledger.archive.DamagedArchive;
 import network.mandala.ledger.archive.JdbiArchives;
 import network.mandala.ledger.debit.ChargeContext.Key;
 import network.mandala.ledger.receipt.JdbiArchivedReceipts;
-import network.mandala.ledger.usage.MeterItem;
-import network.mandala.ledger.usage.Window;
 import org.jdbi.v3.core.Handle;
 
 /** Finds what was charged for windows that arrive after their time was archived. */

@@ -11,15 +11,15 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import network.mandala.accounting.price.PriceList;
+import network.mandala.accounting.receipt.Receipt;
+import network.mandala.accounting.usage.MeterItem;
+import network.mandala.accounting.usage.Window;
 import network.mandala.ledger.account.JdbiAccountRows;
 import network.mandala.ledger.debit.ChargeContext.Key;
 import network.mandala.ledger.journal.JdbiPostings;
 import network.mandala.ledger.price.JdbiPrices;
-import network.mandala.ledger.price.PriceList;
 import network.mandala.ledger.receipt.JdbiReceipts;
-import network.mandala.ledger.receipt.Receipt;
-import network.mandala.ledger.usage.MeterItem;
-import network.mandala.ledger.usage.Window;
 import org.jdbi.v3.core.Handle;
 
 /** Loads the state for a batch and writes its charges. */

@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import network.mandala.accounting.receipt.Receipt;
+import network.mandala.accounting.usage.Meter;
+import network.mandala.accounting.usage.Window;
 import network.mandala.identity.PrivateKey;
 import network.mandala.ledger.database.LedgerDatabase;
-import network.mandala.ledger.receipt.Receipt;
-import network.mandala.ledger.usage.Meter;
-import network.mandala.ledger.usage.Window;
 import org.jdbi.v3.core.Handle;
 
 /** {@link Debits} in MySQL. */

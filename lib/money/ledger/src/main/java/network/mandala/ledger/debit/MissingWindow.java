@@ -1,7 +1,7 @@
 package network.mandala.ledger.debit;
 
-import network.mandala.ledger.usage.Meter;
-import network.mandala.ledger.usage.Window;
+import network.mandala.accounting.usage.Meter;
+import network.mandala.accounting.usage.Window;
 
 /**
  * A window without usage data.

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import network.mandala.crds.project.Network;
+import network.mandala.accounting.money.Network;
 import network.mandala.ledger.database.LedgerDatabase;
 import org.jdbi.v3.core.Handle;
 

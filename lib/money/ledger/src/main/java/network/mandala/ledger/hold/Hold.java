@@ -1,7 +1,7 @@
 package network.mandala.ledger.hold;
 
 import java.time.Instant;
-import network.mandala.ledger.money.Satoshis;
+import network.mandala.accounting.money.Satoshis;
 
 /**
  * Money that is reserved.

@@ -2,7 +2,7 @@ package network.mandala.ledger.hold;
 
 import java.time.Instant;
 import java.util.Optional;
-import network.mandala.ledger.money.Satoshis;
+import network.mandala.accounting.money.Satoshis;
 
 /** Reserves money before work and captures the actual cost. Every call is idempotent. */
 public interface Holds {

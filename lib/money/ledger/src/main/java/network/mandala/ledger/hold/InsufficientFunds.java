@@ -1,7 +1,7 @@
 package network.mandala.ledger.hold;
 
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.ledger.limit.SpendingLimit;
-import network.mandala.ledger.money.Satoshis;
 
 /** The balance or the daily spending limit is too low for a hold. Nothing was reserved. */
 public final class InsufficientFunds extends RuntimeException {

@@ -1,7 +1,8 @@
 package network.mandala.ledger.journal;
 
 import java.time.Instant;
-import network.mandala.ledger.money.Satoshis;
+import network.mandala.accounting.money.EntryKind;
+import network.mandala.accounting.money.Satoshis;
 
 /**
  * One posting of the journal, never changed.

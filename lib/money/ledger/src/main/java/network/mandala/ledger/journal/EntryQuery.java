@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
+import network.mandala.accounting.money.EntryKind;
 
 /**
  * A filter for a project's entries. Start with {@link #latest}.

@@ -6,11 +6,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import network.mandala.accounting.money.EntryKind;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.ledger.archive.ArchiveContent;
 import network.mandala.ledger.archive.ArchiveIndex;
 import network.mandala.ledger.archive.JdbiArchives;
 import network.mandala.ledger.archive.Row;
-import network.mandala.ledger.money.Satoshis;
 import org.jdbi.v3.core.Handle;
 
 /** Completes a page of live entries with archived ones. */

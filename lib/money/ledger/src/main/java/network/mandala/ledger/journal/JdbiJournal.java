@@ -8,10 +8,11 @@ import static network.mandala.ledger.account.Purpose.WRITE_OFFS;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import network.mandala.accounting.money.EntryKind;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.ledger.account.Amounts;
 import network.mandala.ledger.account.JdbiAccountRows;
 import network.mandala.ledger.database.LedgerDatabase;
-import network.mandala.ledger.money.Satoshis;
 
 /** {@link Journal} in MySQL. */
 public final class JdbiJournal implements Journal {

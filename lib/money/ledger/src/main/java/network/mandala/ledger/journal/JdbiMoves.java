@@ -1,6 +1,7 @@
 package network.mandala.ledger.journal;
 
 import java.util.List;
+import network.mandala.accounting.money.EntryKind;
 import network.mandala.ledger.account.Amounts;
 import network.mandala.ledger.account.JdbiAccountRows;
 import network.mandala.ledger.account.LockedAccount;

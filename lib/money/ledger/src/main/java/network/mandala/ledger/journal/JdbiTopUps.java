@@ -5,9 +5,10 @@ import static network.mandala.ledger.account.Purpose.TENANT_FUNDS;
 
 import java.util.Optional;
 import java.util.Set;
+import network.mandala.accounting.money.EntryKind;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.ledger.account.Amounts;
 import network.mandala.ledger.account.JdbiAccountRows;
-import network.mandala.ledger.money.Satoshis;
 import org.jdbi.v3.core.Handle;
 
 /**

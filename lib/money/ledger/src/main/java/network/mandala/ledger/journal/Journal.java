@@ -2,7 +2,7 @@ package network.mandala.ledger.journal;
 
 import java.util.List;
 import java.util.Optional;
-import network.mandala.ledger.money.Satoshis;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.ledger.project.UnknownProject;
 
 /**

@@ -1,6 +1,6 @@
 package network.mandala.ledger.journal;
 
-import network.mandala.ledger.money.Satoshis;
+import network.mandala.accounting.money.Satoshis;
 
 /**
  * A posting and what the tenant has after it.

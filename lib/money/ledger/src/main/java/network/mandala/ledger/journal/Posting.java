@@ -1,6 +1,7 @@
 package network.mandala.ledger.journal;
 
 import java.util.regex.Pattern;
+import network.mandala.accounting.money.EntryKind;
 import network.mandala.ledger.account.Amounts;
 
 /**

@@ -7,9 +7,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import network.mandala.accounting.money.Millisatoshis;
+import network.mandala.accounting.price.ExchangeRate;
+import network.mandala.accounting.price.PriceList;
+import network.mandala.accounting.usage.MeterItem;
 import network.mandala.ledger.database.LedgerDatabase;
-import network.mandala.ledger.money.Millisatoshis;
-import network.mandala.ledger.usage.MeterItem;
 import org.jdbi.v3.core.Handle;
 
 /** {@link Prices} in MySQL. */

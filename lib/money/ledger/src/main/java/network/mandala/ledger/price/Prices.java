@@ -3,8 +3,10 @@ package network.mandala.ledger.price;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import network.mandala.ledger.money.Millisatoshis;
-import network.mandala.ledger.usage.MeterItem;
+import network.mandala.accounting.money.Millisatoshis;
+import network.mandala.accounting.price.ExchangeRate;
+import network.mandala.accounting.price.PriceList;
+import network.mandala.accounting.usage.MeterItem;
 
 /** The price lists: each is kept forever. */
 public interface Prices {

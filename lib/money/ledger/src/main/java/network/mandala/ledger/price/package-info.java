@@ -1,2 +1,2 @@
-/** What a unit of each meter costs, from when, and how a cost is computed. */
+/** The ledger stores every published price list. */
 package network.mandala.ledger.price;

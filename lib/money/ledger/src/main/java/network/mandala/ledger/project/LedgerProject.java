@@ -1,8 +1,8 @@
 package network.mandala.ledger.project;
 
 import java.util.List;
-import network.mandala.crds.project.Network;
-import network.mandala.ledger.money.Satoshis;
+import network.mandala.accounting.money.Network;
+import network.mandala.accounting.money.Satoshis;
 
 /**
  * What the ledger knows about a project.

@@ -4,6 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import network.mandala.accounting.receipt.Receipt;
+import network.mandala.accounting.receipt.ReceiptJson;
 import network.mandala.identity.Sha256;
 import network.mandala.ledger.archive.ArchiveContent;
 import network.mandala.ledger.archive.ArchiveIndex;

@@ -2,6 +2,7 @@ package network.mandala.ledger.receipt;
 
 import java.util.List;
 import java.util.Optional;
+import network.mandala.accounting.receipt.Receipt;
 
 /** The receipts that were issued. */
 public interface Receipts {

@@ -1,2 +1,2 @@
-/** Signed statements about what was charged, chained per project, that anyone can check. */
+/** The ledger stores the receipts of each project. */
 package network.mandala.ledger.receipt;

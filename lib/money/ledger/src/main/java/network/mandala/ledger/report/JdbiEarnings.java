@@ -2,8 +2,8 @@ package network.mandala.ledger.report;
 
 import java.time.Instant;
 import java.time.ZoneOffset;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.ledger.database.LedgerDatabase;
-import network.mandala.ledger.money.Satoshis;
 import network.mandala.ledger.project.DoctorProjects;
 
 /**

@@ -9,11 +9,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import network.mandala.accounting.usage.MeterItem;
 import network.mandala.ledger.archive.JdbiArchives;
 import network.mandala.ledger.database.LedgerDatabase;
 import network.mandala.ledger.project.DoctorProjects;
 import network.mandala.ledger.receipt.JdbiArchivedReceipts;
-import network.mandala.ledger.usage.MeterItem;
 import org.jdbi.v3.core.Handle;
 
 /** {@link Report} in MySQL: live charges, plus archived ones. */

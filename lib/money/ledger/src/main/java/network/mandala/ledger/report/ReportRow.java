@@ -1,7 +1,7 @@
 package network.mandala.ledger.report;
 
 import java.math.BigInteger;
-import network.mandala.ledger.usage.MeterItem;
+import network.mandala.accounting.usage.MeterItem;
 
 /**
  * What a project used of one thing in a time.

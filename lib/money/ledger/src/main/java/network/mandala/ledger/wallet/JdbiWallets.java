@@ -2,8 +2,8 @@ package network.mandala.ledger.wallet;
 
 import java.time.Duration;
 import java.util.List;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.ledger.database.LedgerDatabase;
-import network.mandala.ledger.money.Satoshis;
 
 /** {@link Wallets} in MySQL. */
 public final class JdbiWallets implements Wallets {

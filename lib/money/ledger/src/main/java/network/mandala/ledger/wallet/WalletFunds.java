@@ -1,7 +1,7 @@
 package network.mandala.ledger.wallet;
 
 import java.time.Duration;
-import network.mandala.ledger.money.Satoshis;
+import network.mandala.accounting.money.Satoshis;
 
 /**
  * What the wallet of a network holds.

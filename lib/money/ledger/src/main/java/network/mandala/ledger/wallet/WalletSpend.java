@@ -1,7 +1,7 @@
 package network.mandala.ledger.wallet;
 
 import java.time.Instant;
-import network.mandala.ledger.money.Satoshis;
+import network.mandala.accounting.money.Satoshis;
 
 /**
  * A transaction that spends outputs of a wallet.

@@ -1,5 +1,6 @@
 package network.mandala.ledger.wallet;
 
+import network.mandala.accounting.money.Address;
 import network.mandala.ledger.journal.Portion;
 
 /**

@@ -5,8 +5,8 @@ import static network.mandala.ledger.account.Purpose.TENANT_FUNDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import network.mandala.ledger.money.AmountOutOfRange;
-import network.mandala.ledger.money.Satoshis;
+import network.mandala.accounting.money.AmountOutOfRange;
+import network.mandala.accounting.money.Satoshis;
 import org.junit.jupiter.api.Test;
 
 class AmountsTest {

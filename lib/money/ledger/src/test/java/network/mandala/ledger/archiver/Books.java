@@ -13,16 +13,16 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import network.mandala.accounting.money.EntryKind;
+import network.mandala.accounting.usage.Reading;
+import network.mandala.accounting.usage.Window;
 import network.mandala.ledger.Fixtures;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.database.DatabaseSettings;
 import network.mandala.ledger.debit.DebitWindow;
-import network.mandala.ledger.journal.EntryKind;
 import network.mandala.ledger.journal.EntryQuery;
 import network.mandala.ledger.report.JdbiEarnings;
 import network.mandala.ledger.testing.PastLedger;
-import network.mandala.ledger.usage.Reading;
-import network.mandala.ledger.usage.Window;
 
 /** A project with six days around the start of March: payments, usage, model calls and a job. */
 record Books(PastLedger past, String project) implements AutoCloseable {

@@ -11,11 +11,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.List;
+import network.mandala.accounting.usage.Reading;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.audit.AuditReport.Check;
 import network.mandala.ledger.debit.DebitWindow;
 import network.mandala.ledger.testing.MySqlServer;
-import network.mandala.ledger.usage.Reading;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -18,14 +18,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import network.mandala.accounting.receipt.ReceiptChain;
+import network.mandala.accounting.usage.Reading;
 import network.mandala.ledger.FirstSchema;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.apikey.KeyLimits;
 import network.mandala.ledger.debit.DebitWindow;
 import network.mandala.ledger.project.DoctorProjects;
-import network.mandala.ledger.receipt.ReceiptChain;
 import network.mandala.ledger.testing.MySqlServer;
-import network.mandala.ledger.usage.Reading;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 

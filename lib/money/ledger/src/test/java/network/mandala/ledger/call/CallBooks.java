@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.UUID;
+import network.mandala.accounting.receipt.CallReceipt;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.apikey.ApiKey;
 import network.mandala.ledger.apikey.KeyLimits;

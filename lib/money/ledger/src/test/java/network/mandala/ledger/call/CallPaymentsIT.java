@@ -14,7 +14,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import network.mandala.crds.project.Network;
+import network.mandala.accounting.money.Network;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.apikey.BudgetSpent;
 import network.mandala.ledger.apikey.KeyLimits;

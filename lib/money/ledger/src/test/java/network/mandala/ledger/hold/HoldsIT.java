@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.ledger.journal.KeyReused;
-import network.mandala.ledger.money.Satoshis;
 import network.mandala.ledger.testing.MySqlServer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

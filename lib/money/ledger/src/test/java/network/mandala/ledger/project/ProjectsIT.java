@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
 import java.util.List;
-import network.mandala.crds.project.Network;
-import network.mandala.ledger.money.Satoshis;
+import network.mandala.accounting.money.Network;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.ledger.testing.MySqlServer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -21,7 +21,7 @@ import network.mandala.network.message.MessageType;
 import network.mandala.network.message.Receipt;
 import network.mandala.network.query.QueryClient;
 import network.mandala.network.query.QueryFailed;
-import network.mandala.p2p.PlainText;
+import network.mandala.text.PlainText;
 
 /** One job at one provider: sends the prompt, polls for the output, and checks the receipt. */
 final class Assignment {

@@ -30,8 +30,8 @@ import network.mandala.network.query.QueryClient;
 import network.mandala.network.query.QueryFailed;
 import network.mandala.p2p.Peer;
 import network.mandala.p2p.PeerId;
-import network.mandala.p2p.PlainText;
 import network.mandala.p2p.RequestFailed;
+import network.mandala.text.PlainText;
 
 /**
  * Buys a job on the network. The offer carries only a salted hash of the prompt; the prompt goes to

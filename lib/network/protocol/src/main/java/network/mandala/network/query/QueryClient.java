@@ -8,8 +8,8 @@ import network.mandala.http.Json;
 import network.mandala.network.message.MessageReader;
 import network.mandala.p2p.Host;
 import network.mandala.p2p.PeerId;
-import network.mandala.p2p.PlainText;
 import network.mandala.p2p.RequestFailed;
+import network.mandala.text.PlainText;
 
 /** Asks one peer. Thread-safe. */
 public final class QueryClient {

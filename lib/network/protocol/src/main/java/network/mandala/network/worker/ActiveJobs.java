@@ -17,7 +17,7 @@ import network.mandala.network.job.JobRequest;
 import network.mandala.network.job.Terms;
 import network.mandala.network.message.MessageType;
 import network.mandala.network.message.Receipt;
-import network.mandala.p2p.PlainText;
+import network.mandala.text.PlainText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -26,7 +26,7 @@ import network.mandala.network.message.ProviderAnnouncement;
 import network.mandala.network.message.Receipt;
 import network.mandala.network.message.WorkOffer;
 import network.mandala.p2p.PeerId;
-import network.mandala.p2p.PlainText;
+import network.mandala.text.PlainText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

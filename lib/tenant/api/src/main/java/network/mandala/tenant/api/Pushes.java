@@ -3,7 +3,7 @@ package network.mandala.tenant.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
-import network.mandala.source.application.Deployed;
+import network.mandala.plan.Deployed;
 import network.mandala.tenant.api.request.Blob;
 import network.mandala.tenant.api.request.ProgramChoice;
 import network.mandala.tenant.api.request.Push;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import network.mandala.http.Json;
-import network.mandala.source.Language;
+import network.mandala.plan.Language;
 import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.request.PlanFacts;
 import network.mandala.tenant.api.request.ProgramChoice;

@@ -2,7 +2,7 @@ package network.mandala.tenant.service;
 
 import java.util.Locale;
 import java.util.regex.Pattern;
-import network.mandala.crds.project.Network;
+import network.mandala.accounting.money.Network;
 import network.mandala.ledger.deposit.JdbiDeposits;
 import network.mandala.ledger.project.LedgerProject;
 import network.mandala.tenant.api.Deposits;

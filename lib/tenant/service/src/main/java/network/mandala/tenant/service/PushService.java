@@ -21,7 +21,7 @@ import network.mandala.crds.agent.GitSource;
 import network.mandala.crds.reference.SecretKey;
 import network.mandala.http.Json;
 import network.mandala.manifest.SecretVariable;
-import network.mandala.source.application.Deployed;
+import network.mandala.plan.Deployed;
 import network.mandala.tenant.api.Pushes;
 import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;

@@ -5,11 +5,11 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;
 import java.util.stream.LongStream;
+import network.mandala.accounting.money.Millisatoshis;
+import network.mandala.accounting.price.PriceList;
+import network.mandala.accounting.usage.Meter;
+import network.mandala.accounting.usage.MeterItem;
 import network.mandala.kubernetes.tenant.SeriesRange;
-import network.mandala.ledger.money.Millisatoshis;
-import network.mandala.ledger.price.PriceList;
-import network.mandala.ledger.usage.Meter;
-import network.mandala.ledger.usage.MeterItem;
 import network.mandala.tenant.api.view.AgentSeries;
 
 /**

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.Map;
+import network.mandala.accounting.money.Millisatoshis;
+import network.mandala.accounting.price.PriceList;
+import network.mandala.accounting.usage.Meter;
+import network.mandala.accounting.usage.MeterItem;
 import network.mandala.http.Json;
 import network.mandala.kubernetes.tenant.SeriesRange;
-import network.mandala.ledger.money.Millisatoshis;
-import network.mandala.ledger.price.PriceList;
-import network.mandala.ledger.usage.Meter;
-import network.mandala.ledger.usage.MeterItem;
 import network.mandala.tenant.api.view.AgentSeries;
 import org.junit.jupiter.api.Test;
 

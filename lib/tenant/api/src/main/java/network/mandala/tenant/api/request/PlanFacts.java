@@ -1,9 +1,9 @@
 package network.mandala.tenant.api.request;
 
 import java.util.List;
-import network.mandala.source.BuildPlan;
-import network.mandala.source.Found;
-import network.mandala.source.Language;
+import network.mandala.plan.BuildPlan;
+import network.mandala.plan.Found;
+import network.mandala.plan.Language;
 import network.mandala.tenant.api.error.TenantError;
 
 /**

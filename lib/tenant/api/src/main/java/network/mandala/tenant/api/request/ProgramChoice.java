@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import network.mandala.manifest.Service;
-import network.mandala.source.Found;
-import network.mandala.source.Language;
-import network.mandala.source.PlanRequest;
-import network.mandala.source.Setting;
+import network.mandala.plan.Found;
+import network.mandala.plan.Language;
+import network.mandala.plan.PlanRequest;
+import network.mandala.plan.Setting;
 
 /**
  * What a person says about the program in a folder; it wins over what the files say. Null: they say

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import network.mandala.source.application.ApplicationChoice;
-import network.mandala.source.application.Deployed;
+import network.mandala.plan.ApplicationChoice;
+import network.mandala.plan.Deployed;
 
 /**
  * What a person says on the command line about what is pushed; it wins over a manifest.

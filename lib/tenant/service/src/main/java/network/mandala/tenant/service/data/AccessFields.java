@@ -15,7 +15,7 @@ import network.mandala.crds.agent.CallPrice;
 import network.mandala.crds.agent.PathPrice;
 import network.mandala.crds.agent.Visibility;
 import network.mandala.http.Json;
-import network.mandala.source.application.ApplicationChoice;
+import network.mandala.plan.ApplicationChoice;
 import network.mandala.tenant.api.request.AccessChoice;
 
 /**

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import network.mandala.source.application.ServicePlan;
+import network.mandala.plan.ServicePlan;
 
 /** What a service has beyond its build plan, in words for a person. */
 public final class ServiceAdditions {

@@ -15,7 +15,7 @@ import network.mandala.crds.reference.EnvSource;
 import network.mandala.crds.reference.SecretKey;
 import network.mandala.http.Json;
 import network.mandala.manifest.Service;
-import network.mandala.source.application.ApplicationChoice;
+import network.mandala.plan.ApplicationChoice;
 import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.request.Push;

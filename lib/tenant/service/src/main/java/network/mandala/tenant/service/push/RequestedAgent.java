@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import network.mandala.crds.reference.SecretKey;
 import network.mandala.manifest.Service;
-import network.mandala.source.Language;
+import network.mandala.plan.Language;
 import network.mandala.tenant.api.request.PlanFacts;
 import network.mandala.tenant.api.request.ProgramChoice;
 import network.mandala.tenant.api.request.PushFlags;

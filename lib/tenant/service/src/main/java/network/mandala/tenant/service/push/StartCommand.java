@@ -2,7 +2,7 @@ package network.mandala.tenant.service.push;
 
 import java.util.List;
 import java.util.stream.Stream;
-import network.mandala.source.Language;
+import network.mandala.plan.Language;
 
 /** How a command that a person typed is started in a container. */
 final class StartCommand {

@@ -3,7 +3,7 @@ package network.mandala.tenant.service.push;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import network.mandala.source.Language;
+import network.mandala.plan.Language;
 import network.mandala.tenant.api.request.ProgramChoice;
 import org.junit.jupiter.api.Test;
 

@@ -1,0 +1,11 @@
+package network.mandala.admin.ledger;
+
+import picocli.CommandLine.Command;
+
+/** The provider's commands about taking payments. */
+@Command(
+    name = "payments",
+    description = "Checks that tenants can pay.",
+    mixinStandardHelpOptions = true,
+    subcommands = PaymentsCheckCommand.class)
+public final class PaymentsCommand {}

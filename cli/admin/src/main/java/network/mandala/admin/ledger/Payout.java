@@ -1,0 +1,102 @@
+package network.mandala.admin.ledger;
+
+import java.util.Locale;
+import network.mandala.accounting.money.Address;
+import network.mandala.cli.console.ConfirmOption;
+import network.mandala.cli.console.TimeoutOption;
+import network.mandala.cli.follow.Polling;
+import network.mandala.cli.follow.Progress;
+import network.mandala.ledger.journal.Portion;
+import network.mandala.ledger.project.LedgerProject;
+import network.mandala.ledger.wallet.Withdrawal;
+import network.mandala.ledger.wallet.WithdrawalRequest;
+import network.mandala.tenant.kubeconfig.LedgerAccess;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.OutputOption;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** What withdraw and refund share: the ledger records the request, and the bridge pays it. */
+final class Payout {
+  @Mixin private OutputOption output;
+  @Mixin private ConfirmOption confirmation;
+  @Mixin private TimeoutOption timeout = new TimeoutOption("3m");
+
+  @Option(
+      names = "--key",
+      paramLabel = "KEY",
+      description =
+          "Idempotency key. Without one, the same command within a day shows the first payment.")
+  private String key;
+
+  @Option(names = "--no-wait", description = "Do not wait until the network has accepted it.")
+  private boolean noWait;
+
+  static Address address(String text) {
+    try {
+      return Address.parse(text.strip());
+    } catch (IllegalArgumentException e) {
+      throw new Failure("ADDRESS cannot be paid: " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * @param refunded null for the provider's own withdrawal
+   */
+  void run(LedgerAccess access, Address address, LedgerProject refunded, Portion portion) {
+    var console = output.console();
+    confirmation.require(
+        "Pay %s of %s to %s on %snet? This cannot be undone."
+            .formatted(
+                portion.satoshis() == null ? "all" : portion.satoshis() + " sat",
+                refunded == null ? "the wallet" : "the balance of " + refunded.name(),
+                address,
+                address.network().name().toLowerCase(Locale.ROOT)));
+    var wallets = access.ledger().wallets();
+    var projectId = refunded == null ? null : refunded.projectId();
+    var requested =
+        wallets.withdraw(new WithdrawalRequest(address, projectId, portion, key, access.actor()));
+    var recorded = requested.withdrawal();
+    console.progress(
+        requested.repeated()
+            ? "this was requested before and is paid only once; to pay again, add a new --key"
+            : "recorded with the key " + recorded.key());
+    var last =
+        noWait && recorded.state() != Withdrawal.State.FAILED
+            ? recorded
+            : new Polling(console)
+                .follow(() -> wallets.withdrawal(recorded.id()), Payout::judge, timeout.duration());
+    console.answer(() -> text(last), last);
+  }
+
+  private static Progress judge(Withdrawal withdrawal) {
+    var why = withdrawal.why().isEmpty() ? "" : ": " + withdrawal.why();
+    return switch (withdrawal.state()) {
+      case WAITING -> new Progress.Underway("waiting for the bridge to sign it" + why);
+      case SIGNED ->
+          new Progress.Underway(
+              "waiting for the network to accept " + withdrawal.transaction() + why);
+      case SENT, CONFIRMED -> new Progress.Arrived();
+      case FAILED ->
+          new Progress.Stuck(
+              "nothing was paid"
+                  + (withdrawal.projectId() == null ? "" : ", and the project keeps its balance")
+                  + why);
+    };
+  }
+
+  private static String text(Withdrawal withdrawal) {
+    return switch (withdrawal.state()) {
+      case WAITING, SIGNED, FAILED ->
+          "the bridge will pay %s: repeat this command to follow it"
+              .formatted(withdrawal.address());
+      case SENT, CONFIRMED ->
+          "paid %d sat to %s in transaction %s (fee %d sat)"
+              .formatted(
+                  withdrawal.satoshis(),
+                  withdrawal.address(),
+                  withdrawal.transaction(),
+                  withdrawal.feeSatoshis());
+    };
+  }
+}

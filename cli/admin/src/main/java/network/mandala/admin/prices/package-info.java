@@ -1,0 +1,2 @@
+/** Helps a provider to choose prices. */
+package network.mandala.admin.prices;

@@ -1,2 +1,0 @@
-/** The commands by which a provider traces and blocks a project. */
-package network.mandala.cli.abuse;

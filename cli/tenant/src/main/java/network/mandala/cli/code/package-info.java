@@ -1,2 +1,0 @@
-/** The provider's commands for invitations and vouchers. */
-package network.mandala.cli.code;

@@ -1,2 +1,0 @@
-/** Helps a provider to choose prices. */
-package network.mandala.cli.prices;

@@ -1,0 +1,2 @@
+/** These classes parse and sanitize text, and need only the JDK. */
+package network.mandala.text;

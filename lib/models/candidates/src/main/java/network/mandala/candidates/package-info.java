@@ -1,0 +1,2 @@
+/** This package translates Runners for the scheduler, which knows no Kubernetes. */
+package network.mandala.candidates;

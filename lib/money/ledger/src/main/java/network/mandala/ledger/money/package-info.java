@@ -1,2 +1,0 @@
-/** Amounts: integers, and arithmetic that fails rather than wraps. */
-package network.mandala.ledger.money;

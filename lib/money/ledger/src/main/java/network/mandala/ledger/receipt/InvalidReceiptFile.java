@@ -1,8 +1,0 @@
-package network.mandala.ledger.receipt;
-
-/** A file of receipts is malformed. */
-public final class InvalidReceiptFile extends RuntimeException {
-  InvalidReceiptFile(long line, String why) {
-    super("line " + line + " is not a receipt: " + why);
-  }
-}

@@ -1,2 +1,0 @@
-/** What is measured: meters, windows and readings. */
-package network.mandala.ledger.usage;

@@ -1,0 +1,2 @@
+/** The command line and the peer store here when they saw each provider. */
+package network.mandala.sightings;
