@@ -2,6 +2,7 @@ package network.mandala.suite;
 
 import static java.util.stream.Collectors.flatMapping;
 import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -80,36 +81,47 @@ class StructureTest {
     assertThat(SOURCES).filteredOn(file -> !described.contains(file.packageName())).isEmpty();
   }
 
-  /**
-   * The operator serves the webhook, {@code mandala up} starts the local cluster, and admin and
-   * peer add commands.
-   */
   @Test
-  void programsAndLibrariesUseOnlyLibrariesAndTheApi() {
-    var moduleOf =
+  void noPackageIsInTwoModules() {
+    var modules =
         SOURCES.stream()
-            .collect(toMap(SourceFile::packageName, SourceFile::module, (first, _) -> first));
+            .collect(groupingBy(SourceFile::packageName, mapping(SourceFile::module, toSet())));
 
-    var uses =
-        SOURCES.stream()
-            .filter(file -> !file.module().startsWith("dev/"))
-            .flatMap(
-                file ->
-                    file.usedPackages().stream()
-                        .map(moduleOf::get)
-                        .filter(used -> !used.equals(file.module()) && !used.matches("crds|lib/.*"))
-                        .map(used -> file.module() + " -> " + used))
-            .collect(toSet());
+    assertThat(modules.entrySet()).filteredOn(entry -> entry.getValue().size() > 1).isEmpty();
+  }
 
-    assertThat(uses)
-        .isNotEmpty()
-        .isSubsetOf(
-            "operator -> webhook",
-            "cli/tenant -> cluster",
-            "cli/admin -> cluster",
-            "standalone/mesh-host -> cli/tenant",
-            "cli/admin -> cli/tenant",
-            "standalone/peer -> cli/tenant");
+  @Test
+  void importsFollowTheAllowedEdges() throws IOException {
+    assertThat(without(ModuleEdge.imported(SOURCES), ModuleEdge.loadAllowed()))
+        .as("imported, but not in %s", ModuleEdge.ALLOWED)
+        .isEmpty();
+  }
+
+  @Test
+  void pomsFollowTheAllowedEdges() throws Exception {
+    var declared = ModuleEdge.loadDeclared();
+
+    assertThat(declared).contains(new ModuleEdge("operator", "crds"));
+    assertThat(without(declared, ModuleEdge.loadAllowed()))
+        .as("in a POM, but not in %s", ModuleEdge.ALLOWED)
+        .isEmpty();
+  }
+
+  /** A development tool may declare a module only to have it on its class path. */
+  @Test
+  void everyAllowedEdgeIsUsed() throws Exception {
+    var used = new HashSet<>(ModuleEdge.imported(SOURCES));
+    ModuleEdge.loadDeclared().stream()
+        .filter(edge -> edge.from().startsWith("dev/"))
+        .forEach(used::add);
+
+    assertThat(without(ModuleEdge.loadAllowed(), used))
+        .as("in %s, but not imported", ModuleEdge.ALLOWED)
+        .isEmpty();
+  }
+
+  private static List<ModuleEdge> without(Set<ModuleEdge> edges, Set<ModuleEdge> others) {
+    return edges.stream().filter(edge -> !others.contains(edge)).toList();
   }
 
   @Test
