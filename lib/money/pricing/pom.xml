@@ -23,5 +23,9 @@
       <groupId>org.quicktheories</groupId>
       <artifactId>quicktheories</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.tngtech.archunit</groupId>
+      <artifactId>archunit-junit5</artifactId>
+    </dependency>
   </dependencies>
 </project>

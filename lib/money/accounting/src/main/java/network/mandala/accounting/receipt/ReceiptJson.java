@@ -49,13 +49,13 @@ public final class ReceiptJson {
     return MeterItem.parse(name);
   }
 
-  public static String body(ReceiptBody body) {
+  static String body(ReceiptBody body) {
     var json = new StringBuilder(INITIAL_CAPACITY);
     body(json, body);
     return json.toString();
   }
 
-  public static String receipt(Receipt receipt) {
+  static String receipt(Receipt receipt) {
     var json = new StringBuilder(INITIAL_CAPACITY).append("{\"body\":");
     body(json, receipt.body());
     text(json, ",\"hash\":", receipt.hash());
