@@ -35,7 +35,7 @@ groups:
   - name: core
     about: Linters, unit tests, the ledger, each controller, one journey
     minutes: 20
-    sources: [crds, lib/money/ledger, operator]
+    sources: [crds, lib/money, operator]
     prepare: [cluster/programs.sh kubernetes mysql registry]
     classes:
       - ledger.*
@@ -55,7 +55,7 @@ groups:
   - name: builds
     about: Source, Dockerfiles, buildpacks and frontends on the cluster
     minutes: 10
-    sources: [services/builder, lib/deploy/source, lib/deploy/registry, operator/src/main/java/network/mandala/operator/build]
+    sources: [services/builder, lib/deploy/source, lib/deploy/plan, lib/deploy/registry, operator/src/main/java/network/mandala/operator/build]
     classes: ["tests.e2e.{Builds,ChangedLine,Dockerfile,FirstPush,Frontend,BadInput,Images}IT"]
     cluster: installed
     images: ["node:22-build", "python:3.12-build", "nginx:1", "buildah:1", "buildpacks:1"]
@@ -63,7 +63,7 @@ groups:
   - name: applications
     about: Compose, PostgreSQL, release commands and Git with previews on the cluster
     minutes: 7
-    sources: [services/builder, lib/deploy/source, lib/tenant/service, operator]
+    sources: [services/builder, lib/deploy/source, lib/deploy/plan, lib/tenant/service, operator]
     classes: ["tests.e2e.{Compose,Postgres,Git}IT"]
     cluster: installed
     images: ["node:22-build", "buildah:1", "postgres:18", "mongo:8", "redis:8", "gitea:1"]
@@ -87,7 +87,7 @@ groups:
   - name: tenants
     about: Tenants with keys, charges, models, jobs and the market on the cluster
     minutes: 7
-    sources: [services/bridge, billing, services/gateway, services/market, runner-image, cli/tenant, lib/money/ledger]
+    sources: [services/bridge, billing, services/gateway, services/market, runner-image, cli/tenant, lib/money]
     classes: ["tests.e2e.{Bridge,BridgeOperations,CarsCli,RemoteCli,Exec,Charges,Money,AgentModels,Infer,Jobs,Programs,OpenNetwork}IT"]
     cluster: installed
     images: ["node:22-build", "nginx:1", "mongo:8", "redis:8"]
@@ -95,7 +95,7 @@ groups:
   - name: strangers
     about: A new key pays an address, runs dry and pays again; a withdrawal; a block
     minutes: 4
-    sources: [services/bridge, lib/money/ledger, services/activator, operator/src/main/java/network/mandala/operator/funding]
+    sources: [services/bridge, lib/money, services/activator, operator/src/main/java/network/mandala/operator/funding]
     classes: ["tests.e2e.{Deposits,Block}IT"]
     cluster: installed
 
@@ -118,7 +118,7 @@ groups:
   - name: access
     about: Agents for members, private ones, and paid calls from a balance and by BRC-105
     minutes: 6
-    sources: [services/activator, lib/traffic/access, services/bridge, lib/money/ledger, operator, charts]
+    sources: [services/activator, lib/traffic/access, services/bridge, lib/money, operator, charts]
     classes: ["tests.e2e.{Access,KilledActivator}IT"]
     cluster: installed
 
@@ -209,21 +209,21 @@ groups:
   - name: upgrade
     about: Upgrade from aafff766, rollback and restore
     minutes: 18
-    sources: [cli/admin, charts, crds, lib/money/ledger, tests/release]
+    sources: [cli/admin, charts, crds, lib/money, tests/release]
     script: tests/release/test-upgrade.sh aafff766
     cluster: replaced
 
   - name: upgrade-second
     about: Upgrade from 4ab611b0, rollback and restore
     minutes: 15
-    sources: [cli/admin, charts, crds, lib/money/ledger, tests/release]
+    sources: [cli/admin, charts, crds, lib/money, tests/release]
     script: tests/release/test-upgrade.sh 4ab611b0
     cluster: replaced
 
   - name: upgrade-first
     about: Upgrade from 45642b3, rollback and restore
     minutes: 15
-    sources: [cli/admin, charts, crds, lib/money/ledger, tests/release]
+    sources: [cli/admin, charts, crds, lib/money, tests/release]
     script: tests/release/test-upgrade.sh 45642b3
     cluster: replaced
 
@@ -250,13 +250,13 @@ groups:
   - name: payments
     about: Deposits, payments, wallets, metering and alerts with their servers
     minutes: 5
-    sources: [services/bridge, billing, lib/money/ledger, lib/base/prometheus]
+    sources: [services/bridge, billing, lib/money, lib/base/prometheus]
     classes: ["bridge.{deposit,payment,wallet}.*", "billing.*"]
 
   - name: bridge
     about: The signed API and the console's sessions with their servers
     minutes: 6
-    sources: [services/bridge, lib/money/ledger, lib/base/identity, lib/deploy/manifest, lib/base/runtime, lib/base/http, lib/traffic/domain-verification]
+    sources: [services/bridge, lib/money, lib/base/identity, lib/deploy/manifest, lib/base/runtime, lib/base/http, lib/traffic/domain-verification]
     classes: ["{bridge,identity,runtime}.*"]
 
   - name: models
@@ -282,7 +282,7 @@ groups:
   - name: inference
     about: The gateway, runners, the queue and the open network with their servers
     minutes: 6
-    sources: [services/gateway, runner-image, services/market, standalone/peer, services/p2p, lib/models/inference, lib/models/llama, lib/models/scheduler, lib/network/protocol, lib/network/p2p-client]
+    sources: [services/gateway, runner-image, services/market, standalone/peer, services/p2p, lib/models/inference, lib/models/llama, lib/models/scheduler, lib/models/candidates, lib/network]
     classes: ["{gateway,runner,inference,scheduler,market,peer,network,p2p}.*"]
 
   - name: mesh
@@ -294,7 +294,7 @@ groups:
   - name: commands
     about: The command line, the builder and the manual with their servers
     minutes: 8
-    sources: [cli/tenant, cli/admin, services/builder, docs, lib/base/bucket, lib/base/legacy-settings, lib/deploy/registry, lib/deploy/source, lib/models/model-files]
+    sources: [cli/tenant, cli/admin, services/builder, docs, lib/base/terminal, lib/base/text, lib/tenant/kubeconfig, lib/base/bucket, lib/base/legacy-settings, lib/deploy/registry, lib/deploy/source, lib/deploy/plan, lib/models/model-files]
     classes: ["{cli,admin,cluster,bucket,builder,registry,source,tests.docs}.*"]
 
   - name: fuzz
