@@ -65,7 +65,7 @@ function scroll(page: Page, selector: string, drawAll: boolean) {
       }
       const lengths = times
         .slice(1)
-        .map((time, index) => Math.round(time - times[index]))
+        .map((time, index) => Math.round(time - (times[index] ?? NaN)))
         .sort((a, b) => a - b);
       return `median ${lengths[frames / 2]} ms, longest ${lengths.at(-1)} ms`;
     },
@@ -76,7 +76,7 @@ function scroll(page: Page, selector: string, drawAll: boolean) {
 for (const [title, path, selector] of [
   ['1,000 agents', '/projects/p', '.agents'],
   ['100,000 lines', '/projects/p/agents/agent-0/logs', '.log.virtual'],
-]) {
+] as const) {
   test(`frames while ${title} scroll from top to bottom`, async ({ page }) => {
     await open(page, path);
     await expect(page.getByText(title)).toBeVisible({ timeout: 60_000 });

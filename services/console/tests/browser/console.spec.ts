@@ -220,7 +220,7 @@ test('an agent on a sibling host can neither read nor act', async () => {
     return [await read(api), await read(`${new URL(api).origin}/v2/offer`), ...(await indexedDB.databases())];
   }, api);
   expect(reached).toEqual(['refused', 'refused']);
-  expect(neighbor.frames()[1].url()).not.toContain('console');
+  expect(neighbor.frames()[1]?.url()).not.toContain('console');
   await neighbor.close();
 
   await tenant.page.goto(project);
@@ -255,7 +255,7 @@ test('a lost connection and an expired sign-in lose no input, and a double click
   await tenant.inspect('offline');
   await tenant.page.context().setOffline(false);
 
-  const { authorization } = (await tenant.page.waitForRequest('**/operations/*')).headers();
+  const { authorization = '' } = (await tenant.page.waitForRequest('**/operations/*')).headers();
   await tenant.page.evaluate((authorization) => fetch('/v2/session', { method: 'DELETE', headers: { authorization } }), authorization);
   await tenant.sees('Your sign-in has expired');
   await tenant.inspect('expired');

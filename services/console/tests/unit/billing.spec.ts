@@ -18,7 +18,7 @@ function signed(body: object) {
   const bytes = Buffer.from(JSON.stringify(body));
   for (;;) {
     const signature = sign('sha256', bytes, privateKey);
-    const s = BigInt(`0x${signature.subarray(6 + signature[3]).toString('hex')}`);
+    const s = BigInt(`0x${signature.subarray(6 + signature.readUInt8(3)).toString('hex')}`);
     if (s <= Point.CURVE().n / 2n)
       return { body, hash: createHash('sha256').update(bytes).digest('hex'), publicKey: KEY, signature: signature.toString('hex') };
   }

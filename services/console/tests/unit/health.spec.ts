@@ -22,9 +22,9 @@ test('an agent is green only when the operator reports its current spec as ready
 });
 
 test('no temporary reason of the reference is shown as a failure', () => {
-  const healthy = readFileSync(new URL('../../../../docs/reference/conditions.md', import.meta.url), 'utf8').split(
+  const [, healthy = ''] = readFileSync(new URL('../../../../docs/reference/conditions.md', import.meta.url), 'utf8').split(
     '## Healthy or temporary reasons',
-  )[1];
+  );
   const ofOtherConditions = [
     'AnswersInTime',
     'Built',
@@ -38,7 +38,7 @@ test('no temporary reason of the reference is shown as a failure', () => {
     'Running',
   ];
   const reasons = [...healthy.matchAll(/^- `(\w+)` \([^)]*Agent/gm)]
-    .map(([, reason]) => reason)
+    .map(([, reason = '']) => reason)
     .filter((reason) => !ofOtherConditions.includes(reason));
   expect(reasons).toContain('Building');
   expect(reasons.filter((reason) => health(agent(reason)).tone === 'bad')).toEqual([]);
@@ -50,7 +50,7 @@ test('agents in trouble come first', () => {
 });
 
 test('the offered rollback skips the wanted release and failed ones', () => {
-  const releases = ['Failed', 'Failed', 'Active', 'Superseded'].map((state, index) => ({ id: `r${index}`, state }));
+  const releases = (['Failed', 'Failed', 'Active', 'Superseded'] as const).map((state, index) => ({ id: `r${index}`, state }));
   expect(lastGoodRelease({ ...agent(''), status: { releases } })).toBe('r2');
   expect(lastGoodRelease({ ...agent(''), spec: { release: 'r2' }, status: { releases } })).toBe('r3');
   expect(lastGoodRelease({ ...agent(''), status: { releases: releases.slice(0, 2) } })).toBeUndefined();
