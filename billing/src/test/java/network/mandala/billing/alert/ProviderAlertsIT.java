@@ -69,7 +69,7 @@ class ProviderAlertsIT {
   @BeforeEach
   void start() throws IOException {
     mail.start();
-    hook = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    hook = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
     hook.createContext(
         "/",
         exchange -> {

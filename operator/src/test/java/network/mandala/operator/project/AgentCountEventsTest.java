@@ -23,7 +23,8 @@ class AgentCountEventsTest {
     var timers = new ArrayDeque<Runnable>();
     var events = new AgentCountEvents(2, project -> seen.append(project.getName()), timers::add);
 
-    for (char step : steps.toCharArray()) {
+    for (int i = 0; i < steps.length(); i++) {
+      char step = steps.charAt(i);
       if (step == '.') {
         seen.append(step);
         for (int due = timers.size(); due > 0; due--) {

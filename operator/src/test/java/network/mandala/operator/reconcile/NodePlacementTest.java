@@ -3,6 +3,7 @@ package network.mandala.operator.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Optional;
 import network.mandala.crds.project.Project;
@@ -35,9 +36,10 @@ class NodePlacementTest {
   private static String confined(String version, String kind, String namespace) {
     var spec = kind.equals("CronJob") ? "{jobTemplate: {spec: " + POD + "}}" : POD;
     HasMetadata workload =
-        Serialization.unmarshal(
-            "apiVersion: %s\nkind: %s\nmetadata: {namespace: %s}\nspec: %s"
-                .formatted(version, kind, namespace, spec));
+        new KubernetesSerialization()
+            .unmarshal(
+                "apiVersion: %s\nkind: %s\nmetadata: {namespace: %s}\nspec: %s"
+                    .formatted(version, kind, namespace, spec));
     var shop =
         Serialization.unmarshal(
             "spec: {isolation: {nodeSelector: {pool: tenants}}}", Project.class);

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -64,7 +65,7 @@ final class RunCommand implements Callable<Integer> {
       throw new Failure("mesh run needs /bin/sh. On Windows, run it in WSL");
     }
     var out = command.commandLine().getOut();
-    var log = new Log(out::println, Clock.systemDefaultZone());
+    var log = new Log(out::println, Clock.system(ZoneId.systemDefault()));
     var folder = RunFolder.create(settings.agents().runFolder());
     try {
       var lock = folder.tryLock();

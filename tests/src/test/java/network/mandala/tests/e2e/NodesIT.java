@@ -56,8 +56,10 @@ class NodesIT {
 
   @BeforeAll
   static void addTwoNodes() {
-    added.add(first = Nodes.add());
-    added.add(second = Nodes.add());
+    first = Nodes.add();
+    added.add(first);
+    second = Nodes.add();
+    added.add(second);
     Nodes.onlyOn(added, () -> web = run("web", 2));
     began = Instant.now();
   }
@@ -129,7 +131,7 @@ class NodesIT {
   @Order(3)
   void othersTakeOverFromANodeThatIsCutOff() {
     var operators = TestCluster.operatorPods();
-    operators.forEach(pod -> Nodes.move(pod, pod == operators.getFirst() ? second : "local"));
+    operators.forEach(pod -> Nodes.move(pod, pod.equals(operators.getFirst()) ? second : "local"));
     TestCluster.await().until(() -> leader().getSpec().getNodeName().equals(second));
     Nodes.move(billing(), second);
 

@@ -84,8 +84,8 @@ class TenantContractIT {
       Set.of(DatabaseRequestState.DONE, DatabaseRequestState.FAILED);
   private static final Console CONSOLE =
       new Console(
-          new PrintWriter(System.out),
-          new PrintWriter(System.out),
+          new PrintWriter(System.out, false, UTF_8),
+          new PrintWriter(System.out, false, UTF_8),
           OutputFormat.TEXT,
           Clock.systemUTC());
 

@@ -20,11 +20,6 @@ final class EdgeTelemetry {
   private static final TextMapGetter<HttpHead> HEADERS =
       new TextMapGetter<>() {
         @Override
-        public Iterable<String> keys(HttpHead head) {
-          return head.fields().stream().map(HttpHead.Field::name).toList();
-        }
-
-        @Override
         public String get(HttpHead head, String name) {
           return head.value(name).orElse(null);
         }

@@ -279,7 +279,7 @@ class SignedCallsIT {
     var sql = "update bridge_payment set due_at = '2000-01-01' where project_id = ?";
     ledger.database().read(handle -> handle.execute(sql, account.id()));
     while (rig.payments.due().getAsBoolean()) {
-      continue;
+      // Each call does some of the work that is due.
     }
   }
 

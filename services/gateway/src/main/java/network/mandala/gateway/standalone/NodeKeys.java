@@ -58,7 +58,7 @@ record NodeKeys(EnvelopePrivateKey key, Set<String> routers) {
               .find(FedAiVariables.ROUTER_PUBLIC_KEY_PEM)
               .map(text -> SchnorrPublicKey.parse(text).npub());
       if (id.isPresent()
-          && (!SchnorrPublicKey.isNpub(id.get()) || key.isPresent() && !key.equals(id))) {
+          && (!SchnorrPublicKey.isNpub(id.get()) || (key.isPresent() && !key.equals(id)))) {
         problems.add(
             "ROUTER_KEY_ID: must be the npub of the router's key, because the node's key is an nsec");
       }

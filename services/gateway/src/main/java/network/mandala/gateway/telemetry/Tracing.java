@@ -43,11 +43,6 @@ public final class Tracing implements AutoCloseable {
             Map.of("traceparent", traceparent, "tracestate", tracestate),
             new TextMapGetter<Map<String, String>>() {
               @Override
-              public Iterable<String> keys(Map<String, String> headers) {
-                return headers.keySet();
-              }
-
-              @Override
               public String get(Map<String, String> headers, String name) {
                 return headers.get(name);
               }

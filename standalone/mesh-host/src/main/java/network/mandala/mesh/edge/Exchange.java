@@ -69,6 +69,7 @@ final class Exchange {
             .without("Forwarded");
   }
 
+  @SuppressWarnings("try") // Closing the relay waits for its upload, which an interrupt may end.
   private void pass(EdgeRequest.Pass request, Socket client) throws InterruptedException {
     long start = System.nanoTime();
     var head = request.request();

@@ -43,8 +43,8 @@ public final class Address {
       throw noAddress();
     }
     var number = BigInteger.ZERO;
-    for (char c : text.toCharArray()) {
-      number = number.multiply(BASE).add(BigInteger.valueOf(DIGITS.indexOf(c)));
+    for (int i = 0; i < text.length(); i++) {
+      number = number.multiply(BASE).add(BigInteger.valueOf(DIGITS.indexOf(text.charAt(i))));
     }
     // Each leading zero byte is a leading digit 1.
     int zeros = (int) text.chars().takeWhile(c -> c == '1').count();

@@ -58,7 +58,7 @@ class CallReceiptTest {
   void noChangedCharacterIsAccepted() {
     for (int i = 0; i < RECEIPT.json().length(); i++) {
       var changed = RECEIPT.json().toCharArray();
-      changed[i] ^= 1;
+      changed[i] = (char) (changed[i] ^ 1);
 
       assertThat(isAccepted(new String(changed))).as("at %d", i).isFalse();
     }

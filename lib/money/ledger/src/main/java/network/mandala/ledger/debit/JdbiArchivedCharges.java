@@ -10,7 +10,6 @@ import network.mandala.ledger.archive.ArchiveIndex;
 import network.mandala.ledger.archive.ArchivedCharge;
 import network.mandala.ledger.archive.DamagedArchive;
 import network.mandala.ledger.archive.JdbiArchives;
-import network.mandala.ledger.debit.ChargeContext.Key;
 import network.mandala.ledger.receipt.JdbiArchivedReceipts;
 import org.jdbi.v3.core.Handle;
 
@@ -19,7 +18,8 @@ final class JdbiArchivedCharges {
   private JdbiArchivedCharges() {}
 
   /** Adds the archived charges that the batch touches. Its accounts are locked. */
-  static void addTo(Map<Key, List<Window>> charged, Handle tx, List<DebitWindow> batch) {
+  static void addTo(
+      Map<ChargeContext.Key, List<Window>> charged, Handle tx, List<DebitWindow> batch) {
     var byProject = batch.stream().collect(Collectors.groupingBy(DebitWindow::projectId));
     var oldest = batch.stream().map(DebitWindow::window).min(Window::compareTo).orElseThrow();
     var archives =
@@ -42,7 +42,7 @@ final class JdbiArchivedCharges {
         if (late.stream().anyMatch(debit -> debit.window().overlaps(charge.window()))) {
           charged
               .computeIfAbsent(
-                  new Key(archive.projectId(), MeterItem.parse(charge.item())),
+                  new ChargeContext.Key(archive.projectId(), MeterItem.parse(charge.item())),
                   _ -> new ArrayList<>())
               .add(charge.window());
         }
