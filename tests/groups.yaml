@@ -24,9 +24,9 @@ shards:
   - [examples, builds, applications, access]
   - [workloads, tenants, strangers, console, languages]
   - [disruption, nodes, doctor, clone]
-  - [frameworks, openclaw, n8n]
+  - [frameworks, openclaw, n8n, lint]
   - [operator, payments, bridge, commands]
-  - [models, lightning, soak, inference, mesh, fuzz]
+  - [models, lightning, soak, inference, mesh, images, fuzz]
   - [restore, helm, lifecycle]
   - [server, upgrade]
   - [upgrade-second, upgrade-first]
@@ -296,6 +296,18 @@ groups:
     minutes: 8
     sources: [cli/tenant, cli/admin, services/builder, docs, lib/base/terminal, lib/base/text, lib/tenant/kubeconfig, lib/base/bucket, lib/base/legacy-settings, lib/deploy/registry, lib/deploy/source, lib/deploy/plan, lib/models/model-files]
     classes: ["{cli,admin,cluster,bucket,builder,registry,source,tests.docs}.*"]
+
+  - name: images
+    about: The Java runtime and the class cache of Mandala's own images
+    minutes: 1
+    sources: [dev/images, cluster/JdkModules.java]
+    classes: ["images.*"]
+
+  - name: lint
+    about: The linters of the Go programs that use Kubernetes' libraries
+    minutes: 4
+    sources: [cluster/programs, dev/benchmarks/scale, .ci]
+    script: tests/lint/test.sh
 
   - name: fuzz
     about: Every fuzz target, guided by coverage

@@ -13,7 +13,7 @@ import network.mandala.images.training.Training;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class AotCacheTest {
+class AotCacheIT {
 
   @TempDir Path folder;
 

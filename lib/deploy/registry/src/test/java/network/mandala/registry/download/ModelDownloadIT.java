@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ModelDownloadTest {
+class ModelDownloadIT {
   private static final String PATH = "/org/model/resolve/main/model.gguf";
   private static final byte[] MODEL = new byte[1 << 20];
 

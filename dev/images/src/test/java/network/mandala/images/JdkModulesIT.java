@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class JdkModulesTest {
+class JdkModulesIT {
   private static final Path TOOLS = Path.of(System.getProperty("java.home"), "bin");
 
   @TempDir Path folder;
