@@ -3,7 +3,7 @@
 # Usage: dev/package/build.sh all|cuda|cli MAN_PAGE [SIGNING_KEY]      cuda is all, and the image runner-cuda
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-for part in ../../cluster/lib ../../cluster/java ../images/compiled; do
+for part in ../../cluster/lib ../../cluster/java ../images/compiled cache; do
   # shellcheck source=/dev/null
   . "$HERE/$part.sh"
 done
@@ -17,6 +17,7 @@ EPOCH=2026-01-01T00:00:00Z
 CYCLONEDX=org.cyclonedx:cyclonedx-maven-plugin:2.9.1
 # What "mandala up" and "mandala install" read, and the manual.
 SOURCES=(charts examples docs README.md CHANGELOG.md SECURITY.md cluster ':!cluster/src' ':!cluster/pom.xml')
+LAUNCHERS=(mesh mvp-node RAIS fedai fed-ai)
 
 # The same files give the same bytes, whoever packs them and when.
 pack() { # folder, its name in the archive
@@ -50,7 +51,7 @@ add_command_line() {
   for jar in "$stage"/lib/mandala-*.jar; do repack_jar "$jar"; done
   install -m 755 "$HERE/launcher.sh" "$stage/mandala"
   cp "$HERE/java.sh" "$stage/share"
-  cp --no-dereference "$REPOSITORY"/{mesh,mvp-node,RAIS,fedai,fed-ai} "$stage"
+  cp --no-dereference "${LAUNCHERS[@]/#/$REPOSITORY/}" "$stage"
   cp "$REPOSITORY/LICENSE" "$stage"
   cp "$man_page" "$stage/share/mandala.1"
   JAVA_HOME=$JDK "$stage/mandala" completion bash >"$stage/share/completion.bash"
@@ -92,9 +93,19 @@ add_images() { # lines of dev/images/build.sh
   (IFS=,; printf '{"schemaVersion":2,"manifests":[%s]}' "${manifests[*]}") >"$stage/images/index.json"
 }
 
+# Lists the files of the working tree, committed or not. Those that Git still knows but that are deleted come twice, and drop out.
+list_files() { # pathspecs
+  { git -C "$REPOSITORY" ls-files -z --cached --others --exclude-standard --deduplicate -- "$@"; git -C "$REPOSITORY" ls-files -z --deleted -- "$@"; } |
+    LC_ALL=C sort -z | LC_ALL=C uniq -zu
+}
+
+# Archives the checkout's files whose names are on the standard input. Only names, contents, links and execute bits decide the bytes.
+archive_files() {
+  tar --create --directory "$REPOSITORY" --sort=name --mtime=$EPOCH --owner=0 --group=0 --numeric-owner --mode=u+w,go-w,a+rX --format=gnu --null --files-from -
+}
+
 add_sources() {
-  git -C "$REPOSITORY" ls-files -z --cached --others --exclude-standard -- "${SOURCES[@]}" | tar --create --directory "$REPOSITORY" --null --files-from - |
-    tar --extract --directory "$stage"
+  list_files "${SOURCES[@]}" | archive_files | tar --extract --directory "$stage"
   install -D "$(readlink -f "$BIN/helm")" "$stage/tools/helm"
 }
 
@@ -130,6 +141,32 @@ pack_everything() {
     "$REPOSITORY/services/console/package-lock.json" >"$out/mandala-$version-system.cdx.json"
 }
 
+build() {
+  add_command_line
+  add_fedai_node
+  version=$(JAVA_HOME=$JDK "$stage/mandala" version | cut -d' ' -f2)
+  with_progress "packing the command line" pack_command_line
+  if [ "$scope" = all ]; then
+    with_progress "listing the Java libraries" write_sbom
+    with_progress "packing the chart and the images" pack_everything
+  fi
+  (cd "$out" && sha256sum mandala-* >SHA256SUMS)
+}
+
+# Prints all that build reads. A path in the cache stands for its content, because it is named after a hash of its sources.
+print_inputs() (
+  set -e
+  printf '%s\n' "$scope" "$(cli_folder)" "$(processes_folder)" "$p2p" "$p2p_macos_arm64" "$p2p_macos_x64"
+  cat "$man_page" "$JDK/release"
+  printf '%s\0' dev/package LICENSE "${LAUNCHERS[@]}" services/gateway/fedai-node.options | archive_files
+  [ "$scope" = all ] || return 0
+  readlink -f "$BIN/helm"
+  while read -r _ _ layout; do cat "$layout/index.json"; done <<<"$images"
+  { list_files "${SOURCES[@]}"; list_files '*pom.xml' .mvn services/console/package-lock.json; } | archive_files
+)
+
+inputs_hash() { print_inputs | sha256sum | cut -c1-16; }
+
 [ -z "$key" ] || openssl dgst -sha256 -sign "$key" </dev/null >/dev/null 2>&1 || die "$key is not an unencrypted ECDSA or RSA private key in PEM form"
 find_jdk
 if [ "$scope" = all ]; then
@@ -146,15 +183,11 @@ need_free_space "$REPOSITORY/target" "$gibibytes" "for the packages"
 work=$(mktemp -d "$REPOSITORY/target/.package-XXXXXX"); trap 'rm -rf "$work"' EXIT
 stage=$work/stage out=$work/dist
 mkdir "$out"
-add_command_line
-add_fedai_node
-version=$(JAVA_HOME=$JDK "$stage/mandala" version | cut -d' ' -f2)
-with_progress "packing the command line" pack_command_line
-if [ "$scope" = all ]; then
-  with_progress "listing the Java libraries" write_sbom
-  with_progress "packing the chart and the images" pack_everything
+inputs=$(inputs_hash)
+if copy_from_cache "$inputs" "$out"; then say "nothing has changed, so the package comes from $PACKAGE_CACHE/$inputs"; else
+  build
+  [ "$(inputs_hash)" != "$inputs" ] || copy_to_cache "$inputs" "$out" # A file may have been edited meanwhile.
 fi
-(cd "$out" && sha256sum mandala-* >SHA256SUMS)
 [ -z "$key" ] || openssl dgst -sha256 -sign "$key" -out "$out/SHA256SUMS.sig" "$out/SHA256SUMS"
 rm -rf "$DIST"; mv "$out" "$DIST"
 printf '%s\n' "$DIST"/*
