@@ -39,11 +39,23 @@ fuzz_java() ( # module, class, method
   return 1
 )
 
+# Jazzer uses one core, so two targets run at once. Each prints a line when it ends, and xargs then starts the next.
+fuzz_java_targets() {
+  local status seconds class method
+  export -f fuzz_java; export JDK LOGS SECONDS_EACH
+  # shellcheck disable=SC2016 # The inner shell expands them.
+  while read -r status seconds class method; do
+    report_check "${class#network.mandala.} $method" "$status" "$seconds" "$LOGS/$class.$method.out"
+  done < <(xargs -P 2 -L 1 bash -c 'fuzz_java "$@" >"$LOGS/$2.$3.out" 2>&1; echo "$? $SECONDS $2 $3"' - <<<"$targets")
+  wait $! || die "a fuzz target was killed before it reported"
+}
+
+# Go's fuzzer uses every core by itself.
 fuzz_go() (cd services/p2p && PATH=$(find_go):$PATH CGO_ENABLED=0 GOTOOLCHAIN=local go test -trimpath -vet=off -run '^$' -fuzz "^$1\$" -fuzztime "${SECONDS_EACH}s" .)
 
 if targets=$(java_targets | grep -E -- "${1:-.}"); then
   require "the targets pass their saved inputs" replay
-  while read -r module class method; do check "${class#network.mandala.} $method" fuzz_java "$module" "$class" "$method"; done <<<"$targets"
+  fuzz_java_targets
 fi
 while read -r name; do check "p2p $name" fuzz_go "$name"; done < <(grep -ohP '^func \KFuzz\w+' services/p2p/*_test.go | grep -E -- "${1:-.}")
 [ "${checks:-0}" -gt 0 ] || die "no fuzz target matches '$1'"
