@@ -4,9 +4,18 @@
 set -euo pipefail
 # shellcheck source=/dev/null
 . "$(dirname "${BASH_SOURCE[0]}")/upgrade.sh"
+for part in access git-source postgres; do
+  # shellcheck source=/dev/null
+  . "$CHECKOUT/tests/release/$part.sh"
+done
+trap 'stop_git_server; rm -rf "$WORK"' EXIT
 EARLIER=${1:-$FIRST_RELEASE}
-EARLIER_CACHE=$CACHE/releases/$EARLIER # a release never changes, so it is compiled once
-EARLIER_TOOLS=earlier/dev; [ "$EARLIER" != "$FIRST_RELEASE" ] || EARLIER_TOOLS=earlier
+# The first two releases lay out their caches in other ways, and their tenants have no PostgreSQL, Git, tokens, passkeys or prices.
+case $EARLIER in
+  "$FIRST_RELEASE"*) EARLIER_CACHE=$CACHE/releases/$EARLIER EARLIER_TOOLS=earlier EARLIER_CLUSTER=earlier/local-cluster TENANT=basic ;;
+  4ab611b*) EARLIER_CACHE=$CACHE/releases/$EARLIER EARLIER_TOOLS=earlier/dev EARLIER_CLUSTER=earlier/dev/local-cluster TENANT=basic ;;
+  *) EARLIER_CACHE=$CACHE EARLIER_TOOLS=earlier/dev EARLIER_CLUSTER=earlier/cluster TENANT=full ;;
+esac
 PAYER_KEY=$(openssl rand -hex 32)
 
 # The shared steps call "mandala", so this decides whose command line they use.
@@ -19,18 +28,29 @@ helm() { "$WORK/package/tools/helm" --namespace "$NAMESPACE" "$@"; }
 
 # Its command line would make them again in its own cache, from the same packages.
 use_our_language_images() {
-  local script=$EARLIER_TOOLS/local-cluster/provide-language.sh
+  local script=$EARLIER_CLUSTER/provide-language.sh
   # shellcheck disable=SC2016
   [ ! -f "$script" ] || printf 'MANDALA_CACHE=%q exec %q "${1/-/:}" "${1/-/:}-build"\n' "$CACHE" "$HERE/provide-images.sh" >"$script"
 }
 
-build_earlier_release() {
+build_in_its_own_cache() {
   mkdir -p "$EARLIER_CACHE"
   archive_image "$CACHE/images/base-debian" "$EARLIER_CACHE/debian.tar" && archive_image "$CACHE/images/service-llama" "$EARLIER_CACHE/llama.tar" || return 1
   check_out "$EARLIER" && use_our_language_images && mandala --help &&
     MANDALA_CACHE=$EARLIER_CACHE IMAGES_BASE="$EARLIER_CACHE/debian.tar!$REGISTRY/mandala/debian:1" \
       IMAGES_LLAMA_BASE="$EARLIER_CACHE/llama.tar!$REGISTRY/mandala/llama:1" "$EARLIER_TOOLS/images/build.sh" >earlier.images
 }
+
+# The cache names programs and images by their sources, so nothing is built twice. Base images come from our recipes alone,
+# because the release's would replace the current ones.
+build_in_our_cache() {
+  local script
+  check_out "$EARLIER" || return 1
+  for script in {base,service,provide}-images.sh; do printf '#!/usr/bin/env bash\nexec %q "$@"\n' "$HERE/$script" >"$EARLIER_CLUSTER/$script"; done
+  "$EARLIER_TOOLS/images/build.sh" --layouts >earlier.images
+}
+
+build_earlier_release() { if [ "$EARLIER_CACHE" = "$CACHE" ]; then build_in_our_cache; else build_in_its_own_cache; fi; }
 
 # As its "mandala up" did it.
 install_earlier_release() {
@@ -39,7 +59,8 @@ install_earlier_release() {
     "$HERE/import-images.sh" "$file" || return 1
     settings+=(--set "images.$name=$reference") references+=("$reference")
   done <earlier.images
-  "$EARLIER_TOOLS/local-cluster/host-settings.sh" >earlier-host.yaml &&
+  [ "$TENANT" = basic ] || settings+=(-f git.yaml)
+  "$EARLIER_CLUSTER/host-settings.sh" >earlier-host.yaml &&
     helm install mandala earlier/charts/mandala --create-namespace --wait -f earlier/charts/mandala/values-local.yaml -f earlier-host.yaml "${settings[@]}" &&
     push_to_registry "${references[@]}"
 }
@@ -83,10 +104,22 @@ roll_back() { release=earlier; helm rollback mandala 1 --wait --timeout 10m; }
 check_release() { # when, satoshis
   check_upgraded_tenant "$1"
   check "$1, the tenant with a key pays again" pays_again "$2"
+  [ "$TENANT" = full ] || return 0
+  check "$1, PostgreSQL has every row and takes another" keeps_its_rows
+  check "$1, the agent from Git answers" eventually serves_the_last_commit
+  check "$1, its webhook deploys a new commit" follows_a_commit "committed $1"
+  check "$1, the token reads the project" eventually token_reads_the_project
+  check "$1, the passkey signs in as the project's owner" eventually passkey_signs_in
+  check "$1, the agent for members admits a member and refuses strangers" admits_only_members
+  check "$1, the agent with a price answers 402, charges a call, and has every receipt" charges_a_call
 }
 
-restore_into_an_empty_cluster() { mandala backup create backup && rm mandala.yaml && start_empty_cluster && install && mandala backup restore backup; }
+restore_into_an_empty_cluster() {
+  mandala backup create backup && rm mandala.yaml && stop_git_server && start_empty_cluster || return 1
+  if [ "$TENANT" = full ]; then start_git_server && install -f git.yaml; else install; fi && mandala backup restore backup
+}
 
+echo "build: {allowedCidrs: [$NODE_IP/32]}" >git.yaml
 require "the package is built" build_package
 require "release $EARLIER is built" build_earlier_release
 require "an empty cluster starts" start_empty_cluster
@@ -96,6 +129,14 @@ require "release $EARLIER is installed" install_earlier_release
 require "it serves a model" serve_model
 require "a tenant gets an agent with MySQL, a spore, a job and a key" create_tenant package/examples
 require "a tenant with a key pays" create_payer
+if [ "$TENANT" = full ]; then
+  require "the first tenant gets rows in PostgreSQL" create_postgres_agent earlier/tests/src/test/resources/e2e/shop
+  require "a Git server starts" start_git_server
+  require "the tenant gets an agent from it" create_git_agent
+  require "and a token, an agent for members and one with a price" create_restricted_agents earlier/examples
+  require "and earns from a call" charges_a_call
+  require "and adds a passkey" create_passkey
+fi
 require "their identity and receipts are noted" remember
 require "it is upgraded" upgrade
 check_release "after the upgrade" 2001

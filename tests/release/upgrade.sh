@@ -21,9 +21,13 @@ is_rolled_out() {
   pushes_a_change
 }
 
+write_program() { # folder, text that it answers
+  mkdir -p "$1" && echo "require('http').createServer((_, answer) => answer.end('$2')).listen(process.env.PORT)" >"$1/index.js"
+}
+
 pushes_a_change() {
   local text="pushed after $SECONDS s"
-  mkdir -p changed && echo "require('http').createServer((_, answer) => answer.end('$text')).listen(process.env.PORT)" >changed/index.js &&
+  write_program changed "$text" &&
     eventually mandala agent push changed --project kept --name changed && eventually answers changed.kept.localhost/ "$text" &&
     kubectl -n mandala-project-kept rollout status deployment/guestbook --timeout 5m
 }
