@@ -3,6 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>network.mandala</groupId>
   <artifactId>mandala</artifactId>
+  <!-- .ci/java/pom.xml repeats this version. -->
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Mandala for Kubernetes</name>
@@ -68,6 +69,7 @@
     <!-- The time stamp of every archive entry: the same sources give the same jars. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
+    <javac.lint>-Xlint:all,-processing,-serial,-classfile,-options</javac.lint>
     <!-- Tests run each line a few times: the optimizing compiler and the verification of classes cost more than they give. -->
     <test.jvm.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.options>
     <!-- Saved inputs are replayed without Jazzer's instrumentation, which takes 8 s in each module and slows all later tests. -->
@@ -866,7 +868,7 @@
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
           <compilerArgs>
-            <arg>-Xlint:all,-processing,-serial,-classfile,-options</arg>
+            <arg>${javac.lint}</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:ReturnValueIgnored:ERROR -Xep:FutureReturnValueIgnored:ERROR</arg>
@@ -931,6 +933,45 @@
       </properties>
     </profile>
     <profile>
+      <!-- As a plugin of javac, Error Prone is loaded anew for each compilation. In Maven's own JVM, this compiler loads it once. -->
+      <id>error-prone-in-process</id>
+      <activation>
+        <jdk>[25,26)</jdk>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerId>javac-with-errorprone</compilerId>
+              <compilerArgs combine.self="override">
+                <arg>${javac.lint}</arg>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XepDisableAllWarnings</arg>
+                <arg>-Xep:ReturnValueIgnored:ERROR</arg>
+                <arg>-Xep:FutureReturnValueIgnored:ERROR</arg>
+              </compilerArgs>
+              <annotationProcessorPaths combine.self="override"/>
+            </configuration>
+            <dependencies>
+              <dependency>
+                <groupId>org.codehaus.plexus</groupId>
+                <artifactId>plexus-compiler-javac-errorprone</artifactId>
+                <version>2.15.0</version>
+              </dependency>
+              <dependency>
+                <groupId>com.google.errorprone</groupId>
+                <artifactId>error_prone_core</artifactId>
+                <version>${error-prone.version}</version>
+              </dependency>
+            </dependencies>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- dev/images/compile.sh: compiles only, in a folder of its own, and each module tells the class path that it runs with. -->
       <id>images</id>
       <build>
@@ -941,6 +982,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
+              <compilerId>javac</compilerId>
               <fork>false</fork>
               <proc>none</proc>
               <showWarnings>false</showWarnings>
