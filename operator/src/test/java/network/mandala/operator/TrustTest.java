@@ -13,17 +13,17 @@ import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 import network.mandala.http.Trust;
 import network.mandala.operator.testing.TestKeys;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class TrustTest {
 
-  @TempDir private Path ours;
-  @TempDir private Path theirs;
+  @TempDir private static Path ours;
+  @TempDir private static Path theirs;
 
-  @BeforeEach
-  void makeCertificates() {
+  @BeforeAll
+  static void makeCertificates() {
     TestKeys.write(ours);
     TestKeys.writeAnother(theirs);
   }

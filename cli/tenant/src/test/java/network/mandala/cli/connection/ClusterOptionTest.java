@@ -47,7 +47,7 @@ class ClusterOptionTest {
             clusters: [{name: c, cluster: {server: "https://work.test"}}]
             contexts: [{name: work, context: {cluster: c}}]
             """);
-    var environment = Map.of("KUBECONFIG", file.toString());
+    var environment = Map.of("KUBECONFIG", file.toString(), "HOME", folder.toString());
     var checkout = new Checkout(folder, folder);
 
     assertThat(parse("--context", "work").select(checkout, environment).running()).isPresent();
