@@ -210,6 +210,7 @@ groups:
     about: Upgrade from aafff766, rollback and restore
     minutes: 18
     sources: [cli/admin, charts, crds, lib/money, tests/release]
+    prepare: [cluster/programs.sh metrics-server, mandala package]
     script: tests/release/test-upgrade.sh aafff766
     cluster: replaced
 
@@ -217,6 +218,7 @@ groups:
     about: Upgrade from 4ab611b0, rollback and restore
     minutes: 15
     sources: [cli/admin, charts, crds, lib/money, tests/release]
+    prepare: [cluster/programs.sh metrics-server, mandala package]
     script: tests/release/test-upgrade.sh 4ab611b0
     cluster: replaced
 
@@ -224,6 +226,7 @@ groups:
     about: Upgrade from 45642b3, rollback and restore
     minutes: 15
     sources: [cli/admin, charts, crds, lib/money, tests/release]
+    prepare: [cluster/programs.sh metrics-server, mandala package]
     script: tests/release/test-upgrade.sh 45642b3
     cluster: replaced
 

@@ -11,6 +11,9 @@ responds() { # status, options of curl...
   echo "$status $(cat reply.json)"; [ "$status" = "$1" ]
 }
 
+# Some versions of jq -e pass an empty file.
+holds() { jq -en "input | ($1)" "$2"; } # filter, file
+
 bearer() { echo "Authorization: Bearer $(cat "$1")"; } # file
 
 create_restricted_agents() { # folder with the examples
@@ -26,22 +29,22 @@ token_reads_the_project() {
 }
 
 admits_only_members() {
-  eventually responds 200 -H "$(bearer member.token)" --data "one two" "$MEMBERS_URL" && jq -e '.caller | startswith("token:")' reply.json &&
+  eventually responds 200 -H "$(bearer member.token)" --data "one two" "$MEMBERS_URL" && holds '.caller | startswith("token:")' reply.json &&
     responds 401 --data "one two" "$MEMBERS_URL" && responds 403 -H "$(bearer stranger.token)" --data "one two" "$MEMBERS_URL"
 }
 
 lists_every_paid_call() { # project, side
   mandala call list --project "$1" --side "$2" -o json >calls.json && cat calls.json &&
-    jq -e "length == $paid_calls and all(.priceSatoshis == $PRICE and .earnedSatoshis == $EARNED)" calls.json
+    holds "length == $paid_calls and all(.priceSatoshis == $PRICE and .earnedSatoshis == $EARNED)" calls.json
 }
 
 # A member calls for free, so that call can be repeated until the agent is there.
 charges_a_call() {
   eventually responds 200 -H "$(bearer member.token)" --data "one two" "$PRICED_URL" &&
-    responds 402 --data "one two" "$PRICED_URL" && jq -e ".priceSatoshis == $PRICE" reply.json &&
+    responds 402 --data "one two" "$PRICED_URL" && holds ".priceSatoshis == $PRICE" reply.json &&
     responds 200 -H "$(bearer buyer.key)" --data "one two" "$PRICED_URL" || return 1
   paid_calls=$((paid_calls + 1))
-  jq -e ".words == 2 and .paidSatoshis == $PRICE" reply.json &&
+  holds ".words == 2 and .paidSatoshis == $PRICE" reply.json &&
     eventually lists_every_paid_call buyer paid && lists_every_paid_call kept earned
 }
 
