@@ -25,10 +25,9 @@ answers() { # host and path, expected text
   curl -sS --fail --max-time 10 "http://${1%%/*}:$HTTP_PORT/${1#*/}" | grep -F "$2"
 }
 
-# The manual page differs when MANDALA_PROJECT is set, so the cached package would not be found.
 build_package() {
   openssl ecparam -name prime256v1 -genkey -noout -out release.key && openssl ec -in release.key -pubout -out release.pub &&
-    env -u MANDALA_PROJECT "$CHECKOUT/mandala" package --sign-key release.key &&
+    "$CHECKOUT/mandala" package --sign-key release.key &&
     mkdir package cli && tar -xf "$DIST"/mandala-[0-9]*-linux-x64.tar -C package --strip-components 1 &&
     tar -xf "$DIST"/mandala-cli-*-linux-x64.tar.gz -C cli --strip-components 1
 }
