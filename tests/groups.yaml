@@ -188,6 +188,7 @@ groups:
     about: The package, a backup, and its restore into an empty cluster
     minutes: 17
     sources: [cli/admin, dev/package, charts, tests/release]
+    prepare: [mandala package]
     script: tests/release/test-restore.sh
     cluster: replaced
 

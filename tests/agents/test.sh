@@ -35,11 +35,6 @@ is_refused() { [ "$(curl -sS --output /dev/null --write-out '%{http_code}' "$1")
 
 push_template() { mandala agent new "$1" "$2" && mandala agent push "$2" "${@:3}"; } # template, name, options
 
-timed() { # title, command...
-  local started=$SECONDS
-  require "$@"; echo "# $((SECONDS - started)) s"
-}
-
 prepare() {
   cp -R "$CHECKOUT"/tests/agents/{clients,langgraph} . && npm ci --prefix clients --ignore-scripts && mandala project create "$MANDALA_PROJECT" --cpu 4 --memory 8Gi
 }
@@ -99,12 +94,12 @@ test_openclaw() {
   require "Chromium is at $CHROMIUM" test -x "$CHROMIUM"
   require "a model is served" serve_model
   prepared=prepared-$$
-  timed "the provider prepares OpenClaw" push_template openclaw "$prepared" --project demo
+  require "the provider prepares OpenClaw" push_template openclaw "$prepared" --project demo
   require "and deletes the agent" mandala agent delete "$prepared" --project demo --yes
-  timed "another project pushes it" push_template openclaw claw
+  require "another project pushes it" push_template openclaw claw
   check "without installing again" says "Dependencies that the provider has prepared" mandala agent build-log claw
   require "it is set up for a small model" shorten_prompt
-  timed "the model answers from a file that it reads with a tool" ask_claw
+  require "the model answers from a file that it reads with a tool" ask_claw
   check "it refuses a caller without a token" is_refused "$(url_of claw)/"
   require "it is opened for a browser without a session of the console" mandala agent access claw --access public
   require "a browser is let in, and sees the answer" visit_claw "$CHECKOUT/mandala" agent exec claw -- openclaw devices approve
@@ -125,7 +120,7 @@ knows_its_url() {
 }
 
 test_n8n() {
-  timed "n8n is built and pushed" push_n8n
+  require "n8n is built and pushed" push_n8n
   check "its first visitor becomes the owner" post "$(url_of flows)/rest/owner/setup" '{"email": "ada@example.com", "firstName": "Ada", "lastName": "Example", "password": "Example-123"}'
   require "it is restarted" mandala agent restart flows
   check "the owner logs in, and webhooks have the public URL" knows_its_url

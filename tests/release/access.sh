@@ -57,5 +57,6 @@ create_passkey() {
 
 passkey_signs_in() {
   passkey sign-in >session.json && [ "$(jq -r .identityKey session.json)" = "$(jq -r .identityKey link.json)" ] &&
-    responds 200 -H "Authorization: Bearer $(jq -r .token session.json)" "http://console.localhost:$HTTP_PORT/v2/projects/kept/agents/club"
+    responds 200 -H "Authorization: Bearer $(jq -r .token session.json)" "http://console.localhost:$HTTP_PORT/v2/projects/kept/admins" &&
+    holds '[.. | .role? // empty] == ["owner"]' reply.json
 }
