@@ -30,7 +30,7 @@ public final class SecretNames {
     var upper = name.toUpperCase(Locale.ROOT);
     return URL_WITH_PASSWORD.matcher(value).matches()
         || PRIVATE_KEY.matcher(value).find()
-        || NAME.matcher(upper).matches() && !PUBLIC.matcher(upper).matches();
+        || (NAME.matcher(upper).matches() && !PUBLIC.matcher(upper).matches());
   }
 
   static boolean canBeGenerated(String name) {
