@@ -25,7 +25,7 @@ shards:
   - [workloads, tenants, strangers, console, languages]
   - [disruption, nodes, doctor, clone]
   - [frameworks, openclaw, n8n, lint]
-  - [operator, payments, bridge, commands]
+  - [operator, ledger, payments, bridge, commands]
   - [models, lightning, soak, inference, mesh, images, fuzz]
   - [restore, helm, lifecycle]
   - [server, upgrade]
@@ -38,7 +38,8 @@ groups:
     sources: [crds, lib/money, operator]
     prepare: [cluster/programs.sh kubernetes mysql registry]
     classes:
-      - ledger.*
+      - ledger.{Concurrency,WholePath}IT
+      - ledger.*.{Migration,Journal,Debits,Holds,Accounts,Projects,ApiKeys,CallPayments}IT
       - operator.*.{Projects,Agents,Spores,Runners,Jobs}OnTheApiServerIT
       - operator.agent.AgentCostsIT
       - tests.e2e.JourneyIT
@@ -250,6 +251,12 @@ groups:
     minutes: 9
     sources: [operator, webhook, services/activator, crds, charts, lib/base/kubernetes]
     classes: ["{operator,activator,crds}.*"]
+
+  - name: ledger
+    about: The ledger's other cases, such as crashes, outages, audits, archives and backups
+    minutes: 6
+    sources: [lib/money]
+    classes: ["ledger.*"]
 
   - name: payments
     about: Deposits, payments, wallets, metering and alerts with their servers
