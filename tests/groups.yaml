@@ -34,7 +34,7 @@ shards:
 groups:
   - name: core
     about: Linters, unit tests, the ledger, each controller, one journey
-    minutes: 20
+    minutes: 25
     sources: [crds, lib/money, operator]
     prepare: [cluster/programs.sh kubernetes mysql registry]
     classes:
