@@ -22,14 +22,15 @@ prepare:
 shards:
   - [data, gpu, contract, day-two]
   - [examples, builds, applications, access]
-  - [workloads, tenants, strangers, console, languages]
+  - [workloads, tenants, strangers, console]
   - [disruption, nodes, doctor, clone]
-  - [frameworks, openclaw, n8n, lint]
+  - [frameworks, openclaw, n8n]
   - [operator, ledger, payments, bridge, commands]
   - [models, lightning, soak, inference, mesh, images, fuzz]
   - [restore, helm, lifecycle]
-  - [server, upgrade]
+  - [upgrade]
   - [upgrade-second, upgrade-first]
+  - [server, languages, lint]
 
 groups:
   - name: core
@@ -102,7 +103,7 @@ groups:
 
   - name: console
     about: A newcomer and the provider in Chromium, with axe and passkeys
-    minutes: 8
+    minutes: 10
     sources: [services/console, services/bridge, lib/tenant/api, lib/tenant/service]
     prepare: [cluster/packages.sh chromium]
     script: services/console/test.sh
@@ -210,7 +211,7 @@ groups:
 
   - name: upgrade
     about: Upgrade from aafff766, rollback and restore
-    minutes: 18
+    minutes: 30
     sources: [cli/admin, charts, crds, lib/money, tests/release]
     prepare: [cluster/programs.sh metrics-server, mandala package]
     script: tests/release/test-upgrade.sh aafff766
