@@ -57,6 +57,7 @@ final class CallRoutes {
             holds);
     endpoints
         .add(AccessApi.HOLD, AccessApi.HoldByKey.class, byKey::hold)
+        .add(AccessApi.IDENTIFY_KEY, AccessApi.Identify.class, byKey::identify)
         .add(AccessApi.SETTLE, AccessApi.Settle.class, byKey::settle)
         .add(AccessApi.HANDSHAKE, AccessApi.Handshake.class, signed::handshake)
         .addLarge(AccessApi.HOLD_SIGNED, AccessApi.HoldBySignature.class, signed::hold)

@@ -11,6 +11,9 @@ public final class AccessApi {
   /** {@link Identify} to {@link Identified}. */
   public static final String IDENTIFY = "/identify";
 
+  /** {@link Identify} with an API key as its token, to {@link Identified}. It is no call. */
+  public static final String IDENTIFY_KEY = "/identify-key";
+
   /** {@link BeginSignIn} to {@link SignInAddress}. */
   public static final String BEGIN_SIGN_IN = "/sign-in/begin";
 

@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import network.mandala.access.AccessApi.Call;
 import network.mandala.access.AccessApi.Identify;
@@ -20,6 +21,7 @@ import network.mandala.proxy.HttpHead.Field;
 /** Takes a request from its head to its answer. What is not served fails with a {@link Refusal}. */
 final class AccessExchange {
   private final AgentDirectory directory;
+  private final Clock clock;
   private final long holdSeconds;
   private final AgentCall.Shared shared;
   private final Members members;
@@ -33,6 +35,7 @@ final class AccessExchange {
 
   AccessExchange(Vertx vertx, AccessSettings settings, AgentDirectory directory, Clock clock) {
     this.directory = directory;
+    this.clock = clock;
     holdSeconds = settings.holdSeconds();
     shared =
         new AgentCall.Shared(
@@ -102,21 +105,30 @@ final class AccessExchange {
       case AccessDecision.Handshake() -> signed.handshake(call, target);
       case AccessDecision.BeginSignIn(var returnTo) -> signIns.begin(call, target, returnTo);
       case AccessDecision.FinishSignIn(var code) -> signIns.finish(call, target, code);
-      case AccessDecision.CheckToken(var token) ->
-          members
-              .identify(new Identify(target, token, null), call)
-              .compose(caller -> forward(call, agent, Grant.free(caller), forBearer(call)));
-      case AccessDecision.CheckCookie(var cookie, var otherwise) ->
-          members
-              .identify(new Identify(target, null, cookie), call)
-              .compose(
-                  caller -> forward(call, agent, Grant.free(caller), AnswerHeaders::forOneCaller),
-                  failure ->
-                      hasEnded(failure, otherwise)
-                          ? act(otherwise, call, agent, target)
-                          : Future.failedFuture(failure));
-      case AccessDecision.PayByKey(var key, var price) ->
-          paid.serve(call, agent, priced(target, price), key);
+      case AccessDecision.CheckToken(var token) -> {
+        var message = new Identify(target, token, null);
+        yield members
+            .identify(message, call)
+            .compose(caller -> forwardMember(call, agent, message, caller, forBearer(call)));
+      }
+      case AccessDecision.CheckCookie(var cookie, var otherwise) -> {
+        var message = new Identify(target, null, cookie);
+        yield members
+            .identify(message, call)
+            .compose(
+                caller -> forwardMember(call, agent, message, caller, AnswerHeaders::forOneCaller),
+                failure ->
+                    hasEnded(failure, otherwise)
+                        ? act(otherwise, call, agent, target)
+                        : Future.failedFuture(failure));
+      }
+      case AccessDecision.PayByKey(var key, var price) -> {
+        var served = paid.serve(call, agent, priced(target, price), key);
+        // Any other answer is paid for as a whole, and is delivered.
+        yield call.isWebSocket()
+            ? watched(served, call, () -> members.identifyKey(target, key, call))
+            : served;
+      }
       case AccessDecision.CheckSignature(var price, var membersOnly) ->
           signed.serve(call, agent, priced(target, price), membersOnly);
     };
@@ -145,6 +157,24 @@ final class AccessExchange {
         .ask()
         .compose(reply -> forwarded.relay(headers.apply(reply.fields())))
         .andThen(_ -> forwarded.close());
+  }
+
+  private Future<Outcome> forwardMember(
+      IncomingCall call,
+      CalledAgent agent,
+      Identify message,
+      String caller,
+      UnaryOperator<List<Field>> headers) {
+    var exchange = forward(call, agent, Grant.free(caller), headers);
+    // The proof of a kubeconfig lasts two minutes, and says nothing about the role afterward.
+    return caller.startsWith("kubectl:")
+        ? exchange
+        : watched(exchange, call, () -> members.identify(message, call));
+  }
+
+  private Future<Outcome> watched(
+      Future<Outcome> exchange, IncomingCall call, Supplier<Future<?>> check) {
+    return CredentialWatch.during(exchange, call, check, shared.vertx(), clock);
   }
 
   private static void requireRunning(IncomingCall call, CalledAgent agent) {

@@ -9,6 +9,7 @@ import java.util.SequencedMap;
 import network.mandala.access.AccessApi;
 import network.mandala.access.AccessApi.Identified;
 import network.mandala.access.AccessApi.Identify;
+import network.mandala.access.AccessApi.Target;
 
 /** Who a token or a cookie belongs to. The bridge's answer, yes or no, counts for five seconds. */
 final class Members {
@@ -37,12 +38,22 @@ final class Members {
 
   /** The caller as the program learns it. Fails with a {@link Refusal}. */
   Future<String> identify(Identify message, IncomingCall call) {
+    return ask(AccessApi.IDENTIFY, message, call);
+  }
+
+  /** The same for an API key, without counting or charging a call. */
+  Future<String> identifyKey(Target target, String key, IncomingCall call) {
+    return ask(AccessApi.IDENTIFY_KEY, new Identify(target, key, null), call);
+  }
+
+  private Future<String> ask(String path, Identify message, IncomingCall call) {
     var credential = message.token() == null ? message.cookie() : message.token();
     if (credential.length() > MAX_CREDENTIAL_LENGTH) {
       return Future.failedFuture(Refusal.unauthenticated());
     }
     var target = message.target();
-    var hash = Secrets.hash(target, message.token() == null ? "cookie" : "token", credential);
+    var kind = path.equals(AccessApi.IDENTIFY_KEY) ? "key" : "token";
+    var hash = Secrets.hash(target, message.token() == null ? "cookie" : kind, credential);
     var now = clock.instant();
     var lookup = lookups.get(hash);
     if (lookup == null || !lookup.isUsable(now)) {
@@ -51,7 +62,7 @@ final class Members {
               target.project(),
               call.clientAddress(),
               hash,
-              () -> bridge.ask(AccessApi.IDENTIFY, message, Identified.class),
+              () -> bridge.ask(path, message, Identified.class),
               Identified::refusal);
       lookup = new Lookup(reply, now.plus(BELIEVED));
       remember(hash, lookup, now);

@@ -6,6 +6,8 @@ import java.util.Optional;
 import network.mandala.access.AccessApi.Call;
 import network.mandala.access.AccessApi.Held;
 import network.mandala.access.AccessApi.HoldByKey;
+import network.mandala.access.AccessApi.Identified;
+import network.mandala.access.AccessApi.Identify;
 import network.mandala.access.AccessApi.Settle;
 import network.mandala.access.AccessApi.Settled;
 import network.mandala.bridge.access.Answers;
@@ -45,6 +47,15 @@ public final class KeyCalls {
       return new Held("project:" + key.project(), call.priceSatoshis(), null);
     } catch (Refusal refusal) {
       return new Held(null, 0, Answers.of(refusal.reply()));
+    }
+  }
+
+  /** For a WebSocket that the key has paid for, and that lasts as long as the key. */
+  public Identified identify(Identify message) {
+    try {
+      return new Identified("project:" + usableKey(message.token()).project(), null);
+    } catch (Refusal refusal) {
+      return new Identified(null, Answers.of(refusal.reply()));
     }
   }
 
