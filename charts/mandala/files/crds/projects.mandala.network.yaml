@@ -67,6 +67,10 @@ spec:
                         x-kubernetes-validations:
                           - message: "admins[].identityKey must be a compressed public key: 66 hex digits in lower case that begin with 02 or 03"
                             rule: "self.matches(r'^0[23][0-9a-f]{64}$')"
+                      invitedBy:
+                        description: "Who added the key, until it accepts. Until then it reaches the project only by ID, and the project counts toward none of its limits. Unset: accepted."
+                        maxLength: 66
+                        type: string
                       role:
                         default: admin
                         description: Viewers read. Admins do everything except change owners and delete the project. Default admin.

@@ -22,8 +22,22 @@ public record Admin(
         @JsonPropertyDescription(
             "Viewers read. Admins do everything except change owners and delete the project."
                 + " Default admin.")
-        Role role) {
+        Role role,
+    @Size(max = 66)
+        @JsonPropertyDescription(
+            "Who added the key, until it accepts. Until then it reaches the project only by ID, and the project counts toward none of its limits. Unset: accepted.")
+        String invitedBy) {
   public Admin {
     role = role == null ? Role.ADMIN : role;
+  }
+
+  /** A member who has accepted. */
+  public Admin(String identityKey, Role role) {
+    this(identityKey, role, null);
+  }
+
+  /** Whether the key created the project, accepted its invitation, or was added by the provider. */
+  public boolean hasAccepted() {
+    return invitedBy == null || invitedBy.isEmpty();
   }
 }

@@ -45,7 +45,9 @@ final class ApiV1Routes {
             services.funding,
             new ProjectBalances(services.ledger.accounts()),
             services.clock);
-    var admins = new AdminEndpoints(store, services.users);
+    var admins =
+        new AdminEndpoints(
+            (call, project) -> services.tenants.of(call, project).projects(), services.users);
     var stats = new BillingStats(services.ledger);
     var logs =
         new LogEndpoints(services.logs, services.deploymentStore::has, new ChargeLog(stats)::of);
@@ -89,7 +91,7 @@ final class ApiV1Routes {
         .post(PROJECT + "/pay", access.admin(payments::pay))
         .post(PROJECT + "/pay/quote", access.reader(payments::quote))
         .post(PROJECT + "/addAdmin", access.admin(admins::add))
-        .post(PROJECT + "/removeAdmin", access.admin(admins::remove))
+        .post(PROJECT + "/removeAdmin", access.adminEvenIfBlocked(admins::remove))
         .post(PROJECT + "/admins/list", access.reader(admins::list))
         .post(PROJECT + "/logs/project", access.reader(logs::project))
         .post(

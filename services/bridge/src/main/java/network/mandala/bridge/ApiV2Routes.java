@@ -57,13 +57,19 @@ final class ApiV2Routes {
     var root = new RootResource(services.users);
     var projects =
         new ProjectResource(store, services.creation, services.removal, services.users, tokens);
-    var admins = new AdminResource(store);
+    var admins = new AdminResource(services.tenants);
     var blocks = new BlockResource(store, client);
     var tenants = services.tenants;
     var agents = new AgentResource(store, tenants, new AgentSecrets(client), tokens);
     var exec =
         new ExecResource(
-            store, tenants, services.commands, services.replicas, tokens, maxBodyBytes);
+            store,
+            tenants,
+            services.commands,
+            services.actors,
+            services.replicas,
+            tokens,
+            maxBodyBytes);
     var deployments =
         new DeploymentResource(
             services.deployments, services.deploymentStore, store, tokens, clock);

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import network.mandala.bridge.audit.AuditLog;
 import network.mandala.bridge.config.BridgeConfig;
 import network.mandala.bridge.config.BridgeSecrets;
+import network.mandala.bridge.console.BrowserSessions;
 import network.mandala.bridge.deploy.DeployedAgents;
 import network.mandala.bridge.deploy.DeploymentApplier;
 import network.mandala.bridge.deploy.Deployments;
@@ -26,6 +27,7 @@ import network.mandala.bridge.exec.Commands;
 import network.mandala.bridge.exec.ReplicaForwarder;
 import network.mandala.bridge.info.Offers;
 import network.mandala.bridge.lightning.LightningTopUps;
+import network.mandala.bridge.limit.Rate;
 import network.mandala.bridge.log.JdbiProjectLogs;
 import network.mandala.bridge.model.GatewayModels;
 import network.mandala.bridge.project.JdbiNewProjects;
@@ -44,8 +46,10 @@ import network.mandala.bridge.project.UnpaidLimit;
 import network.mandala.bridge.project.UnpaidProjects;
 import network.mandala.bridge.session.SignedTokens;
 import network.mandala.bridge.settings.ProjectFunding;
+import network.mandala.bridge.tenant.ActorCheck;
 import network.mandala.bridge.tenant.ApiV1State;
 import network.mandala.bridge.tenant.BridgeInstallation;
+import network.mandala.bridge.tenant.CredentialSweep;
 import network.mandala.bridge.tenant.Tenants;
 import network.mandala.bridge.tenant.TokenVerifier;
 import network.mandala.bridge.upload.ProjectRegistry;
@@ -62,6 +66,7 @@ import network.mandala.ledger.Ledger;
 import network.mandala.ledger.change.JdbiChanges;
 import network.mandala.ledger.code.JdbiCodes;
 import network.mandala.ledger.database.LedgerDatabase;
+import network.mandala.tenant.api.request.TenantRole;
 import network.mandala.tenant.service.JdbiTokens;
 import network.mandala.tenant.service.TenantService;
 import network.mandala.tenant.service.exec.PodSession;
@@ -102,6 +107,8 @@ final class Services implements AutoCloseable {
   final LightningTopUps lightning;
   final Tenants tenants;
   final TokenVerifier tokenVerifier;
+  final ActorCheck actors;
+  final CredentialSweep credentials;
   final ReplicaForwarder replicas;
 
   /** Returns when the project cache has synced. */
@@ -123,6 +130,11 @@ final class Services implements AutoCloseable {
     logs = new JdbiProjectLogs(database, clock);
 
     projects = ProjectStore.watch(client);
+    tokenVerifier =
+        new TokenVerifier(projects, new JdbiTokens(database, clock), client, clock, refusedKeys);
+    var sessions = new BrowserSessions(database, Rate.UNLIMITED, clock);
+    actors = new ActorCheck(projects, tokenVerifier, refusedKeys, sessions);
+    credentials = new CredentialSweep(projects, ledger, clock);
     newProjects = new JdbiNewProjects(database);
     var quota =
         new UnfundedProjectQuota(config.mostFreeProjects(), config.freeBalance(), newProjects);
@@ -183,11 +195,10 @@ final class Services implements AutoCloseable {
               FieldManager.BRIDGE,
               actor,
               new BridgeInstallation(
-                  ledger, receiptKeys, project, older, models, uploads, lightning, clock),
+                  ledger, receiptKeys, projects, project, older, models, uploads, lightning, clock),
               clock);
         };
-    tokenVerifier =
-        new TokenVerifier(projects, new JdbiTokens(database, clock), client, clock, refusedKeys);
+
     removal = new ProjectRemoval(client, projects, rowsOfProjects(), REMOVAL_WAIT);
   }
 
@@ -195,7 +206,13 @@ final class Services implements AutoCloseable {
     var settings = config.upload();
     var authorizer =
         new UploadAuthorizer(
-            addresses, deploymentStore, projects, ledger.accounts(), settings.mostBytes(), clock);
+            addresses,
+            deploymentStore,
+            projects,
+            (creator, project) -> actors.allows(creator, project, TenantRole.DEPLOYER),
+            ledger.accounts(),
+            settings.mostBytes(),
+            clock);
     var hosts = new Uploads.Hosts(config.facts().domain(), projects, domains);
     var registry = new ProjectRegistry(client);
     try {

@@ -3,6 +3,7 @@ package network.mandala.bridge.exec;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import network.mandala.bridge.log.JdbiProjectLogs;
 import network.mandala.identity.HexId;
 import network.mandala.ledger.database.LedgerUnavailable;
@@ -21,7 +22,8 @@ public final class Commands implements AutoCloseable {
   private final CommandLimit limit;
   private final Map<String, Entry> running = new ConcurrentHashMap<>();
 
-  private record Entry(ExecOwner owner, String program, RunningCommand command) {}
+  private record Entry(
+      ExecOwner owner, String program, RunningCommand command, BooleanSupplier isAllowed) {}
 
   public Commands(ExecSettings settings, CommandStarter starter, JdbiProjectLogs logs) {
     this.settings = settings;
@@ -33,9 +35,11 @@ public final class Commands implements AutoCloseable {
   /**
    * @param id by which it is found
    * @param input what it is given first
+   * @param isAllowed whether its owner still has access
    * @return false if too many run
    */
-  public boolean start(String id, ExecOwner owner, PodCommand command, ExecInput input)
+  public boolean start(
+      String id, ExecOwner owner, PodCommand command, ExecInput input, BooleanSupplier isAllowed)
       throws InterruptedException {
     if (!limit.take(owner.project())) {
       return false;
@@ -56,7 +60,7 @@ public final class Commands implements AutoCloseable {
       throw e;
     }
     var started = new RunningCommand(session, settings);
-    running.put(id, new Entry(owner, command.program(), started));
+    running.put(id, new Entry(owner, command.program(), started, isAllowed));
     started.give(input);
     return true;
   }
@@ -86,6 +90,18 @@ public final class Commands implements AutoCloseable {
   public void endOverdue() {
     running.forEach(
         (id, entry) -> entry.command().endIfOverdue().ifPresent(end -> forget(id, end)));
+  }
+
+  /** Stops the commands of those whose access has ended. */
+  public void endUnauthorized() {
+    running.forEach(
+        (id, entry) -> {
+          if (!entry.isAllowed().getAsBoolean()) {
+            var why = "the access of whoever started it has ended";
+            entry.command().stop(why);
+            forget(id, new RunningCommand.End(RunningCommand.STOPPED, why));
+          }
+        });
   }
 
   private void forget(String id, RunningCommand.End end) {

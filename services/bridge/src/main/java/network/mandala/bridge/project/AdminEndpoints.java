@@ -1,43 +1,49 @@
 package network.mandala.bridge.project;
 
 import java.util.Map;
+import java.util.function.BiFunction;
 import network.mandala.bridge.route.Call;
 import network.mandala.bridge.user.Users;
+import network.mandala.crds.project.Admin;
 import network.mandala.crds.project.Project;
+import network.mandala.crds.project.Role;
 import network.mandala.http.Json;
 import network.mandala.identity.InvalidKey;
 import network.mandala.identity.PublicKey;
 import network.mandala.runtime.http.Refusal;
 import network.mandala.runtime.http.Reply;
-import network.mandala.tenant.service.AdminChange;
+import network.mandala.tenant.api.Projects;
 
 /** The member routes of /api/v1. */
 public final class AdminEndpoints {
   /** The placeholder address that older servers show. */
   private static final String NO_EMAIL = "placeholder@domain.com";
 
-  private final ProjectStore projects;
+  private final BiFunction<Call, Project, Projects> operations;
   private final Users users;
 
-  public AdminEndpoints(ProjectStore projects, Users users) {
-    this.projects = projects;
+  public AdminEndpoints(BiFunction<Call, Project, Projects> operations, Users users) {
+    this.operations = operations;
     this.users = users;
   }
 
   public Reply add(Call call, Project project) {
     var key = target(call);
-    var was = project.getSpec().admins();
-    if (AdminChange.added(was, key).equals(was)) {
+    var members = operations.apply(call, project);
+    if (hasRole(members, key)) {
       return Reply.ok(Map.of("message", "User is already an admin"));
     }
-    projects.changeAdmins(name(project), admins -> AdminChange.added(admins, key));
+    members.putMember(new Admin(key, Role.ADMIN));
     return Reply.ok(Map.of("message", "Admin added"));
   }
 
   public Reply remove(Call call, Project project) {
     var key = target(call);
-    projects.changeAdmins(
-        name(project), admins -> AdminChange.removed(admins, key, call.identity().hex()));
+    var members = operations.apply(call, project);
+    if (!hasRole(members, key)) {
+      throw Refusal.of(400, "User not an admin");
+    }
+    members.removeMember(key);
     return Reply.ok(Map.of("message", "Admin removed"));
   }
 
@@ -66,7 +72,7 @@ public final class AdminEndpoints {
     throw Refusal.of(400, "Target user not registered");
   }
 
-  private static String name(Project project) {
-    return project.getMetadata().getName();
+  private static boolean hasRole(Projects members, String key) {
+    return members.members().stream().anyMatch(member -> member.identityKey().equals(key));
   }
 }

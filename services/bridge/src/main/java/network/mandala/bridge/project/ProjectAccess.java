@@ -52,12 +52,21 @@ public final class ProjectAccess {
     return guarded(Role.ADMIN, handler);
   }
 
+  /** For owners and admins who take access away, which a block does not stop. */
+  public Handler adminEvenIfBlocked(ProjectHandler handler) {
+    return withRole(Role.ADMIN, handler);
+  }
+
   /** For owners. */
   public Handler owner(ProjectHandler handler) {
     return guarded(Role.OWNER, handler);
   }
 
-  private Handler guarded(Role least, ProjectHandler given) {
+  private Handler guarded(Role least, ProjectHandler handler) {
+    return withRole(least, least == Role.VIEWER ? handler : unlessBlocked(handler));
+  }
+
+  private Handler withRole(Role least, ProjectHandler given) {
     var handler = UnpaidProjects.explained(given);
     return registered(
         call -> {
@@ -73,19 +82,29 @@ public final class ProjectAccess {
                     ? "User not owner"
                     : refusal);
           }
-          if (least != Role.VIEWER) {
-            requireNotBlocked(project);
-          }
+
           return handler.answer(call, project);
         });
   }
 
-  /** Members of a blocked project can do only what a viewer can. Refuses with 403. */
+  public static ProjectHandler unlessBlocked(ProjectHandler handler) {
+    return (call, project) -> {
+      requireNotBlocked(project);
+      return handler.answer(call, project);
+    };
+  }
+
+  /** Members of a blocked project can only read, and take access away. Refuses with 403. */
   public static void requireNotBlocked(Project project) {
     var words = ProjectBlock.describe(project);
     if (words.isPresent()) {
       throw new Refusal(Reply.json(403, Map.of("error", words.get(), "code", "PROJECT_BLOCKED")));
     }
+  }
+
+  /** An invitation to be its owner does not count, because anybody can send one. */
+  static boolean owns(Project project, PublicKey identity) {
+    return may(project, identity, Role.OWNER) && ProjectStore.hasAccepted(identity, project);
   }
 
   /** Roles are written from the highest to the lowest. */

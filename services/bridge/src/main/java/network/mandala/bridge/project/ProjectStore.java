@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.net.HttpURLConnection;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -97,6 +99,16 @@ public final class ProjectStore implements AutoCloseable {
         .toList();
   }
 
+  /** Whether the key has a role in it, and has accepted that. */
+  public static boolean hasAccepted(PublicKey identity, Project project) {
+    return project.getSpec().admins().stream()
+        .anyMatch(member -> member.identityKey().equals(identity.hex()) && member.hasAccepted());
+  }
+
+  public List<Project> all() {
+    return projects.getStore().list();
+  }
+
   /** The projects that await their first deposit. */
   public List<Project> unpaid() {
     return projects.getIndexer().byIndex(UNPAID, UNPAID);
@@ -151,9 +163,35 @@ public final class ProjectStore implements AutoCloseable {
     }
   }
 
-  /** Updates the members. {@code change} runs again after a conflict. */
-  public void changeAdmins(String id, UnaryOperator<List<Admin>> change) {
-    change(id, "/spec/admins", ProjectSpec::admins, change);
+  /** Afterwards this process reads that version or a later one, unless its cache is far behind. */
+  public void awaitVisible(Project written) {
+    long generation = written.getMetadata().getGeneration();
+    await(written, now -> now.getMetadata().getGeneration() >= generation, CACHE_DELAY);
+  }
+
+  /** From the API server. They are those of {@code cached} if the project is gone. */
+  public List<Admin> currentMembers(Project cached) {
+    var now = client.resources(Project.class).withName(cached.getMetadata().getName()).get();
+    return (now == null ? cached : now).getSpec().admins();
+  }
+
+  /** The listener gets the project's name, and must not block. */
+  public void onChangeOfMembers(Consumer<String> listener) {
+    projects.addEventHandler(
+        new ResourceEventHandler<>() {
+          @Override
+          public void onAdd(Project added) {}
+
+          @Override
+          public void onUpdate(Project before, Project after) {
+            if (!before.getSpec().admins().equals(after.getSpec().admins())) {
+              listener.accept(after.getMetadata().getName());
+            }
+          }
+
+          @Override
+          public void onDelete(Project deleted, boolean finalStateUnknown) {}
+        });
   }
 
   /**

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import network.mandala.crds.project.Project;
-import network.mandala.crds.project.Role;
 import network.mandala.identity.PublicKey;
 import network.mandala.kubernetes.tenant.FirstDeposit;
 import network.mandala.ledger.code.Code;
@@ -31,8 +30,7 @@ public record SignUp(
    */
   boolean admit(ProjectRequest request, List<Project> known) {
     var key = request.owner();
-    var owned =
-        known.stream().filter(project -> ProjectAccess.may(project, key, Role.OWNER)).toList();
+    var owned = known.stream().filter(project -> ProjectAccess.owns(project, key)).toList();
     boolean isInvited = providerKeys.contains(key.hex()) || codes.isInvited(key);
     boolean isTenant = isInvited || !owned.isEmpty();
     if (settings.mode() == SignUpSettings.Mode.CLOSED && !isTenant) {

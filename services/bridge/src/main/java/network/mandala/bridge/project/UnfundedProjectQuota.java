@@ -8,7 +8,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import network.mandala.crds.project.Project;
-import network.mandala.crds.project.Role;
 import network.mandala.identity.PublicKey;
 import network.mandala.kubernetes.tenant.FirstDeposit;
 import network.mandala.runtime.http.Refusal;
@@ -74,9 +73,7 @@ public final class UnfundedProjectQuota {
   }
 
   private boolean isFree(Project project, PublicKey owner) {
-    return project.getSpec().admins().stream()
-            .anyMatch(
-                admin -> admin.role() == Role.OWNER && admin.identityKey().equals(owner.hex()))
+    return ProjectAccess.owns(project, owner)
         && (balance(project) <= freeBalance || FirstDeposit.isAwaited(project));
   }
 

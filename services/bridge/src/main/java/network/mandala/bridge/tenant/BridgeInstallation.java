@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import network.mandala.accounting.price.PriceListJson;
 import network.mandala.bridge.model.GatewayModels;
+import network.mandala.bridge.project.ProjectAccess;
+import network.mandala.bridge.project.ProjectStore;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectStatus;
 import network.mandala.identity.HexId;
@@ -23,6 +25,7 @@ import network.mandala.tenant.service.Scratch;
 public record BridgeInstallation(
     Ledger ledger,
     List<String> receiptKeys,
+    ProjectStore projects,
     Project project,
     OlderClients older,
     GatewayModels gateway,
@@ -69,6 +72,16 @@ public record BridgeInstallation(
                             new TenantError(
                                 ErrorCode.UNAVAILABLE,
                                 "project %s has no account yet: try again".formatted(name)))));
+  }
+
+  @Override
+  public void requireNotBlocked(Project current) {
+    ProjectAccess.requireNotBlocked(current);
+  }
+
+  @Override
+  public void awaitVisible(Project written) {
+    projects.awaitVisible(written);
   }
 
   @Override

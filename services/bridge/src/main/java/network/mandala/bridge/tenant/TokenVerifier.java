@@ -2,18 +2,20 @@ package network.mandala.bridge.tenant;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
+import java.util.Optional;
 import network.mandala.bridge.project.ProjectAccess;
 import network.mandala.bridge.project.ProjectStore;
 import network.mandala.bridge.project.RefusedKeys;
 import network.mandala.bridge.route.TokenCaller;
-import network.mandala.crds.format.Formats;
-import network.mandala.crds.project.Role;
+import network.mandala.crds.project.Project;
 import network.mandala.runtime.http.Refusal;
 import network.mandala.runtime.http.Reply;
 import network.mandala.tenant.api.BearerToken;
 import network.mandala.tenant.api.request.TenantRole;
+import network.mandala.tenant.api.view.TokenView;
 import network.mandala.tenant.service.JdbiTokens;
 import network.mandala.tenant.service.NamespaceProof;
+import network.mandala.tenant.service.Parent;
 
 /** Checks bearer tokens. Nothing is cached, so a revocation holds at once on every replica. */
 public record TokenVerifier(
@@ -54,21 +56,36 @@ public record TokenVerifier(
         tokens
             .find(token, BridgeInstallation.accountId(project))
             .orElseThrow(() -> refused("is unknown here"));
-    if (!stored.state().equals("active")) {
-      throw refused(
-          stored.state().equals("revoked") ? "was revoked" : "expired at " + stored.expiresAt());
+    var ended = whyEnded(stored, project);
+    if (ended.isPresent()) {
+      throw refused(ended.get());
     }
-    if (stored.createdBy().matches(Formats.IDENTITY_KEY)
-        && project.getSpec().admins().stream()
-            .noneMatch(
-                member ->
-                    member.identityKey().equals(stored.createdBy())
-                        && member.role() != Role.VIEWER)) {
-      throw refused("was created by a key that is no longer an admin");
-    }
-    refusedKeys.requireAllowed(stored.createdBy());
+    refusedKeys.requireAllowed(stored.parent());
     ProjectAccess.requireNotBlocked(project);
-    return new TokenCaller("token:" + stored.id(), token.project(), stored.role(), true);
+    return new TokenCaller(
+        new Parent.Token(stored.id()).text(), token.project(), stored.role(), true);
+  }
+
+  /** Empty if the token has ended. */
+  Optional<TenantRole> findRole(Project project, long id) {
+    return tokens
+        .find(id, BridgeInstallation.accountId(project))
+        .filter(token -> whyEnded(token, project).isEmpty())
+        .filter(token -> !refusedKeys.keys().contains(token.parent()))
+        .map(TokenView::role);
+  }
+
+  /** The parent is checked here too, because a removal with kubectl revokes only seconds later. */
+  private static Optional<String> whyEnded(TokenView token, Project project) {
+    if (Parent.of(token.parent()) instanceof Parent.Member member
+        && !member.isAdminAmong(project.getSpec().admins())) {
+      return Optional.of("was created by a key that is no longer an admin");
+    }
+    return switch (token.state()) {
+      case "active" -> Optional.empty();
+      case "revoked" -> Optional.of("was revoked");
+      default -> Optional.of("expired at " + token.expiresAt());
+    };
   }
 
   private static Refusal refused(String why) {

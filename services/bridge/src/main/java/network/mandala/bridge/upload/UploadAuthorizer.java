@@ -2,6 +2,7 @@ package network.mandala.bridge.upload;
 
 import java.time.Clock;
 import java.util.OptionalLong;
+import java.util.function.BiPredicate;
 import network.mandala.bridge.deploy.DeploymentState;
 import network.mandala.bridge.deploy.JdbiDeployments;
 import network.mandala.bridge.deploy.ReleaseRequest;
@@ -18,6 +19,7 @@ public final class UploadAuthorizer {
   private final UploadAddress addresses;
   private final JdbiDeployments deployments;
   private final ProjectStore projects;
+  private final BiPredicate<String, Project> mayDeploy;
   private final Accounts accounts;
   private final long mostBytes;
   private final Clock clock;
@@ -26,12 +28,14 @@ public final class UploadAuthorizer {
       UploadAddress addresses,
       JdbiDeployments deployments,
       ProjectStore projects,
+      BiPredicate<String, Project> mayDeploy,
       Accounts accounts,
       long mostBytes,
       Clock clock) {
     this.addresses = addresses;
     this.deployments = deployments;
     this.projects = projects;
+    this.mayDeploy = mayDeploy;
     this.accounts = accounts;
     this.mostBytes = mostBytes;
     this.clock = clock;
@@ -57,6 +61,10 @@ public final class UploadAuthorizer {
     var project =
         projects.find(deployment.project()).orElseThrow(() -> Refusal.of(400, "Project not found"));
     ProjectAccess.requireNotBlocked(project);
+    if (!mayDeploy.test(deployment.creator(), project)) {
+      throw Refusal.of(
+          401, "Whoever created this deployment may no longer deploy; create another deployment");
+    }
     requireBalance(project);
     if (length.orElse(0) > mostBytes) {
       throw UploadFolder.tooLarge(mostBytes);

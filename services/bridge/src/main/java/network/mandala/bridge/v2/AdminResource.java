@@ -1,25 +1,26 @@
 package network.mandala.bridge.v2;
 
 import java.util.Map;
-import network.mandala.bridge.project.ProjectStore;
 import network.mandala.bridge.route.Call;
+import network.mandala.bridge.tenant.Tenants;
 import network.mandala.crds.project.Admin;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.Role;
 import network.mandala.identity.InvalidKey;
 import network.mandala.identity.PublicKey;
 import network.mandala.runtime.http.Reply;
-import network.mandala.tenant.service.AdminChange;
+import network.mandala.tenant.api.ProjectApi;
+import network.mandala.tenant.api.Projects;
 
 /** The members of a project and their roles. */
 public final class AdminResource {
   private static final Map<String, Role> ROLES =
       Map.of("owner", Role.OWNER, "admin", Role.ADMIN, "viewer", Role.VIEWER);
 
-  private final ProjectStore projects;
+  private final Tenants tenants;
 
-  public AdminResource(ProjectStore projects) {
-    this.projects = projects;
+  public AdminResource(Tenants tenants) {
+    this.tenants = tenants;
   }
 
   public Reply list(Call call, Project project) {
@@ -33,17 +34,20 @@ public final class AdminResource {
     var role = fields.choice("role", ROLES).orElse(Role.ADMIN);
     fields.failIfAnythingIsWrong();
     var key = key(call);
-    projects.changeAdmins(
-        call.variable("id"),
-        admins -> AdminChange.put(admins, new Admin(key, role), call.identity().hex()));
+    operations(call, project).putMember(new Admin(key, role));
     return Reply.ok(new Admin(key, role));
   }
 
   public Reply delete(Call call, Project project) {
     var key = key(call);
-    projects.changeAdmins(
-        call.variable("id"), admins -> AdminChange.removed(admins, key, call.identity().hex()));
+    operations(call, project).removeMember(key);
     return Reply.ok(Map.of("removed", key));
+  }
+
+  /** Refuses a token. */
+  private Projects operations(Call call, Project project) {
+    var service = tenants.service(call.identity().hex(), project);
+    return new ProjectApi(service, project.getMetadata().getName()).projects();
   }
 
   private static String key(Call call) {

@@ -5,6 +5,7 @@ import java.io.OutputStream;
 import java.security.SecureRandom;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import network.mandala.bridge.exec.CommandId;
 import network.mandala.bridge.exec.Commands;
 import network.mandala.bridge.exec.ExecInput;
@@ -14,6 +15,7 @@ import network.mandala.bridge.exec.RunningCommand;
 import network.mandala.bridge.project.ProjectStore;
 import network.mandala.bridge.route.Call;
 import network.mandala.bridge.session.SignedTokens;
+import network.mandala.bridge.tenant.ActorCheck;
 import network.mandala.bridge.tenant.Tenants;
 import network.mandala.crds.project.Project;
 import network.mandala.http.Json;
@@ -22,6 +24,7 @@ import network.mandala.runtime.http.IncomingRequest;
 import network.mandala.runtime.http.JsonBody;
 import network.mandala.runtime.http.Refusal;
 import network.mandala.runtime.http.Reply;
+import network.mandala.tenant.api.Catalog;
 import network.mandala.tenant.service.exec.PodCommand;
 
 /** Runs commands in the pods of agents. */
@@ -29,6 +32,7 @@ public final class ExecResource {
   private final ProjectStore projects;
   private final Tenants tenants;
   private final Commands commands;
+  private final ActorCheck actors;
   private final ReplicaForwarder replicas;
   private final SignedTokens signedTokens;
   private final int mostBytes;
@@ -41,12 +45,14 @@ public final class ExecResource {
       ProjectStore projects,
       Tenants tenants,
       Commands commands,
+      ActorCheck actors,
       ReplicaForwarder replicas,
       SignedTokens signedTokens,
       int mostBytes) {
     this.projects = projects;
     this.tenants = tenants;
     this.commands = commands;
+    this.actors = actors;
     this.replicas = replicas;
     this.signedTokens = signedTokens;
     this.mostBytes = mostBytes;
@@ -67,7 +73,8 @@ public final class ExecResource {
         new ExecOwner(project.getMetadata().getName(), agent.getMetadata().getName(), call.actor());
     var id = CommandId.make(signedTokens, random, replicas.own(), owner);
     var command = new PodCommand(pod, wanted.words(), wanted.input().terminal().isPresent());
-    if (!started(id, owner, command, wanted.input())) {
+    var role = Catalog.get("one-off.hold").operation().role();
+    if (!started(id, owner, command, wanted.input(), actors.stillAllows(call, project, role))) {
       throw Problem.of(
           ProblemType.TOO_MANY_REQUESTS, "Too many commands are running: wait for one to finish");
     }
@@ -82,9 +89,14 @@ public final class ExecResource {
             target(owner.project(), owner.agent(), id.text(), "events")));
   }
 
-  private boolean started(CommandId id, ExecOwner owner, PodCommand command, ExecInput input) {
+  private boolean started(
+      CommandId id,
+      ExecOwner owner,
+      PodCommand command,
+      ExecInput input,
+      BooleanSupplier isAllowed) {
     try {
-      return commands.start(id.text(), owner, command, input);
+      return commands.start(id.text(), owner, command, input, isAllowed);
     } catch (InterruptedException e) {
       throw ending();
     }

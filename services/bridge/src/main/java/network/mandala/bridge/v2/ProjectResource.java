@@ -66,9 +66,13 @@ public final class ProjectResource {
         .with("location", "/v2/projects/" + project.getMetadata().getName());
   }
 
-  /** Those in which the caller has a role, the oldest first. */
+  /**
+   * Those that the caller created or accepted, or else its invitations; the oldest first. Clients
+   * resolve names in this list, also released ones, so a stranger must not be able to add to it.
+   */
   public Reply list(Call call) {
     var in = new Parameters(call.search());
+    boolean invited = in.choice("invited", Map.of("true", true, "false", false)).orElse(false);
     var wanted = Page.Wanted.read(in, signedTokens, "projects " + call.actor());
     in.failIfAnythingIsWrong();
     var after = wanted.after().map(Place::parse).orElse(Place.FIRST);
@@ -76,6 +80,7 @@ public final class ProjectResource {
         (call.token() == null
                 ? projects.allOf(call.identity()).stream()
                 : projects.findNamed(call.token().project()).stream())
+            .filter(project -> (ProjectView.invitedBy(project, call) != null) == invited)
             .filter(project -> Place.of(project).compareTo(after) > 0)
             .limit(wanted.limit() + 1L)
             .toList();

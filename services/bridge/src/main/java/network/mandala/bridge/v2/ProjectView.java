@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Optional;
 import network.mandala.bridge.route.Call;
 import network.mandala.crds.condition.StatusConditions;
+import network.mandala.crds.project.Admin;
 import network.mandala.crds.project.Balance;
 import network.mandala.crds.project.Block;
 import network.mandala.crds.project.Network;
@@ -17,6 +18,7 @@ import network.mandala.tenant.api.request.TenantRole;
  * A project, as it is shown.
  *
  * @param role what the caller may do in it
+ * @param invitedBy null unless the caller has yet to accept that role
  * @param message null: there is nothing to say
  * @param block null unless the provider has blocked it
  * @param balance null: nothing is charged here, or it is not known yet
@@ -32,7 +34,8 @@ record ProjectView(
     int agents,
     Balance balance,
     String createdAt,
-    Block block) {
+    Block block,
+    String invitedBy) {
 
   enum State {
     PREPARING,
@@ -62,7 +65,16 @@ record ProjectView(
         status.agents() == null ? 0 : status.agents(),
         status.balance(),
         project.getMetadata().getCreationTimestamp(),
-        project.getSpec().block());
+        project.getSpec().block(),
+        invitedBy(project, caller));
+  }
+
+  static String invitedBy(Project project, Call caller) {
+    return project.getSpec().admins().stream()
+        .filter(member -> member.identityKey().equals(caller.actor()) && !member.hasAccepted())
+        .map(Admin::invitedBy)
+        .findFirst()
+        .orElse(null);
   }
 
   /** A project whose deletion was just requested. */
@@ -78,6 +90,7 @@ record ProjectView(
         before.agents,
         before.balance,
         before.createdAt,
-        before.block);
+        before.block,
+        before.invitedBy);
   }
 }

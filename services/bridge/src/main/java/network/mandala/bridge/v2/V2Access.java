@@ -36,10 +36,16 @@ public record V2Access(ProjectStore projects, Set<String> providerKeys) {
 
   /** With the role that the catalog asks for an operation. */
   public Handler like(String operation, ProjectHandler handler) {
-    return from(Catalog.get(operation).operation().role(), handler);
+    var wanted = Catalog.get(operation).operation();
+    return wanted.whileBlocked() ? withRole(wanted.role(), handler) : from(wanted.role(), handler);
   }
 
-  public Handler from(TenantRole least, ProjectHandler given) {
+  public Handler from(TenantRole least, ProjectHandler handler) {
+    return withRole(
+        least, least == TenantRole.VIEWER ? handler : ProjectAccess.unlessBlocked(handler));
+  }
+
+  private Handler withRole(TenantRole least, ProjectHandler given) {
     var handler = UnpaidProjects.explained(given);
     return call -> {
       var id = call.variable("id");
@@ -63,9 +69,7 @@ public record V2Access(ProjectStore projects, Set<String> providerKeys) {
                 : "This needs the role %s, and the token has %s: use a key or token with that role"
                     .formatted(least, token.role()));
       }
-      if (least != TenantRole.VIEWER) {
-        ProjectAccess.requireNotBlocked(project);
-      }
+
       return handler.answer(call, project);
     };
   }

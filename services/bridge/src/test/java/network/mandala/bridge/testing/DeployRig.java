@@ -113,7 +113,8 @@ public final class DeployRig implements AutoCloseable {
     uploads =
         new Uploads(
             new UploadSettings(folder, MOST_BYTES, 2, Duration.ofMinutes(1), limits),
-            new UploadAuthorizer(addresses, store, projects, ledger.accounts(), MOST_BYTES, clock),
+            new UploadAuthorizer(
+                addresses, store, projects, (_, _) -> true, ledger.accounts(), MOST_BYTES, clock),
             registry != null ? registry : this::count,
             environments,
             store,

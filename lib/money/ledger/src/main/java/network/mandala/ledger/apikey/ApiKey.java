@@ -12,6 +12,8 @@ import java.time.Instant;
  * @param agent whose pods have it; empty: it was made for a person
  * @param expiresAt null: never
  * @param revokedAt null: it was not
+ * @param createdBy as in {@link KeyOrigin}
+ * @param parent as in {@link KeyOrigin}
  */
 public record ApiKey(
     long id,
@@ -24,7 +26,9 @@ public record ApiKey(
     Instant createdAt,
     Instant expiresAt,
     Instant revokedAt,
-    boolean projectBlocked) {
+    boolean projectBlocked,
+    String createdBy,
+    String parent) {
 
   /** Whether calls may be made with it. */
   public enum State {

@@ -15,7 +15,20 @@ public interface ApiKeys {
 
   /** Fails if a key has this secret already. */
   NewApiKey create(
-      ApiKeySecret secret, String projectId, String name, KeyLimits limits, Instant expiresAt);
+      ApiKeySecret secret,
+      String projectId,
+      String name,
+      KeyLimits limits,
+      Instant expiresAt,
+      KeyOrigin origin);
+
+  /**
+   * Gives a key that is not revoked another parent. It then expires when it was asked to, and no
+   * longer with a token.
+   *
+   * @param parent as in {@link KeyOrigin}
+   */
+  void adopt(long id, String parent);
 
   /**
    * Creates an agent's key and revokes its previous one.

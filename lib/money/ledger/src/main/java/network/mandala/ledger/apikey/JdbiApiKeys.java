@@ -35,13 +35,60 @@ public final class JdbiApiKeys implements ApiKeys {
 
   @Override
   public NewApiKey create(String projectId, String name, KeyLimits limits, Instant expiresAt) {
-    return create(ApiKeySecret.generate(random), projectId, name, limits, expiresAt);
+    return create(
+        ApiKeySecret.generate(random), projectId, name, limits, expiresAt, KeyOrigin.INSTALLATION);
   }
 
   @Override
   public NewApiKey create(
-      ApiKeySecret secret, String projectId, String name, KeyLimits limits, Instant expiresAt) {
-    return database.inTransaction(tx -> create(tx, secret, projectId, name, "", limits, expiresAt));
+      ApiKeySecret secret,
+      String projectId,
+      String name,
+      KeyLimits limits,
+      Instant expiresAt,
+      KeyOrigin origin) {
+    return database.inTransaction(
+        tx -> {
+          var made = create(tx, secret, projectId, name, "", limits, origin.limit(expiresAt));
+          if (origin.equals(KeyOrigin.INSTALLATION) || !hasOrigins(tx, made.key().id())) {
+            return made;
+          }
+          tx.createUpdate(
+                  "update api_key set created_by = :creator, parent = :parent, own_expires_at = :expiresAt where id = :id")
+              .bind("creator", origin.createdBy())
+              .bind("parent", origin.parent())
+              .bind("expiresAt", expiresAt == null ? null : time(expiresAt))
+              .bind("id", made.key().id())
+              .execute();
+          return new NewApiKey(byId(tx, made.key().id()).orElseThrow(), secret);
+        });
+  }
+
+  /** A provider's new command line also works with a ledger that lacks these columns. */
+  private static boolean hasOrigins(Handle tx, long id) {
+    return tx.createQuery("select * from api_key where id = :id")
+        .bind("id", id)
+        .mapToMap()
+        .one()
+        .containsKey("parent");
+  }
+
+  /** MySQL assigns from left to right, so {@code parent} comes last. */
+  @Override
+  public void adopt(long id, String parent) {
+    database.inOneStatement(
+        handle ->
+            handle
+                .createUpdate(
+                    """
+                    update api_key set
+                      expires_at = if(parent like 'token:%', own_expires_at, expires_at),
+                      parent = :parent
+                    where id = :id and revoked_at is null
+                    """)
+                .bind("parent", parent)
+                .bind("id", id)
+                .execute());
   }
 
   @Override
@@ -221,7 +268,9 @@ public final class JdbiApiKeys implements ApiKeys {
         time(row, "created_at"),
         time(row, "expires_at"),
         time(row, "revoked_at"),
-        row.getBoolean("blocked"));
+        row.getBoolean("blocked"),
+        newer.getOrDefault("created_by", ""),
+        newer.getOrDefault("parent", ""));
   }
 
   static LocalDateTime time(Instant at) {

@@ -38,14 +38,27 @@ public interface Credentials {
       role = TenantRole.ADMIN,
       effect = Effect.DESTROYS,
       needsProviderRights = true,
+      whileBlocked = true,
       summary = "Revokes an API key.")
   KeyView revokeKey(long id);
+
+  @Operation(
+      name = "key.adopt",
+      role = TenantRole.OWNER,
+      effect = Effect.WRITES,
+      needsProviderRights = true,
+      whileBlocked = true,
+      forTokens = false,
+      forAssistants = false,
+      summary = "Makes the caller the parent of an API key, so that it outlasts its maker.")
+  KeyView adoptKey(long id);
 
   @Operation(
       name = "token.list",
       role = TenantRole.ADMIN,
       effect = Effect.READS,
       needsProviderRights = true,
+      whileBlocked = true,
       forAssistants = false,
       summary = "Lists the tokens.")
   List<TokenView> tokens();
@@ -65,7 +78,19 @@ public interface Credentials {
       role = TenantRole.ADMIN,
       effect = Effect.DESTROYS,
       needsProviderRights = true,
+      whileBlocked = true,
       forAssistants = false,
-      summary = "Revokes a token at once.")
+      summary = "Revokes a token at once, with the API keys that it made.")
   TokenView revokeToken(long id);
+
+  @Operation(
+      name = "token.adopt",
+      role = TenantRole.OWNER,
+      effect = Effect.WRITES,
+      needsProviderRights = true,
+      whileBlocked = true,
+      forTokens = false,
+      forAssistants = false,
+      summary = "Makes the caller the parent of a token, so that it outlasts its maker.")
+  TokenView adoptToken(long id);
 }

@@ -30,6 +30,7 @@ public interface History {
       role = TenantRole.ADMIN,
       effect = Effect.READS,
       needsProviderRights = true,
+      whileBlocked = true,
       forAssistants = false,
       summary = "Reads the audit log of the project's changes through this API, newest first.")
   List<AuditRecord> changes(@Omittable("Default 50, at most 1000.") Integer limit);

@@ -28,6 +28,12 @@ public @interface Operation {
   /** Whether only the bridge can carry it out, so that every kubeconfig goes through it. */
   boolean needsBridge() default false;
 
+  /**
+   * Whether the members of a blocked project may call it, as they may call what a viewer can. It is
+   * for taking access away, and for the lists that this needs.
+   */
+  boolean whileBlocked() default false;
+
   /** False where a token could gain access that outlives it. */
   boolean forTokens() default true;
 

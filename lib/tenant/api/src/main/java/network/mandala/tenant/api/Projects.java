@@ -6,6 +6,7 @@ import network.mandala.crds.project.Contacts;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.TrustedSigner;
 import network.mandala.tenant.api.request.TenantRole;
+import network.mandala.tenant.api.view.DependentCredentials;
 
 /** A project's settings and members. */
 public interface Projects {
@@ -28,9 +29,10 @@ public interface Projects {
       role = TenantRole.ADMIN,
       effect = Effect.WRITES,
       needsProviderRights = true,
+      whileBlocked = true,
       forTokens = false,
       forAssistants = false,
-      summary = "Gives a key a role.")
+      summary = "Gives a key a role. A key that had none is invited.")
   void putMember(Admin member);
 
   @Operation(
@@ -38,10 +40,41 @@ public interface Projects {
       role = TenantRole.ADMIN,
       effect = Effect.WRITES,
       needsProviderRights = true,
+      whileBlocked = true,
       forTokens = false,
       forAssistants = false,
-      summary = "Takes a key's role away.")
+      summary = "Takes a key's role away, and revokes its tokens and API keys.")
   void removeMember(String identityKey);
+
+  @Operation(
+      name = "member.credentials",
+      role = TenantRole.ADMIN,
+      effect = Effect.READS,
+      needsProviderRights = true,
+      whileBlocked = true,
+      forAssistants = false,
+      summary = "Lists the tokens and API keys that end when a member is removed or made a viewer.")
+  DependentCredentials credentialsOf(String identityKey);
+
+  @Operation(
+      name = "member.accept",
+      role = TenantRole.VIEWER,
+      effect = Effect.WRITES,
+      needsProviderRights = true,
+      forTokens = false,
+      forAssistants = false,
+      summary = "Accepts the caller's invitation, so that the project is listed and found by name.")
+  void accept();
+
+  @Operation(
+      name = "member.leave",
+      role = TenantRole.VIEWER,
+      effect = Effect.WRITES,
+      needsProviderRights = true,
+      forTokens = false,
+      forAssistants = false,
+      summary = "Gives up the caller's role or invitation, and revokes their tokens and API keys.")
+  void leave();
 
   @Operation(
       name = "contacts.get",

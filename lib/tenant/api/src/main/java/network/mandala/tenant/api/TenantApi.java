@@ -19,6 +19,12 @@ public interface TenantApi {
   /** The projects that the caller can see. */
   List<Project> listProjects();
 
+  /** The projects to which the caller's key is invited. Each lists that key as its only member. */
+  default List<Project> listInvitations() {
+    throw new TenantError(
+        ErrorCode.INVALID, "only a key has invitations: add --remote URL, or run 'mandala login'");
+  }
+
   /**
    * Creates a project unless it exists.
    *

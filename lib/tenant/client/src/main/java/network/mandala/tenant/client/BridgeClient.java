@@ -69,7 +69,7 @@ public final class BridgeClient implements AutoCloseable {
     var items = new ArrayList<JsonNode>();
     var next = Optional.<String>empty();
     do {
-      var page = page(target + "?limit=200", next);
+      var page = page(target + (target.contains("?") ? "&" : "?") + "limit=200", next);
       page.path("items").forEach(items::add);
       next = Optional.ofNullable(page.path("nextCursor").textValue());
     } while (next.isPresent());

@@ -12,11 +12,13 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import network.mandala.crds.project.Admin;
 import network.mandala.crds.project.Balance;
 import network.mandala.crds.project.Network;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectSpec;
 import network.mandala.crds.project.ProjectStatus;
+import network.mandala.crds.project.Role;
 import network.mandala.http.Json;
 import network.mandala.identity.HexId;
 import network.mandala.tenant.api.Effect;
@@ -28,8 +30,8 @@ import network.mandala.tenant.api.exec.ExecSession;
 import network.mandala.tenant.api.request.Blob;
 
 /**
- * Sends operations to a bridge. A project's name is looked up among the caller's, once.
- * Thread-safe.
+ * Sends operations to a bridge. A name is looked up once, among the projects that the caller
+ * created or accepted. Thread-safe.
  */
 public final class TenantClient implements TenantApi {
   private static final String PROJECTS = BridgeClient.path("projects");
@@ -42,7 +44,8 @@ public final class TenantClient implements TenantApi {
 
   @Override
   public Object call(String project, Endpoint endpoint, Object[] arguments) {
-    var path = endpoint.path(id(project));
+    var id = idFor(endpoint, project);
+    var path = endpoint.path(id);
     var request = endpoint.writeRequest(arguments);
     try {
       return endpoint.readResult(
@@ -52,13 +55,18 @@ public final class TenantClient implements TenantApi {
     } catch (TenantError e) {
       // The bridge knows a project by its ID, and the caller by its name.
       throw new TenantError(
-          e.code(), e.getMessage().replace("project " + id(project), "project " + project), e);
+          e.code(), e.getMessage().replace("project " + id, "project " + project), e);
     }
   }
 
   @Override
   public List<Project> listProjects() {
-    return bridge.all(PROJECTS).stream().map(TenantClient::project).toList();
+    return bridge.all(PROJECTS).stream().map(this::project).toList();
+  }
+
+  @Override
+  public List<Project> listInvitations() {
+    return bridge.all(PROJECTS + "?invited=true").stream().map(this::project).toList();
   }
 
   @Override
@@ -115,6 +123,24 @@ public final class TenantClient implements TenantApi {
         bridge, BridgeClient.path("projects", id(project), "agents", agent), body, terminal);
   }
 
+  /** An invitation is known only by its ID, because its name is somebody else's choice. */
+  private String idFor(Endpoint endpoint, String project) {
+    boolean leaves = endpoint.name().equals("member.leave");
+    if (HexId.isValid(project) || !(leaves || endpoint.name().equals("member.accept"))) {
+      return id(project);
+    }
+    boolean isInvitation =
+        listInvitations().stream().anyMatch(one -> one.getMetadata().getName().equals(project));
+    if (isInvitation) {
+      return project;
+    }
+    TenantError.require(
+        leaves,
+        "you have no invitation with the ID %s: take it from 'mandala project invitations'"
+            .formatted(project));
+    return id(project);
+  }
+
   private String id(String project) {
     return HexId.isValid(project)
         ? project
@@ -126,7 +152,7 @@ public final class TenantClient implements TenantApi {
                         () ->
                             new TenantError(
                                 ErrorCode.NOT_FOUND,
-                                "there is no project %1$s of your key or token at %2$s: see 'mandala project list'"
+                                "there is no project %1$s of your key or token at %2$s: see 'mandala project list', and 'mandala project invitations'"
                                     .formatted(name, bridge.url())))
                     .getMetadata()
                     .getName());
@@ -152,7 +178,7 @@ public final class TenantClient implements TenantApi {
   }
 
   /** The resource as far as the bridge shows it. */
-  private static Project project(JsonNode view) {
+  private Project project(JsonNode view) {
     var project = new Project();
     project.setMetadata(
         new ObjectMetaBuilder()
@@ -163,7 +189,13 @@ public final class TenantClient implements TenantApi {
         new ProjectSpec(
             view.path("name").asText(),
             Json.PLAIN.convertValue(view.path("network"), Network.class),
-            null,
+            view.has("invitedBy")
+                ? List.of(
+                    new Admin(
+                        bridge.identityKey(),
+                        Json.PLAIN.convertValue(view.path("role"), Role.class),
+                        view.path("invitedBy").asText()))
+                : null,
             null,
             null,
             null,

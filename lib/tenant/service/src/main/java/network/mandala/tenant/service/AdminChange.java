@@ -2,96 +2,116 @@ package network.mandala.tenant.service;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
 import network.mandala.crds.project.Admin;
 import network.mandala.crds.project.Role;
 import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
 
-/** The rules for changing a project's members. */
-public final class AdminChange {
+/** The rules for changing a project's members. Each takes who asks as {@code by}. */
+final class AdminChange {
   private static final int MOST = 100;
 
   private AdminChange() {}
 
-  /** With this key as admin; unchanged if it has a role already. */
-  public static List<Admin> added(List<Admin> admins, String key) {
-    if (admins.stream().anyMatch(admin -> admin.identityKey().equals(key))) {
+  /** Sets a key's role. A new member is invited. Only owners may add or demote an owner. */
+  static List<Admin> put(List<Admin> admins, String key, Role role, String by) {
+    requireAdmin(admins, by);
+    var before = find(admins, key);
+    if (before.filter(member -> member.role() == role).isPresent()) {
       return admins;
     }
-    if (admins.size() >= MOST) {
-      throw new TenantError(ErrorCode.INVALID, "A project can have at most " + MOST + " admins");
-    }
-    var more = new ArrayList<>(admins);
-    more.add(new Admin(key, Role.ADMIN));
-    return List.copyOf(more);
-  }
-
-  /**
-   * Sets a key's role. Only owners may add or demote an owner, and the last one stays.
-   *
-   * @param by who asks
-   */
-  public static List<Admin> put(List<Admin> admins, Admin wanted, String by) {
-    var role = roleOf(admins, wanted.identityKey());
-    if (role == wanted.role()) {
-      return admins;
-    }
-    if ((role == Role.OWNER || wanted.role() == Role.OWNER) && roleOf(admins, by) != Role.OWNER) {
+    if ((isOwner(admins, key) || role == Role.OWNER) && !isOwner(admins, by)) {
       throw new TenantError(ErrorCode.FORBIDDEN, "Only an owner can add or change an owner");
     }
-    var others =
-        role == null
-            ? admins
-            : role == Role.OWNER
-                ? removed(admins, wanted.identityKey(), by)
-                : admins.stream()
-                    .filter(admin -> !admin.identityKey().equals(wanted.identityKey()))
-                    .toList();
+    var others = without(admins, key);
     if (others.size() >= MOST) {
       throw new TenantError(ErrorCode.INVALID, "A project can have at most " + MOST + " admins");
     }
-    var more = new ArrayList<>(others);
-    more.add(wanted);
-    return List.copyOf(more);
+    var invitedBy = before.isPresent() ? before.get().invitedBy() : by;
+    return keepingAnOwner(with(others, new Admin(key, role, invitedBy)), by);
   }
 
-  /** Sets a key's role for someone who may change the Project itself. */
+  /** Sets a key's role for someone who may change the Project itself. It needs no acceptance. */
   static List<Admin> putByProvider(List<Admin> admins, Admin wanted) {
-    var others = admins.stream().filter(admin -> !admin.identityKey().equals(wanted.identityKey()));
-    var all = Stream.concat(others, Stream.of(wanted)).toList();
+    var all =
+        with(without(admins, wanted.identityKey()), new Admin(wanted.identityKey(), wanted.role()));
     TenantError.require(
         all.stream().anyMatch(admin -> admin.role() == Role.OWNER),
         "a project with members needs an owner: first add one, with --role owner");
     return all;
   }
 
-  /**
-   * Without this key.
-   *
-   * @param by who asks; only an owner removes an owner
-   */
-  public static List<Admin> removed(List<Admin> admins, String key, String by) {
-    var role = roleOf(admins, key);
-    if (role == null) {
-      throw new TenantError(ErrorCode.INVALID, "User not an admin");
+  /** Without this member. Anybody may leave, and only an owner removes an owner. */
+  static List<Admin> removed(List<Admin> admins, String key, String by) {
+    if (!key.equals(by)) {
+      requireAdmin(admins, by);
     }
-    if (role == Role.OWNER) {
-      if (admins.stream().filter(admin -> admin.role() == Role.OWNER).count() == 1) {
-        throw new TenantError(ErrorCode.INVALID, "Cannot remove last admin");
-      }
-      if (roleOf(admins, by) != Role.OWNER) {
-        throw new TenantError(ErrorCode.FORBIDDEN, "Only an owner can remove an owner");
-      }
+    var others = without(admins, key);
+    if (isOwner(admins, key) && !isOwner(admins, by) && hasOwner(others)) {
+      throw new TenantError(ErrorCode.FORBIDDEN, "Only an owner can remove an owner");
     }
+    return keepingAnOwner(others, by);
+  }
+
+  static List<Admin> accepted(List<Admin> admins, String key) {
+    return admins.stream()
+        .map(one -> one.identityKey().equals(key) ? new Admin(key, one.role()) : one)
+        .toList();
+  }
+
+  /** Whether this role is more than the key has. */
+  static boolean grantsMore(List<Admin> admins, String key, Role role) {
+    // Roles are written from the highest to the lowest.
+    return find(admins, key).filter(member -> member.role().compareTo(role) <= 0).isEmpty();
+  }
+
+  static Optional<Admin> find(List<Admin> admins, String key) {
+    return admins.stream().filter(admin -> admin.identityKey().equals(key)).findFirst();
+  }
+
+  static List<Admin> without(List<Admin> admins, String key) {
     return admins.stream().filter(admin -> !admin.identityKey().equals(key)).toList();
   }
 
-  private static Role roleOf(List<Admin> admins, String key) {
-    return admins.stream()
-        .filter(admin -> admin.identityKey().equals(key))
-        .map(Admin::role)
-        .findFirst()
-        .orElse(null);
+  /**
+   * A project keeps an owner who has accepted, or else an invitation could not be declined. An
+   * invited owner who removes the last such owner accepts by that.
+   */
+  private static List<Admin> keepingAnOwner(List<Admin> admins, String by) {
+    if (admins.stream().anyMatch(admin -> admin.role() == Role.OWNER && admin.hasAccepted())) {
+      return admins;
+    }
+    if (isOwner(admins, by)) {
+      return accepted(admins, by);
+    }
+    throw new TenantError(
+        ErrorCode.INVALID,
+        hasOwner(admins)
+            ? "The project needs an owner who has accepted: ask an invited owner to run 'mandala project accept', then try again"
+            : "Cannot remove last admin");
+  }
+
+  /** The bridge checked the role in its cache, which may still have a member who was removed. */
+  private static void requireAdmin(List<Admin> admins, String by) {
+    if (Parent.of(by) instanceof Parent.Member member && !member.isAdminAmong(admins)) {
+      throw new TenantError(
+          ErrorCode.FORBIDDEN,
+          "The key %s is no longer an owner or admin of this project".formatted(by));
+    }
+  }
+
+  private static boolean isOwner(List<Admin> admins, String key) {
+    return find(admins, key).filter(member -> member.role() == Role.OWNER).isPresent();
+  }
+
+  private static boolean hasOwner(List<Admin> admins) {
+    return admins.stream().anyMatch(admin -> admin.role() == Role.OWNER);
+  }
+
+  private static List<Admin> with(List<Admin> admins, Admin added) {
+    var more = new ArrayList<>(admins);
+    more.add(added);
+    return List.copyOf(more);
   }
 }

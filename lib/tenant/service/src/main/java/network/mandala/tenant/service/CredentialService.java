@@ -2,17 +2,17 @@ package network.mandala.tenant.service;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.time.YearMonth;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import network.mandala.accounting.money.Satoshis;
 import network.mandala.crds.agent.CallPrice;
 import network.mandala.ledger.apikey.ApiKeySecret;
 import network.mandala.ledger.apikey.ApiKeys;
 import network.mandala.ledger.apikey.KeyLimits;
+import network.mandala.ledger.apikey.KeyOrigin;
 import network.mandala.ledger.apikey.NewApiKey;
 import network.mandala.tenant.api.BearerToken;
 import network.mandala.tenant.api.Credentials;
@@ -32,12 +32,7 @@ record CredentialService(Scope scope, SecretSource secrets) implements Credentia
 
   @Override
   public List<KeyView> keys() {
-    var now = scope.clock().instant();
-    return apiKeys()
-        .of(scope.account().projectId(), YearMonth.from(now.atOffset(ZoneOffset.UTC)))
-        .stream()
-        .map(use -> LedgerViews.key(use, now))
-        .toList();
+    return scope.credentials().keys();
   }
 
   @Override
@@ -64,10 +59,40 @@ record CredentialService(Scope scope, SecretSource secrets) implements Credentia
                       scope.account().projectId(),
                       label(name),
                       limits,
-                      lifetimeSeconds == null ? null : expiry(lifetimeSeconds, MAX_KEY_LIFETIME));
+                      lifetimeSeconds == null ? null : expiry(lifetimeSeconds, MAX_KEY_LIFETIME),
+                      origin());
             });
     requireNotRevoked(made.key().revokedAt() != null, "key", made.key().id());
+    requireParent(() -> key(made.key().id()).state(), "key");
     return LedgerViews.newKey(made);
+  }
+
+  private KeyOrigin origin() {
+    return switch (caller()) {
+      case Parent.Project _ -> new KeyOrigin(scope.caller(), "", null);
+      case Parent.Member member -> new KeyOrigin(scope.caller(), member.text(), null);
+      case Parent.Token token ->
+          new KeyOrigin(scope.caller(), token.text(), Instant.parse(token(token.id()).expiresAt()));
+    };
+  }
+
+  /** Nobody has proved the name of a kubeconfig's user. */
+  private Parent caller() {
+    return scope.isBridged() ? Parent.of(scope.caller()) : Parent.PROJECT;
+  }
+
+  /** The caller may have lost its access after the bridge let this request in. */
+  private void requireParent(Supplier<String> state, String what) {
+    if (caller().equals(Parent.PROJECT)) {
+      return;
+    }
+    scope.revokeOrphans();
+    if (state.get().equals("revoked")) {
+      throw new TenantError(
+          ErrorCode.FORBIDDEN,
+          "your access to project %s has ended, and the %s with it"
+              .formatted(scope.project(), what));
+    }
   }
 
   private static KeyLimits limits(long budget, int perMinute, Long maxPrice, List<String> agents) {
@@ -93,8 +118,14 @@ record CredentialService(Scope scope, SecretSource secrets) implements Credentia
   }
 
   @Override
+  public KeyView adoptKey(long id) {
+    adopt("key", id, () -> key(id).state(), owner -> apiKeys().adopt(id, owner));
+    return key(id);
+  }
+
+  @Override
   public List<TokenView> tokens() {
-    return store().list(scope.account().projectId());
+    return scope.credentials().tokens();
   }
 
   @Override
@@ -118,6 +149,7 @@ record CredentialService(Scope scope, SecretSource secrets) implements Credentia
                       expiry(lifetimeSeconds, MAX_TOKEN_LIFETIME));
             });
     requireNotRevoked(made.state().equals("revoked"), "token", made.id());
+    requireParent(() -> token(made.id()).state(), "token");
     return new TokenView(
         made.id(),
         made.name(),
@@ -126,16 +158,48 @@ record CredentialService(Scope scope, SecretSource secrets) implements Credentia
         made.createdBy(),
         made.createdAt(),
         made.expiresAt(),
-        token.reveal());
+        token.reveal(),
+        made.parent());
   }
 
   @Override
   public TokenView revokeToken(long id) {
     store().revoke(scope.account().projectId(), id);
-    return tokens().stream()
-        .filter(token -> token.id() == id)
-        .findFirst()
-        .orElseThrow(() -> missing("token", id));
+    scope.revokeOrphans();
+    return token(id);
+  }
+
+  @Override
+  public TokenView adoptToken(long id) {
+    adopt(
+        "token",
+        id,
+        () -> token(id).state(),
+        owner -> store().adopt(scope.account().projectId(), id, owner));
+    return token(id);
+  }
+
+  private void adopt(String what, long id, Supplier<String> state, Consumer<String> setParent) {
+    if (!(caller() instanceof Parent.Member owner)) {
+      throw new TenantError(
+          ErrorCode.INVALID,
+          "only an owner's key can adopt a %s: add --remote URL, or run 'mandala login'"
+              .formatted(what));
+    }
+    scope.revokeOrphans();
+    var before = state.get();
+    if (!CredentialTree.isLive(before)) {
+      throw new TenantError(
+          ErrorCode.CONFLICT,
+          "%1$s %2$d is %3$s, which is final: make a new one with 'mandala %1$s create'"
+              .formatted(what, id, before));
+    }
+    setParent.accept(owner.identityKey());
+    requireParent(state, what);
+  }
+
+  private TokenView token(long id) {
+    return store().find(id, scope.account().projectId()).orElseThrow(() -> missing("token", id));
   }
 
   private KeyView key(long id) {
@@ -163,7 +227,7 @@ record CredentialService(Scope scope, SecretSource secrets) implements Credentia
 
   private static void requireRoom(Stream<String> states, String what) {
     TenantError.require(
-        states.filter(Set.of("active", "usable")::contains).count() < MAX_ACTIVE,
+        states.filter(CredentialTree::isLive).count() < MAX_ACTIVE,
         "a project has at most %d active %s: revoke one".formatted(MAX_ACTIVE, what));
   }
 

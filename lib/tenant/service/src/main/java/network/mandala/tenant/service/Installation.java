@@ -2,6 +2,7 @@ package network.mandala.tenant.service;
 
 import java.util.List;
 import java.util.Optional;
+import network.mandala.crds.project.Project;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.project.LedgerProject;
 import network.mandala.tenant.api.Models;
@@ -38,6 +39,12 @@ public interface Installation {
   default InvoiceIssuer invoices() {
     throw new UnsupportedOperationException("only the bridge issues invoices");
   }
+
+  /** Refuses to give anybody access to a project that the provider has blocked. */
+  default void requireNotBlocked(Project project) {}
+
+  /** Returns when this program's own requests see that version of a Project. */
+  default void awaitVisible(Project written) {}
 
   /** Refuses uploads and pushes that the project cannot pay for. */
   default void requireFunds(String project) {}

@@ -13,11 +13,13 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import network.mandala.identity.Sha256;
+import network.mandala.ledger.archive.JdbiArchives;
 import network.mandala.ledger.database.LedgerDatabase;
 import network.mandala.ledger.project.LedgerProject;
 import network.mandala.tenant.api.BearerToken;
 import network.mandala.tenant.api.request.TenantRole;
 import network.mandala.tenant.api.view.TokenView;
+import org.jdbi.v3.core.statement.StatementContext;
 
 /**
  * Tokens in the ledger's database, by their hashes.
@@ -38,7 +40,18 @@ public record JdbiTokens(LedgerDatabase database, Clock clock) {
                 .bind("hash", hash(token))
                 .bind("callerHash", callerHash(token))
                 .bind("project", projectId)
-                .map((row, _) -> read(row))
+                .map(this::read)
+                .findOne());
+  }
+
+  /** In any state; empty unless it is this account's. */
+  public Optional<TokenView> find(long id, String projectId) {
+    return database.read(
+        tx ->
+            tx.createQuery("select * from bridge_token where id = :id and project_id = :project")
+                .bind("id", id)
+                .bind("project", projectId)
+                .map(this::read)
                 .findOne());
   }
 
@@ -48,7 +61,7 @@ public record JdbiTokens(LedgerDatabase database, Clock clock) {
             tx.createQuery(
                     "select * from bridge_token where project_id = :project order by id desc")
                 .bind("project", projectId)
-                .map((row, _) -> read(row))
+                .map(this::read)
                 .list());
   }
 
@@ -84,7 +97,15 @@ public record JdbiTokens(LedgerDatabase database, Clock clock) {
                   .one();
             });
     return new TokenView(
-        id, name, role, "active", creator, text(column(now)), text(column(expiry)), null);
+        id,
+        name,
+        role,
+        "active",
+        creator,
+        text(column(now)),
+        text(column(expiry)),
+        null,
+        Parent.of(creator).text());
   }
 
   void revoke(String projectId, long id) {
@@ -92,6 +113,17 @@ public record JdbiTokens(LedgerDatabase database, Clock clock) {
         tx ->
             tx.createUpdate(
                     "update bridge_token set revoked = true where id = :id and project_id = :project")
+                .bind("id", id)
+                .bind("project", projectId)
+                .execute());
+  }
+
+  void adopt(String projectId, long id, String identityKey) {
+    database.inOneStatement(
+        tx ->
+            tx.createUpdate(
+                    "update bridge_token set adopted_by = :key where id = :id and project_id = :project")
+                .bind("key", identityKey)
                 .bind("id", id)
                 .bind("project", projectId)
                 .execute());
@@ -105,7 +137,9 @@ public record JdbiTokens(LedgerDatabase database, Clock clock) {
     return Sha256.of(("caller " + token.reveal()).getBytes(UTF_8));
   }
 
-  private TokenView read(ResultSet row) throws SQLException {
+  private TokenView read(ResultSet row, StatementContext context) throws SQLException {
+    // By name, because a provider's new command line also works with a ledger that lacks it.
+    var adoptedBy = JdbiArchives.row(row, context).values().get("adopted_by");
     var expiry = row.getObject("expires_at", LocalDateTime.class);
     var state = expiry.isAfter(column(clock.instant())) ? "active" : "expired";
     return new TokenView(
@@ -118,7 +152,8 @@ public record JdbiTokens(LedgerDatabase database, Clock clock) {
         row.getString("created_by"),
         text(row.getObject("created_at", LocalDateTime.class)),
         text(expiry),
-        null);
+        null,
+        Parent.of(adoptedBy == null ? row.getString("created_by") : adoptedBy).text());
   }
 
   private static LocalDateTime column(Instant time) {

@@ -37,7 +37,9 @@ public final class LedgerViews {
         text(key.expiresAt()),
         text(use.lastAt()),
         budget(limits.maxPrice()),
-        limits.agents().isEmpty() ? null : String.join(" ", limits.agents()));
+        limits.agents().isEmpty() ? null : String.join(" ", limits.agents()),
+        key.createdBy().isEmpty() ? null : key.createdBy(),
+        Parent.of(key.parent()).text());
   }
 
   private static Long budget(Satoshis budget) {
@@ -49,8 +51,14 @@ public final class LedgerViews {
   }
 
   static NewKeyView newKey(NewApiKey made) {
+    var key = made.key();
     return new NewKeyView(
-        made.key().id(), made.secret().reveal(), made.key().project(), made.key().name());
+        key.id(),
+        made.secret().reveal(),
+        key.project(),
+        key.name(),
+        text(key.expiresAt()),
+        Parent.of(key.parent()).text());
   }
 
   static FundsView funds(LedgerProject project, Funds funds) {

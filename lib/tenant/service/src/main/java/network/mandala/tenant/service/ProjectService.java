@@ -3,17 +3,21 @@ package network.mandala.tenant.service;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import network.mandala.crds.format.Formats;
 import network.mandala.crds.project.Admin;
 import network.mandala.crds.project.Contacts;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectSpec;
+import network.mandala.crds.project.Role;
 import network.mandala.crds.project.TrustedSigner;
 import network.mandala.http.Json;
 import network.mandala.kubernetes.tenant.ProjectCopy;
 import network.mandala.tenant.api.Projects;
+import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
+import network.mandala.tenant.api.view.DependentCredentials;
 
 /** Changes only the fields of a Project that are its tenants'. */
 record ProjectService(Scope scope) implements Projects {
@@ -32,30 +36,71 @@ record ProjectService(Scope scope) implements Projects {
 
   @Override
   public void putMember(Admin member) {
-    TenantError.require(member.identityKey() != null, "a member needs an identityKey");
+    var key = member.identityKey();
+    TenantError.require(key != null, "a member needs an identityKey");
+    if (!scope.isBridged()) {
+      changeMembers(admins -> AdminChange.putByProvider(admins, member));
+      return;
+    }
+    // What a former admin left behind must not work again when the key comes back.
+    scope.revokeOrphans();
     change(
-        spec ->
-            Map.of(
-                "admins",
-                scope.isBridged()
-                    ? AdminChange.put(spec.admins(), member, scope.caller())
-                    : AdminChange.putByProvider(spec.admins(), member)));
+        project -> {
+          var admins = project.getSpec().admins();
+          if (AdminChange.grantsMore(admins, key, member.role())) {
+            scope.installation().requireNotBlocked(project);
+          }
+          return Map.of("admins", AdminChange.put(admins, key, member.role(), scope.caller()));
+        });
+    scope.revokeOrphans();
   }
 
   @Override
   public void removeMember(String identityKey) {
-    change(
-        spec -> {
-          var others = without(spec, identityKey).toList();
-          TenantError.require(
-              others.size() < spec.admins().size(),
-              "the key %.66s has no role in project %s".formatted(identityKey, scope.project()));
-          return Map.of(
-              "admins",
-              scope.isBridged()
-                  ? AdminChange.removed(spec.admins(), identityKey, scope.caller())
-                  : others);
+    changeMembers(
+        admins -> {
+          requireMember(admins, identityKey);
+          return scope.isBridged()
+              ? AdminChange.removed(admins, identityKey, scope.caller())
+              : AdminChange.without(admins, identityKey);
         });
+    // The provider's removal needs no ledger: the bridge sees it, and revokes.
+    if (scope.isBridged()) {
+      scope.revokeOrphans();
+    }
+  }
+
+  @Override
+  public DependentCredentials credentialsOf(String identityKey) {
+    if (!(Parent.of(identityKey) instanceof Parent.Member member)) {
+      throw new TenantError(
+          ErrorCode.INVALID,
+          "an identity key has 66 lowercase hexadecimal digits: see 'mandala project admin list'");
+    }
+    return scope.installation().account(scope.project()).isEmpty()
+        ? DependentCredentials.NONE
+        : scope.credentials().tree().dependingOn(member);
+  }
+
+  @Override
+  public void accept() {
+    var key = callersKey();
+    changeMembers(
+        admins -> {
+          requireMember(admins, key);
+          return AdminChange.accepted(admins, key);
+        });
+  }
+
+  @Override
+  public void leave() {
+    var key = callersKey();
+    var owners = members().stream().filter(member -> member.role() == Role.OWNER);
+    TenantError.require(
+        !owners.map(Admin::identityKey).toList().equals(List.of(key)),
+        "you are the only owner of project %s: make another key an owner first, or delete the project"
+            .formatted(scope.project()));
+    removeMember(key);
   }
 
   @Override
@@ -89,35 +134,50 @@ record ProjectService(Scope scope) implements Projects {
   @Override
   public void trust(TrustedSigner signer) {
     change(
-        spec ->
+        project ->
             Map.of(
                 "trustedSigners",
                 Stream.concat(
-                        spec.trustedSigners().stream()
+                        project.getSpec().trustedSigners().stream()
                             .filter(other -> !other.name().equals(signer.name())),
                         Stream.of(signer))
                     .toList()));
   }
 
-  private static Stream<Admin> without(ProjectSpec spec, String key) {
-    return spec.admins().stream().filter(admin -> !admin.identityKey().equals(key));
+  private String callersKey() {
+    TenantError.require(
+        scope.isBridged() && Parent.of(scope.caller()) instanceof Parent.Member,
+        "a kubeconfig is no member, only a key is: add --remote URL, or run 'mandala login'");
+    return scope.caller();
   }
 
-  private ProjectSpec change(Function<ProjectSpec, Map<String, Object>> fields) {
-    return Scope.retry(
-        "project " + scope.project(),
-        () -> {
-          var read = scope.original();
-          return scope
-              .manager()
-              .merge(
-                  scope.projectResource(),
-                  Map.of(
-                      "metadata",
-                      Map.of("resourceVersion", read.getMetadata().getResourceVersion()),
-                      "spec",
-                      fields.apply(read.getSpec())))
-              .getSpec();
-        });
+  private void requireMember(List<Admin> admins, String key) {
+    TenantError.require(
+        AdminChange.find(admins, key).isPresent(),
+        "the key %.66s has no role in project %s".formatted(key, scope.project()));
+  }
+
+  private void changeMembers(UnaryOperator<List<Admin>> change) {
+    change(project -> Map.of("admins", change.apply(project.getSpec().admins())));
+  }
+
+  private ProjectSpec change(Function<Project, Map<String, Object>> fields) {
+    var written =
+        Scope.retry(
+            "project " + scope.project(),
+            () -> {
+              var read = scope.original();
+              return scope
+                  .manager()
+                  .merge(
+                      scope.projectResource(),
+                      Map.of(
+                          "metadata",
+                          Map.of("resourceVersion", read.getMetadata().getResourceVersion()),
+                          "spec",
+                          fields.apply(read)));
+            });
+    scope.installation().awaitVisible(written);
+    return written.getSpec();
   }
 }

@@ -109,6 +109,19 @@ record Scope(
                         .formatted(project)));
   }
 
+  ProjectCredentials credentials() {
+    return new ProjectCredentials(installation.ledger(), account().projectId(), clock);
+  }
+
+  /** Revokes the tokens and API keys whose parents have ended. A new project has none. */
+  void revokeOrphans() {
+    if (!isBridged()) {
+      credentials().revokeKeysOfRevokedTokens();
+    } else if (installation.account(project).isPresent()) {
+      credentials().revokeOrphans(() -> original().getSpec().admins());
+    }
+  }
+
   /** Empty until the provider has published one. */
   Optional<PriceList> priceList() {
     try {

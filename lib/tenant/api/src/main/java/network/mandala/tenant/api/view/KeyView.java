@@ -12,6 +12,8 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
  * @param dailyBudgetSatoshis null: all that the other one leaves
  * @param maxPriceSatoshis the most that it pays for a call of an agent; null: it calls models
  * @param agents the only ones that it pays, as PROJECT/NAME, with spaces between; null: any
+ * @param createdBy null: the installation, or a release that did not record it
+ * @param parent with what it ends: "project", a member's identity key, or "token:ID"
  */
 @JsonPropertyOrder({
   "id",
@@ -27,7 +29,9 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
   "expiresAt",
   "lastCallAt",
   "maxPriceSatoshis",
-  "agents"
+  "agents",
+  "createdBy",
+  "parent"
 })
 public record KeyView(
     long id,
@@ -43,4 +47,6 @@ public record KeyView(
     String expiresAt,
     String lastCallAt,
     Long maxPriceSatoshis,
-    String agents) {}
+    String agents,
+    String createdBy,
+    String parent) {}

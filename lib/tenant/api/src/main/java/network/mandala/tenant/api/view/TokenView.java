@@ -8,6 +8,7 @@ import network.mandala.tenant.api.request.TenantRole;
  *
  * @param state active, expired or revoked
  * @param token only in the answer to its creation
+ * @param parent with what it ends: "project", or a member's identity key
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record TokenView(
@@ -18,4 +19,5 @@ public record TokenView(
     String createdBy,
     String createdAt,
     String expiresAt,
-    String token) {}
+    String token,
+    String parent) {}

@@ -1,0 +1,13 @@
+package network.mandala.tenant.api.view;
+
+import java.util.List;
+
+/** API keys and tokens that still work, and that end together with their parent. */
+public record DependentCredentials(List<KeyView> keys, List<TokenView> tokens) {
+  public static final DependentCredentials NONE = new DependentCredentials(List.of(), List.of());
+
+  public DependentCredentials {
+    keys = List.copyOf(keys);
+    tokens = List.copyOf(tokens);
+  }
+}
