@@ -87,6 +87,11 @@ final class CreateCommand implements Runnable {
           console.progress(
               "key %d of project %s: keep it, it is not shown again; 'mandala key revoke %d' revokes it"
                   .formatted(made.id(), project, made.id()));
+          if (made.parent() != null && made.parent().startsWith("token:")) {
+            console.progress(
+                "it ends with your token, at %s or earlier: an owner keeps it with 'mandala key adopt %d --project %s'"
+                    .formatted(made.expiresAt(), made.id(), project));
+          }
           console.answer(made::key, made);
         });
   }

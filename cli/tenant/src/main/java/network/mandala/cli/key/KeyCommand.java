@@ -9,5 +9,5 @@ import picocli.CommandLine.Command;
         "Manages API keys (mk_...) for OpenAI clients, billed to a project. For keys "
             + "that sign calls to /infer, see 'mandala signing-key'.",
     mixinStandardHelpOptions = true,
-    subcommands = {CreateCommand.class, ListCommand.class, RevokeCommand.class})
+    subcommands = {CreateCommand.class, ListCommand.class, RevokeCommand.class, AdoptCommand.class})
 public final class KeyCommand {}

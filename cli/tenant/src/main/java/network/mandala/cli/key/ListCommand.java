@@ -52,7 +52,9 @@ final class ListCommand implements Runnable {
             "A MINUTE",
             "LAST CALL",
             "EXPIRES",
-            "PAYS");
+            "PAYS",
+            "MADE BY",
+            "ENDS WITH");
     for (var key : keys) {
       table.row(
           String.valueOf(key.id()),
@@ -65,7 +67,9 @@ final class ListCommand implements Runnable {
           key.requestsPerMinute() == null ? null : String.valueOf(key.requestsPerMinute()),
           key.lastCallAt(),
           key.expiresAt(),
-          pays(key));
+          pays(key),
+          key.createdBy(),
+          key.parent());
     }
     return table.toString();
   }

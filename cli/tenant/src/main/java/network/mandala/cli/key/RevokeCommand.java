@@ -46,9 +46,7 @@ final class RevokeCommand implements Runnable {
           var key = at.project(owner).credentials().revokeKey(id);
           var console = output.console();
           if (key.name().startsWith("agent ")) {
-            console.progress(
-                "%s gets a new key when you push it with --no-models, then with --models"
-                    .formatted(key.name()));
+            console.progress(key.name() + " gets a new key, and its pods restart with it");
           }
           console.answer(
               () -> "key %d (%s) of project %s is revoked".formatted(id, key.key(), owner),

@@ -1,12 +1,16 @@
 package network.mandala.cli.project;
 
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import network.mandala.cli.connection.TargetOption;
+import network.mandala.cli.console.ConfirmOption;
 import network.mandala.cli.console.Table;
 import network.mandala.crds.project.Admin;
 import network.mandala.crds.project.Role;
 import network.mandala.identity.InvalidKey;
 import network.mandala.identity.PublicKey;
+import network.mandala.tenant.api.Projects;
 import network.mandala.terminal.Failure;
 import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
@@ -23,7 +27,8 @@ final class AdminCommand {
   @Command(
       name = "list",
       aliases = "ls",
-      description = "Lists the keys and their roles.",
+      description =
+          "Lists the keys and their roles, and who invited those that have yet to accept.",
       mixinStandardHelpOptions = true)
   void list(
       @Mixin OutputOption output, @Mixin TargetOption place, @Mixin ProjectParameter project) {
@@ -33,8 +38,9 @@ final class AdminCommand {
       var admins = at.project(name).projects().members();
       console.answer(
           () -> {
-            var table = new Table("KEY", "ROLE");
-            admins.forEach(admin -> table.row(admin.identityKey(), word(admin.role())));
+            var table = new Table("KEY", "ROLE", "INVITED BY");
+            admins.forEach(
+                admin -> table.row(admin.identityKey(), word(admin.role()), admin.invitedBy()));
             return table.toString();
           },
           admins);
@@ -43,10 +49,11 @@ final class AdminCommand {
 
   @Command(
       name = "add",
-      description = "Grants or changes a key's role.",
+      description = "Invites a key with a role, or changes its role.",
       mixinStandardHelpOptions = true)
   void add(
       @Mixin OutputOption output,
+      @Mixin ConfirmOption confirmation,
       @Mixin TargetOption place,
       @Parameters(paramLabel = "NAME", description = "The project.") String name,
       @Parameters(paramLabel = "KEY", description = "The identity key, 66 digits.") String key,
@@ -59,7 +66,18 @@ final class AdminCommand {
     var console = output.console();
     var admin = new Admin(checked(key), role);
     try (var at = place.open()) {
-      at.project(name).projects().putMember(admin);
+      var operations = at.project(name).projects();
+      var before = operations.get();
+      var member = find(before.getSpec().admins(), admin.identityKey());
+      if (role == Role.VIEWER && member.isPresent()) {
+        EndingCredentials.announce(operations, name, admin.identityKey(), console, confirmation);
+      }
+      operations.putMember(admin);
+      if (member.isEmpty() && isInvited(operations, admin.identityKey())) {
+        console.progress(
+            "the key is invited: its holder runs 'mandala project accept %s'"
+                .formatted(before.getMetadata().getName()));
+      }
       console.answer(
           () -> "%s is %s of project %s".formatted(admin.identityKey(), word(role), name), admin);
     }
@@ -68,21 +86,39 @@ final class AdminCommand {
   @Command(
       name = "remove",
       aliases = "rm",
-      description = "Removes a key's role.",
+      description = "Removes a key's role, and revokes the tokens and API keys that end with it.",
       mixinStandardHelpOptions = true)
   void remove(
       @Mixin OutputOption output,
+      @Mixin ConfirmOption confirmation,
+      @Option(names = "--dry-run", description = "Only show what would be revoked.") boolean dryRun,
       @Mixin TargetOption place,
       @Parameters(paramLabel = "NAME", description = "The project.") String name,
       @Parameters(paramLabel = "KEY", description = "The identity key, 66 digits.") String key) {
     var console = output.console();
     var checked = checked(key);
     try (var at = place.open()) {
-      at.project(name).projects().removeMember(checked);
+      var operations = at.project(name).projects();
+      if (dryRun) {
+        var ending = operations.credentialsOf(checked);
+        console.answer(() -> EndingCredentials.describe(ending, name), ending);
+        return;
+      }
+      EndingCredentials.announce(operations, name, checked, console, confirmation);
+      operations.removeMember(checked);
       console.answer(
           () -> "%s has no role in project %s".formatted(checked, name),
           Map.of("removed", checked));
     }
+  }
+
+  /** A tenant's kubeconfig reads a copy of the Project, which may not have the new member yet. */
+  private static boolean isInvited(Projects operations, String key) {
+    return find(operations.members(), key).filter(Admin::hasAccepted).isEmpty();
+  }
+
+  private static Optional<Admin> find(List<Admin> members, String key) {
+    return members.stream().filter(member -> member.identityKey().equals(key)).findFirst();
   }
 
   private static String checked(String key) {
@@ -93,7 +129,7 @@ final class AdminCommand {
     }
   }
 
-  private static String word(Role role) {
+  static String word(Role role) {
     return role.name().toLowerCase(java.util.Locale.ROOT);
   }
 }

@@ -66,7 +66,8 @@ public final class TokenCommand {
     target.use(
         at -> {
           var tokens = at.project(project.name()).credentials().tokens();
-          var table = new Table("ID", "NAME", "ROLE", "STATE", "EXPIRES", "CREATED BY");
+          var table =
+              new Table("ID", "NAME", "ROLE", "STATE", "EXPIRES", "CREATED BY", "ENDS WITH");
           tokens.forEach(
               token ->
                   table.row(
@@ -75,14 +76,15 @@ public final class TokenCommand {
                       token.role().toString(),
                       token.state(),
                       token.expiresAt(),
-                      token.createdBy()));
+                      token.createdBy(),
+                      token.parent()));
           output.console().answer(table::toString, tokens);
         });
   }
 
   @Command(
       name = "revoke",
-      description = "Revokes a token at once.",
+      description = "Revokes a token at once, with the API keys that it made.",
       mixinStandardHelpOptions = true)
   void revoke(
       @Mixin OutputOption output,
@@ -96,5 +98,26 @@ public final class TokenCommand {
                 .answer(
                     () -> "token " + id + " is revoked",
                     at.project(project.name()).credentials().revokeToken(id)));
+  }
+
+  @Command(
+      name = "adopt",
+      description =
+          "Makes you, an owner, the parent of a token, so that it outlasts the member who made it.",
+      mixinStandardHelpOptions = true)
+  void adopt(
+      @Mixin OutputOption output,
+      @Mixin LedgerTargetOption target,
+      @Mixin ProjectOption project,
+      @Parameters(paramLabel = "ID", description = "From 'mandala token list'.") long id) {
+    target.use(
+        at ->
+            output
+                .console()
+                .answer(
+                    () ->
+                        "token %d is yours, and lasts while you are an owner or admin"
+                            .formatted(id),
+                    at.project(project.name()).credentials().adoptToken(id)));
   }
 }

@@ -1,0 +1,54 @@
+package network.mandala.cli.project;
+
+import network.mandala.cli.console.ConfirmOption;
+import network.mandala.cli.console.Table;
+import network.mandala.tenant.api.Projects;
+import network.mandala.tenant.api.error.ErrorCode;
+import network.mandala.tenant.api.error.TenantError;
+import network.mandala.tenant.api.view.DependentCredentials;
+import network.mandala.terminal.Console;
+
+/** Says which tokens and API keys end with a member's role, before that role is taken away. */
+final class EndingCredentials {
+  private EndingCredentials() {}
+
+  /** Access can be taken away even where this cannot be read, as with an older bridge. */
+  static void announce(
+      Projects operations,
+      String project,
+      String key,
+      Console console,
+      ConfirmOption confirmation) {
+    DependentCredentials ending;
+    try {
+      ending = operations.credentialsOf(key);
+    } catch (TenantError e) {
+      // A viewer may not ask, and has made none.
+      if (e.code() != ErrorCode.FORBIDDEN) {
+        console.progress("cannot tell which tokens and API keys end: " + e.getMessage());
+      }
+      return;
+    }
+    if (!ending.equals(DependentCredentials.NONE)) {
+      describe(ending, project).lines().forEach(console::progress);
+      confirmation.require("Revoke them?");
+    }
+  }
+
+  static String describe(DependentCredentials ending, String project) {
+    if (ending.equals(DependentCredentials.NONE)) {
+      return "no token or API key ends with this role";
+    }
+    var table = new Table("KIND", "ID", "NAME", "LAST CALL");
+    ending.tokens().forEach(one -> table.row("token", String.valueOf(one.id()), one.name(), null));
+    ending
+        .keys()
+        .forEach(one -> table.row("key", String.valueOf(one.id()), one.name(), one.lastCallAt()));
+    return """
+        these end with this role:
+        %s
+        an owner keeps one by running 'mandala KIND adopt ID --project %s' beforehand\
+        """
+        .formatted(table.toString().stripTrailing(), project);
+  }
+}
