@@ -36,6 +36,8 @@ final class StandInBridge {
   /** Paths that answer 503. */
   final Set<String> failing = ConcurrentHashMap.newKeySet();
 
+  final AtomicInteger failed = new AtomicInteger();
+
   /** Paths that never answer. */
   final Set<String> silent = ConcurrentHashMap.newKeySet();
 
@@ -51,7 +53,7 @@ final class StandInBridge {
   private final HttpServer server;
 
   StandInBridge(Vertx vertx) {
-    members.addAll(List.of("mt_good", "signed-in"));
+    members.addAll(List.of("mt_good", "mk_good", "signed-in"));
     server =
         vertx
             .createHttpServer()
@@ -71,6 +73,7 @@ final class StandInBridge {
   private void serve(HttpServerRequest request, Buffer body) {
     if (!("Bearer " + SECRET).equals(request.getHeader("authorization"))
         || failing.contains(request.path())) {
+      failed.incrementAndGet();
       request.response().setStatusCode(503).end();
       return;
     }
@@ -84,7 +87,7 @@ final class StandInBridge {
 
   private Object reply(String path, Buffer body) {
     return switch (path) {
-      case AccessApi.IDENTIFY -> {
+      case AccessApi.IDENTIFY, AccessApi.IDENTIFY_KEY -> {
         var asked = read(body, AccessApi.Identify.class);
         yield members.contains(asked.token() == null ? asked.cookie() : asked.token())
             ? new Identified(asked.token() == null ? "key:02ab" : "token:7", null)
