@@ -29,6 +29,11 @@ conda_install() { # name of the lock file, folder [, folder at run time]
   rm -rf "$target"; mv "$work" "$target"
 }
 
+# Puts npm on the PATH of a machine that lacks it.
+find_npm() {
+  command -v npm >/dev/null || { conda_install nodejs "$CACHE/packages/nodejs"; PATH=$PATH:$CACHE/packages/nodejs/bin; }
+}
+
 conda_problem() { # log: what went wrong, for a person
   if grep -qiE 'no space left' "$1"; then echo "the disk under $CACHE is full"
   elif grep -qiE 'nothing provides|does not exist|no candidates|no viable' "$1"; then echo "conda-forge, or the mirror that this machine uses, lacks a package: $(grep -iE 'nothing provides|does not exist|no candidates|no viable' "$1" | head -1 | sed 's/^[^A-Za-z]*//')"

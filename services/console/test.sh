@@ -8,7 +8,7 @@ for part in lib conda settings; do
   # shellcheck source=/dev/null
   . "$HERE/$part.sh"
 done
-command -v npm >/dev/null || { conda_install nodejs "$CACHE/packages/nodejs"; PATH=$PATH:$CACHE/packages/nodejs/bin; }
+find_npm
 export KUBECONFIG=$KUBECONFIG_FILE CONSOLE_URL=http://console.localhost:$HTTP_PORT FORCE_COLOR=0
 cd "$CHECKOUT/services/console"
 ./install.sh >&2

@@ -3,10 +3,12 @@
 # Usage: tests/agents/test.sh [mcp] [frameworks] [openclaw] [n8n]      (default: all) prints one line per check; exit code 0 when all hold.
 set -euo pipefail
 CHECKOUT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
-for part in lib settings ../tests/cluster/checks; do
+HERE=$CHECKOUT/cluster
+for part in lib conda settings ../tests/cluster/checks; do
   # shellcheck source=/dev/null
-  . "$CHECKOUT/cluster/$part.sh"
+  . "$HERE/$part.sh"
 done
+find_npm
 export KUBECONFIG=$KUBECONFIG_FILE MANDALA_PROJECT=agents-$$ CHROMIUM=${CHROMIUM:-/usr/bin/chromium}
 has_model="" prepared=""
 

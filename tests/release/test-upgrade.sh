@@ -17,7 +17,7 @@ case $EARLIER in
   *) EARLIER_CACHE=$CACHE EARLIER_TOOLS=earlier/dev EARLIER_CLUSTER=earlier/cluster TENANT=full ;;
 esac
 PAYER_KEY=$(openssl rand -hex 32)
-command -v npm >/dev/null || { conda_install nodejs "$CACHE/packages/nodejs"; PATH=$PATH:$CACHE/packages/nodejs/bin; }
+find_npm
 
 # The shared steps call "mandala", so this decides whose command line they use.
 release=earlier
