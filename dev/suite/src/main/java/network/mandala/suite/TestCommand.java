@@ -109,6 +109,9 @@ final class TestCommand implements Callable<Integer> {
 
   private Summary run(Checkout checkout, Console console, TestGroups groups) {
     var run = new TestRun(checkout, console, cluster, groups);
+    if ((choice.only != null || choice.unit) && withinMinutes != Integer.MAX_VALUE) {
+      throw new Failure("--within chooses among groups: leave it out with --only and --unit");
+    }
     if (choice.only != null) {
       return run.only(choice.only);
     }

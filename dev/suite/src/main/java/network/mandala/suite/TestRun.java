@@ -59,7 +59,7 @@ final class TestRun {
     if (obstacle.isPresent() && !group.isCore()) {
       return List.of(StepResult.notRun(batch.names(), obstacle.get()));
     }
-    if (group.cluster() != ClusterUse.NONE) {
+    if (group.cluster() == ClusterUse.REPLACED) {
       forgetLogins();
     }
     // Unit tests need no program, so they run while programs and images arrive.
@@ -139,6 +139,7 @@ final class TestRun {
   }
 
   private void install(Cluster cluster) {
+    forgetLogins();
     installation.install(cluster, testValues(cluster));
     if (!cluster.isGiven()) {
       console.progress("the cluster has the tests' keys and values until your next ./mandala up");
