@@ -104,7 +104,16 @@ record ContractRecorder(
   private static JsonNode stable(JsonNode tree) {
     if (tree instanceof ObjectNode object) {
       object.remove(
-          List.of("metadata", "status", "id", "createdBy", "bytes", "cursor", "displayName"));
+          List.of(
+              "metadata",
+              "status",
+              "id",
+              "createdBy",
+              "parent",
+              "invitedBy",
+              "bytes",
+              "cursor",
+              "displayName"));
     }
     tree.forEach(ContractRecorder::stable);
     return tree;

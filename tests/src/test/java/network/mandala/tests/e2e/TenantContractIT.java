@@ -59,6 +59,7 @@ import network.mandala.tenant.api.request.RequestedJob;
 import network.mandala.tenant.api.request.RequestedRunner;
 import network.mandala.tenant.api.request.RequestedSpore;
 import network.mandala.tenant.api.request.TenantRole;
+import network.mandala.tenant.api.view.DependentCredentials;
 import network.mandala.tenant.api.view.Domain;
 import network.mandala.tenant.api.view.EntryView;
 import network.mandala.tenant.api.view.KeyView;
@@ -163,6 +164,9 @@ class TenantContractIT {
       database(project);
       removal(project);
       billing(project);
+      if (way == Tenant.Way.KEY) {
+        membership(project);
+      }
       return recorder.answers();
     }
   }
@@ -171,6 +175,7 @@ class TenantContractIT {
     var settings = project.projects();
     settings.putMember(new Admin(key("33"), Role.VIEWER));
     TestCluster.await().until(() -> settings.members().size() == 3);
+    assertThat(settings.credentialsOf(key("33"))).isEqualTo(DependentCredentials.NONE);
     settings.removeMember(key("33"));
     TestCluster.await().until(() -> settings.members().size() == 2);
     var contacts = new Contacts(List.of("billing@example.test"), null);
@@ -207,6 +212,18 @@ class TenantContractIT {
     assertThat(credentials.keys()).extracting(KeyView::state).containsExactly("revoked");
     credentials.revokeToken(credentials.createToken("ci", TenantRole.DEPLOYER, 60).id());
     assertThat(credentials.tokens()).extracting(TokenView::state).containsExactly("revoked");
+  }
+
+  /** Only a key is a member. This comes last, because the recorder lets the viewer leave. */
+  private static void membership(ProjectApi project) {
+    var credentials = project.credentials();
+    var key = credentials.createKey("app", 500, 10, null, null, null);
+    var token = credentials.createToken("ci", TenantRole.DEPLOYER, 60);
+    assertThat(credentials.adoptKey(key.id()).parent()).isEqualTo(token.createdBy());
+    assertThat(credentials.adoptToken(token.id()).parent()).isEqualTo(token.createdBy());
+    project.projects().accept();
+    assertThatThrownBy(project.projects()::leave)
+        .hasFieldOrPropertyWithValue("code", ErrorCode.INVALID);
   }
 
   private static void access(ProjectApi project) {

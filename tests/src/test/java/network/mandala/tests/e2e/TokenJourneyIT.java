@@ -11,6 +11,7 @@ import io.modelcontextprotocol.client.transport.StdioClientTransport;
 import io.modelcontextprotocol.json.jackson2.JacksonMcpJsonMapper;
 import io.modelcontextprotocol.spec.McpSchema;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -50,6 +51,45 @@ class TokenJourneyIT {
       tenant.run("token revoke", token.path("id")).ok();
       assertThat(mandala(only, "agent", "logs", "till", REMOTE).failed())
           .contains("401", "revoked");
+    }
+  }
+
+  @Test
+  void aTerminalAndAnApiKeyEndWithTheTokenThatBeganThem() throws Exception {
+    try (var tenant = Tenant.create(Tenant.Way.KEY)) {
+      var token = tenant.run("token create --role admin -o json").json();
+      var only = environment(token.path("token").asText());
+      mandala(only, "agent", "push", Sources.till(folder, "").toString(), "-n", "till", REMOTE)
+          .ok();
+      mandala(only, "key", "create", REMOTE).ok();
+      var output = home.resolve("terminal");
+      var terminal =
+          new ProcessBuilder(
+                  CommandLine.CHECKOUT.resolve("mandala").toString(),
+                  "agent",
+                  "exec",
+                  "till",
+                  REMOTE,
+                  "--",
+                  "sh",
+                  "-c",
+                  "echo begun; sleep 900")
+              .redirectErrorStream(true)
+              .redirectOutput(output.toFile());
+      terminal.environment().putAll(only);
+      var process = terminal.start();
+      try {
+        TestCluster.await().until(() -> Files.readString(output).contains("begun"));
+
+        tenant.run("token revoke", token.path("id")).ok();
+
+        TestCluster.await().until(() -> !process.isAlive());
+        assertThat(process.exitValue()).isEqualTo(137);
+        assertThat(tenant.run("key list -o json").json().findValuesAsText("state"))
+            .containsExactly("revoked");
+      } finally {
+        process.destroy();
+      }
     }
   }
 

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import network.mandala.accounting.money.Network;
 import network.mandala.bridge.BridgeProcess;
 import network.mandala.bridge.config.BridgeConfig;
 import network.mandala.bridge.config.BridgeSecrets;
@@ -34,6 +35,8 @@ import network.mandala.crds.testing.ApiServer;
 import network.mandala.domain.DomainProof;
 import network.mandala.domain.testing.TestNameServer;
 import network.mandala.identity.bsv.WalletKey;
+import network.mandala.ledger.project.Contacts;
+import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.testing.MySqlServer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -115,6 +118,65 @@ class RemoteCommandsIT {
     assertThat(run(another, "project", "delete", id.textValue()).err()).contains("(403)");
     assertThat(run(mine, "project", "delete", "cheese").exitCode()).isZero();
     assertThat(json(run(mine, "project", "list"))).isEmpty();
+  }
+
+  @Test
+  void aStrangersProjectTakesNoNameOfMineUntilIAcceptIt() throws IOException {
+    var stranger = keyFile("75");
+    var guest = keyFile("76");
+    var theirs = create(stranger, "shop");
+    var guestKey = WalletKey.parse("76".repeat(32)).publicKey().hex();
+    assertThat(run(stranger, "project", "admin", "add", "shop", guestKey, "--role", "owner").err())
+        .contains("mandala project accept " + theirs);
+    assertThat(run(guest, "project", "get", "shop").err()).contains("mandala project invitations");
+
+    var own = create(guest, "shop");
+
+    assertThat(own).isNotEqualTo(theirs);
+    assertThat(json(run(guest, "project", "get", "shop")).at("/metadata/name").asText())
+        .isEqualTo(own);
+    assertThat(json(run(guest, "project", "invitations")).findValuesAsText("id"))
+        .containsExactly(theirs);
+    assertThat(run(guest, "project", "accept", "shop").err()).contains("no invitation with the ID");
+    assertThat(run(guest, "project", "accept", theirs).err()).contains("has the same name");
+    assertThat(run(guest, "project", "get", "shop").err())
+        .contains("several projects", theirs, own);
+    json(run(guest, "project", "leave", theirs));
+    assertThat(run(guest, "project", "leave", "shop").err()).contains("you are the only owner");
+  }
+
+  @Test
+  void aRemovalSaysWhatEndsAndAnOwnerKeepsWhatItAdopts() throws IOException {
+    var owner = keyFile("77");
+    var admin = keyFile("78");
+    var adminKey = WalletKey.parse("78".repeat(32)).publicKey().hex();
+    var id = create(owner, "farm");
+    mysql
+        .ledger()
+        .projects()
+        .register(new LedgerProject(id, id, id, id, Network.MAIN, List.of(), Contacts.NONE));
+    json(run(owner, "project", "admin", "add", "farm", adminKey));
+    var production = json(run(admin, "key", "create", "-p", id, "--name", "production")).path("id");
+    json(run(admin, "key", "create", "-p", id, "--name", "laptop"));
+    var token = json(run(admin, "token", "create", "-p", id, "--name", "pipeline")).path("id");
+
+    assertThat(
+            json(run(owner, "project", "admin", "remove", "farm", adminKey, "--dry-run"))
+                .findValuesAsText("name"))
+        .containsExactly("laptop", "production", "pipeline");
+    json(run(owner, "key", "adopt", production.asText(), "-p", "farm"));
+    json(run(owner, "token", "adopt", token.asText(), "-p", "farm"));
+    var removal = run(owner, "project", "admin", "remove", "farm", adminKey);
+
+    assertThat(removal.err()).contains("laptop", "adopt").doesNotContain("production", "pipeline");
+    assertThat(json(run(owner, "key", "list", "-p", "farm")).findValuesAsText("state"))
+        .containsExactly("revoked", "usable");
+    assertThat(json(run(owner, "token", "list", "-p", "farm")).findValuesAsText("state"))
+        .containsExactly("active");
+  }
+
+  private static String create(Path key, String name) throws JsonProcessingException {
+    return json(run(key, "project", "create", name, "--wait=false")).at("/metadata/name").asText();
   }
 
   @Test

@@ -99,6 +99,15 @@ public final class RawClient {
     return send(message);
   }
 
+  /** With a token in place of the signature. */
+  public Answer bearer(
+      String token, String method, String target, Map<String, String> headers, byte[] body) {
+    var message = new Message(method, target, body);
+    message.headers.putAll(headers);
+    message.headers.put("authorization", "Bearer " + token);
+    return send(message);
+  }
+
   public Message post(String target, String json) {
     return sign("POST", target, Map.of("content-type", "application/json"), utf8(json));
   }

@@ -20,6 +20,33 @@ class AdminChangeTest {
   }
 
   @Test
+  void aRemovedAdminCannotPutItselfBackThroughAStaleCache() {
+    var removed = "02" + "c".repeat(64);
+
+    assertThatThrownBy(() -> AdminChange.put(List.of(OWNER), removed, Role.ADMIN, removed))
+        .hasMessageContaining("no longer an owner or admin");
+    assertThatThrownBy(() -> AdminChange.removed(List.of(OWNER, ADMIN), "02bb", removed))
+        .hasMessageContaining("no longer an owner or admin");
+  }
+
+  @Test
+  void anInvitedOwnerAcceptsByRemovingTheLastOtherOwner() {
+    var invited = AdminChange.put(List.of(OWNER), "02dd", Role.OWNER, "02aa");
+
+    assertThat(invited).contains(new Admin("02dd", Role.OWNER, "02aa"));
+    assertThat(AdminChange.removed(invited, "02aa", "02dd"))
+        .containsExactly(new Admin("02dd", Role.OWNER));
+  }
+
+  @Test
+  void theProvidersMemberNeedNotAccept() {
+    var invited = new Admin("02bb", Role.ADMIN, "02aa");
+
+    assertThat(AdminChange.putByProvider(List.of(OWNER, invited), invited))
+        .containsExactly(OWNER, ADMIN);
+  }
+
+  @Test
   void aMembersRoleIsReplaced() {
     var viewer = new Admin(ADMIN.identityKey(), Role.VIEWER);
 
