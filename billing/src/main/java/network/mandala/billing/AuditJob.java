@@ -141,6 +141,9 @@ public final class AuditJob implements AutoCloseable {
       case CALLS ->
           "A paid call or its totals were changed outside the ledger, or a receipt was signed with"
               + " another key: compare the tables agent_call and agent_call_day with a backup";
+      case GRANTS ->
+          "The table granted_balance was modified outside the ledger, and the audit has corrected"
+              + " it: find out by whom, and check the project's transfers and refunds";
       case ARCHIVES ->
           "An archive or its rows were changed outside the ledger: run 'mandala ledger audit"
               + " --full', and compare with a backup";

@@ -13,6 +13,7 @@ import network.mandala.bridge.chain.WalletKeys;
 import network.mandala.identity.PublicKey;
 import network.mandala.identity.bsv.PaymentKeys;
 import network.mandala.ledger.database.LedgerDatabase;
+import network.mandala.ledger.journal.Entry;
 import network.mandala.ledger.journal.JdbiTopUps;
 import network.mandala.ledger.project.UnknownProject;
 import org.jdbi.v3.core.Handle;
@@ -75,7 +76,7 @@ final class JdbiFundings {
       return Optional.empty();
     }
     long spend = signed.get();
-    var debit = debit(tx, funding, spend);
+    var debit = debit(tx, funding, spend, JdbiTopUps::fund);
     if (debit.isEmpty()) {
       throw new TooPoor();
     }
@@ -83,16 +84,27 @@ final class JdbiFundings {
     return Optional.of(JdbiSpends.get(tx, spend));
   }
 
-  /** The balance of the project is too low: nothing that was written stays. */
+  /** Too little of the balance may leave the project: nothing that was written stays. */
   static final class TooPoor extends RuntimeException {
     TooPoor() {
-      super("the balance of the project is too low", null, false, false);
+      super(
+          "the balance of the project is too low: only confirmed payments count, and granted credit does not",
+          null,
+          false,
+          false);
     }
   }
 
-  private static Optional<Long> debit(Handle tx, Funding funding, long spend) {
+  /** One of the ledger's two ways to post a funding. */
+  private interface Debit {
+    Optional<Entry> post(
+        Handle tx, String projectId, Satoshis amount, String key, String reason, String actor);
+  }
+
+  private static Optional<Long> debit(Handle tx, Funding funding, long spend, Debit debit) {
     try {
-      return JdbiTopUps.fund(
+      return debit
+          .post(
               tx,
               funding.project(),
               Satoshis.of(funding.satoshis()),
@@ -211,7 +223,10 @@ final class JdbiFundings {
         .filter(funding -> Arrays.equals(Destination.of(funding.key()).script(), paid.script()))
         .findFirst()
         .ifPresent(
-            funding -> markPaying(tx, funding, spend, debit(tx, funding, spend).orElse(null)));
+            funding -> {
+              var entry = debit(tx, funding, spend, JdbiTopUps::recordFunding);
+              markPaying(tx, funding, spend, entry.orElse(null));
+            });
   }
 
   private static void markPaying(Handle tx, Funding funding, long spend, Long debitEntry) {

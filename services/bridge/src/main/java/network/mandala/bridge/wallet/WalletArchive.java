@@ -100,8 +100,9 @@ final class WalletArchive {
               List.of(),
               Contacts.NONE));
       log.warn(
-          "Project {} is younger than the restored ledger, and was paid for: create a Project of that name with {} as its owner",
+          "Project {} is younger than the restored ledger, and was paid for: create a Project of that name on network {}, with {} as its owner",
           id,
+          payment.network(),
           payment.sender());
     }
     rows.recover(payment);

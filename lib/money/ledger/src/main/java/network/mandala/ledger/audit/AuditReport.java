@@ -52,6 +52,8 @@ public record AuditReport(
     /** Every archive is what its signed checkpoint says, and follows the one before. */
     ARCHIVES,
     /** Every paid call has a signed receipt, and was charged and credited as that says. */
-    CALLS
+    CALLS,
+    /** The stored granted balance is what the entries give. */
+    GRANTS
   }
 }

@@ -2,10 +2,14 @@ package network.mandala.ledger.audit;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import network.mandala.identity.PublicKey;
 import network.mandala.ledger.archive.ArchiveIndex;
+import network.mandala.ledger.archive.DamagedArchive;
+import network.mandala.ledger.audit.AuditReport.Check;
 import network.mandala.ledger.audit.AuditReport.Finding;
 import network.mandala.ledger.database.LedgerDatabase;
+import network.mandala.ledger.grant.JdbiGrantedBalance;
 
 /** {@link Audit} in MySQL, one project after the other. */
 public final class JdbiAudit implements Audit {
@@ -55,6 +59,9 @@ public final class JdbiAudit implements Audit {
         JdbiAuditCursors.save(database, projectId, result.to());
       }
       findings.addAll(result.findings());
+      if (result.findings().isEmpty()) {
+        grants(projectId).ifPresent(findings::add);
+      }
       entries += result.to().entries();
       receipts += result.to().sequence();
       verified += result.verifiedReceipts();
@@ -63,6 +70,20 @@ public final class JdbiAudit implements Audit {
       findings.addAll(check(ArchiveIndex.NO_PROJECT).findings());
     }
     return new AuditReport(at, projects.size(), entries, receipts, verified, findings);
+  }
+
+  /** Also keeps the stored granted balance recent, so that an exit has few entries to read. */
+  private Optional<Finding> grants(String projectId) {
+    try {
+      var problem =
+          depth == Depth.FULL
+              ? JdbiGrantedBalance.recompute(database, projectId)
+              : Optional.<String>empty();
+      JdbiGrantedBalance.loadAndStore(database, projectId);
+      return problem.map(message -> new Finding(Check.GRANTS, projectId, message));
+    } catch (DamagedArchive e) {
+      return Optional.of(new Finding(Check.ARCHIVES, projectId, e.getMessage()));
+    }
   }
 
   private JdbiProjectAudit.Result check(String projectId) {

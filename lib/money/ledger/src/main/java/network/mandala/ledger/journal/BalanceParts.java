@@ -3,33 +3,29 @@ package network.mandala.ledger.journal;
 import network.mandala.ledger.account.Amounts;
 
 /**
- * A balance by where it came from, in satoshis. Charges count against paid money first, so no order
- * of grants, payments and usage turns a grant into money.
+ * What a project can spend, by where it came from, in satoshis. Every exit decides by it.
  *
  * @param paid may leave the project
- * @param granted welcome credit, vouchers, adjustments and earnings
+ * @param granted what is left of welcome credit, vouchers, adjustments and earnings
  * @param unconfirmed credited for payments that may still be reversed
  */
 record BalanceParts(long paid, long granted, long unconfirmed) {
   /**
-   * @param vouchers are booked like payments, but no wallet has received them
+   * @param funds without what is held; negative for a debt
+   * @param granted the running granted balance
    * @param reversible credited for payments in no block yet, and for deposits that are not final
    */
-  static BalanceParts of(Amounts account, long vouchers, long reversible) {
-    return of(account, vouchers, reversible, 0);
+  static BalanceParts of(long funds, long granted, long reversible) {
+    long balance = Math.max(0, funds);
+    long unconfirmed = Math.min(balance, reversible);
+    long paid = Math.max(0, balance - granted - unconfirmed);
+    return new BalanceParts(paid, balance - unconfirmed - paid, unconfirmed);
   }
 
-  /**
-   * @param earned by the project's agents. It is among the adjustments, and must not make up for
-   *     what the provider took
-   */
-  static BalanceParts of(Amounts account, long vouchers, long reversible, long earned) {
-    long balance = Math.max(0, account.tenantFunds());
-    long unconfirmed = Math.min(balance, reversible);
-    long withoutGrants = balance - Math.max(earned, vouchers - account.adjustments());
-    long received = -account.nodeWallet() - vouchers;
-    long paid = Math.max(0, Math.min(withoutGrants, received) - reversible);
-    return new BalanceParts(paid, balance - unconfirmed - paid, unconfirmed);
+  /** The lines by which these satoshis leave: paid money first, and then granted credit. */
+  Amounts leaving(long satoshis) {
+    long ofPaid = Math.min(satoshis, paid);
+    return new Amounts(-satoshis, 0, 0, 0, ofPaid, satoshis - ofPaid);
   }
 
   /**

@@ -13,6 +13,7 @@ import network.mandala.accounting.money.Satoshis;
 import network.mandala.ledger.account.Amounts;
 import network.mandala.ledger.account.JdbiAccountRows;
 import network.mandala.ledger.database.LedgerDatabase;
+import network.mandala.ledger.grant.JdbiGrantedBalance;
 
 /** {@link Journal} in MySQL. */
 public final class JdbiJournal implements Journal {
@@ -115,6 +116,11 @@ public final class JdbiJournal implements Journal {
   @Override
   public Entry transfer(Transfer transfer) {
     return database.inTransaction(tx -> JdbiMoves.transfer(tx, transfer));
+  }
+
+  @Override
+  public Satoshis granted(String projectId) {
+    return Satoshis.of(JdbiGrantedBalance.loadAndStore(database, projectId));
   }
 
   @Override

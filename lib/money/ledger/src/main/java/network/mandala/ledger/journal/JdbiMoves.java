@@ -5,7 +5,7 @@ import network.mandala.accounting.money.EntryKind;
 import network.mandala.ledger.account.Amounts;
 import network.mandala.ledger.account.JdbiAccountRows;
 import network.mandala.ledger.account.LockedAccount;
-import network.mandala.ledger.archive.JdbiArchives;
+import network.mandala.ledger.grant.JdbiGrantedBalance;
 import network.mandala.ledger.project.UnknownProject;
 import org.jdbi.v3.core.Handle;
 
@@ -20,6 +20,7 @@ public final class JdbiMoves {
 
   /** As {@link Journal#transfer}. */
   static Entry transfer(Handle tx, Transfer transfer) {
+    var granted = JdbiGrantedBalance.load(tx, transfer.from());
     var accounts = JdbiAccountRows.lock(tx, List.of(transfer.from(), transfer.to()));
     var sender = party(tx, transfer.from());
     var receiver = party(tx, transfer.to());
@@ -30,13 +31,13 @@ public final class JdbiMoves {
       return JdbiPostings.find(tx, key + ":out").orElseThrow().entry();
     }
     requireReachable(sender, receiver);
-    var parts = parts(tx, accounts.get(transfer.from()));
+    var parts = JdbiBalanceParts.of(tx, accounts.get(transfer.from()), granted);
     long spent = accounts.get(transfer.from()).balances().providerRevenue();
     long staying = Math.max(0, transfer.firstDepositSatoshis() - spent);
     long satoshis = parts.take(transfer.portion(), staying, sender.name());
-    long paid = Math.min(satoshis, parts.paid());
+
     // What was granted arrives as granted, so that it cannot move on or be refunded.
-    var arriving = new Amounts(satoshis, 0, 0, 0, -paid, paid - satoshis);
+    var arriving = parts.leaving(satoshis).negated();
     var from = "Transfer from project " + sender.name();
     var to = "Transfer to project " + receiver.name();
     post(tx, accounts.get(transfer.to()), key + ":in", arriving, from, transfer.actor());
@@ -47,9 +48,10 @@ public final class JdbiMoves {
   /** Takes what the wallet is to pay back. {@link JdbiTopUps#reverse} undoes it. */
   public static Entry refund(
       Handle tx, String projectId, Portion portion, String key, String address, String actor) {
+    var granted = JdbiGrantedBalance.load(tx, projectId);
     var account = JdbiAccountRows.lock(tx, projectId);
-    long satoshis = parts(tx, account).take(portion, 0, party(tx, projectId).name());
-    var leaving = new Amounts(-satoshis, 0, 0, 0, satoshis, 0);
+    var parts = JdbiBalanceParts.of(tx, account, granted);
+    var leaving = parts.leaving(parts.take(portion, 0, party(tx, projectId).name()));
     return post(tx, account, "refund:" + key, leaving, "Refund to " + address, actor);
   }
 
@@ -74,45 +76,6 @@ public final class JdbiMoves {
           "projects %s and %s are on different networks: testnet and mainnet balances do not mix"
               .formatted(sender.name(), receiver.name()));
     }
-  }
-
-  private static BalanceParts parts(Handle tx, LockedAccount account) {
-    long reversible =
-        tx.createQuery(
-                """
-                select coalesce(sum(satoshis), 0) + (
-                  select coalesce(sum(satoshis), 0) from deposit
-                  where project_id = :project and state = 'OPEN' and credit_entry is not null)
-                from bridge_payment
-                where project_id = :project and credit_entry is not null and reversal_entry is null
-                  and state not in ('MINED', 'TRUSTED')
-                """)
-            .bind("project", account.projectId())
-            .mapTo(Long.class)
-            .one();
-    long vouchers =
-        tx.createQuery(
-                """
-                select coalesce(sum(tenant_funds), 0) from entry use index (once)
-                where idempotency_key like 'voucher:%' and project_id = :project
-                """)
-            .bind("project", account.projectId())
-            .mapTo(Long.class)
-            .one();
-    return BalanceParts.of(
-        account.balances(), vouchers, reversible, earned(tx, account.projectId()));
-  }
-
-  /** All that a project's agents have ever earned, in satoshis. */
-  static long earned(Handle tx, String projectId) {
-    var sql =
-        "select satoshis - share from agent_call_day where project_id = :project and side ="
-            + " 'EARNED'";
-    return JdbiArchives.ifMigrated(
-            () -> tx.createQuery(sql).bind("project", projectId).mapTo(Long.class).list())
-        .stream()
-        .mapToLong(Long::longValue)
-        .sum();
   }
 
   private static Party party(Handle tx, String projectId) {

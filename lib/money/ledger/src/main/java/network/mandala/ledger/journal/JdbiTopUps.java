@@ -9,6 +9,8 @@ import network.mandala.accounting.money.EntryKind;
 import network.mandala.accounting.money.Satoshis;
 import network.mandala.ledger.account.Amounts;
 import network.mandala.ledger.account.JdbiAccountRows;
+import network.mandala.ledger.account.LockedAccount;
+import network.mandala.ledger.grant.JdbiGrantedBalance;
 import org.jdbi.v3.core.Handle;
 
 /**
@@ -37,25 +39,38 @@ public final class JdbiTopUps {
   }
 
   /**
-   * Takes what the installation pays to the key of the project, if there is as much besides its
-   * earnings; empty if there is not.
+   * Takes what the installation pays to the key of the project, if as much may leave it; empty if
+   * not.
    */
   public static Optional<Entry> fund(
       Handle tx, String projectId, Satoshis amount, String key, String reason, String actor) {
-    requirePositive("a funding", amount);
+    var granted = JdbiGrantedBalance.load(tx, projectId);
     var account = JdbiAccountRows.lock(tx, projectId);
-    if (account.balances().tenantFunds() - JdbiMoves.earned(tx, projectId) < amount.value()) {
-      return Optional.empty();
-    }
-    var posting =
-        new Posting(
-            key,
-            EntryKind.FUNDING,
-            projectId,
-            Amounts.move(amount, TENANT_FUNDS, NODE_WALLET),
-            reason,
-            actor);
-    return Optional.of(JdbiPostings.post(tx, account, posting));
+    return JdbiBalanceParts.of(tx, account, granted).paid() < amount.value()
+        ? Optional.empty()
+        : Optional.of(postFunding(tx, account, amount, key, reason, actor));
+  }
+
+  /**
+   * As {@link #fund}, for a payment that a restored ledger lacks. The coins are gone, so it takes
+   * any balance, but creates no debt.
+   */
+  public static Optional<Entry> recordFunding(
+      Handle tx, String projectId, Satoshis amount, String key, String reason, String actor) {
+    var account = JdbiAccountRows.lock(tx, projectId);
+    return account.balances().tenantFunds() < amount.value()
+        ? Optional.empty()
+        : Optional.of(postFunding(tx, account, amount, key, reason, actor));
+  }
+
+  private static Entry postFunding(
+      Handle tx, LockedAccount account, Satoshis amount, String key, String reason, String actor) {
+    requirePositive("a funding", amount);
+    var lines = Amounts.move(amount, TENANT_FUNDS, NODE_WALLET);
+    return JdbiPostings.post(
+        tx,
+        account,
+        new Posting(key, EntryKind.FUNDING, account.projectId(), lines, reason, actor));
   }
 
   /** As {@link Journal#reverse}. */

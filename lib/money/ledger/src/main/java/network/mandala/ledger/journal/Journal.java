@@ -65,6 +65,12 @@ public interface Journal {
    */
   Entry transfer(Transfer transfer);
 
+  /**
+   * How much of the balance and the holds is granted credit, which charges use first and which
+   * cannot leave. Zero for a project that is not registered.
+   */
+  Satoshis granted(String projectId);
+
   /** The newest first. */
   List<Entry> entries(String projectId, EntryQuery query);
 }

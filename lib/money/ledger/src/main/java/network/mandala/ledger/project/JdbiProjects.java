@@ -13,6 +13,7 @@ import java.util.Optional;
 import network.mandala.accounting.money.Network;
 import network.mandala.accounting.money.Satoshis;
 import network.mandala.ledger.database.LedgerDatabase;
+import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.StatementContext;
 
 /** {@link Projects} in MySQL. */
@@ -38,8 +39,7 @@ public final class JdbiProjects implements Projects {
                       + " alerts_at, contacts, registered_at) values (:id, :name, :namespace,"
                       + " :displayName, :network, :alertsAt, :contacts, utc_timestamp(6)) on"
                       + " duplicate key update name = :name, namespace = :namespace, display_name"
-                      + " = :displayName, network = :network, alerts_at = :alertsAt, contacts ="
-                      + " :contacts, closed_at = null")
+                      + " = :displayName, alerts_at = :alertsAt, contacts = :contacts")
               .bind("id", project.projectId())
               .bind("name", project.name())
               .bind("namespace", project.namespace())
@@ -48,6 +48,11 @@ public final class JdbiProjects implements Projects {
               .bind("alertsAt", json(project.alertsAt().stream().map(Satoshis::value).toList()))
               .bind("contacts", json(StoredContacts.of(project.contacts())))
               .execute();
+          // The row is locked now, and a refusal rolls its update back.
+          var conflict = findConflict(tx, project.projectId(), project.network());
+          if (conflict.isPresent()) {
+            throw new AccountRefused(conflict.get(), project.projectId());
+          }
           return tx.createUpdate(
                   "insert into account (project_id, receipt_hash, changed_at) values (:id, :hash,"
                       + " utc_timestamp(6)) on duplicate key update project_id = :id")
@@ -58,15 +63,56 @@ public final class JdbiProjects implements Projects {
   }
 
   @Override
+  public Optional<AccountConflict> findConflict(String projectId, Network network) {
+    return database.read(handle -> findConflict(handle, projectId, network));
+  }
+
+  private static Optional<AccountConflict> findConflict(
+      Handle tx, String projectId, Network network) {
+    return tx.createQuery(
+            "select network = :network from project where project_id = :id and (network <>"
+                + " :network or closed_at is not null)")
+        .bind("id", projectId)
+        .bind("network", network.name().toLowerCase(Locale.ROOT))
+        .mapTo(Boolean.class)
+        .findOne()
+        .map(sameNetwork -> sameNetwork ? AccountConflict.CLOSED : AccountConflict.OTHER_NETWORK);
+  }
+
+  @Override
   public void close(String projectId, Instant when) {
     database.inTransaction(
-        tx ->
-            tx.createUpdate(
-                    "update project set closed_at = :when where project_id = :id and closed_at is"
-                        + " null")
-                .bind("when", when)
-                .bind("id", projectId)
-                .execute());
+        tx -> {
+          tx.createUpdate(
+                  "update project set closed_at = :when where project_id = :id and closed_at is"
+                      + " null")
+              .bind("when", when)
+              .bind("id", projectId)
+              .execute();
+          revokeCredentials(tx, projectId);
+          return null;
+        });
+  }
+
+  @Override
+  public void reopen(String projectId) {
+    database.inTransaction(
+        tx -> {
+          var sql =
+              "update project set closed_at = null where project_id = ? and closed_at is not null";
+          if (tx.execute(sql, projectId) > 0) {
+            // An earlier release closes an account without this.
+            revokeCredentials(tx, projectId);
+          }
+          return null;
+        });
+  }
+
+  private static void revokeCredentials(Handle tx, String projectId) {
+    tx.execute(
+        "update api_key set revoked_at = utc_timestamp(6) where project_id = ? and revoked_at is null",
+        projectId);
+    tx.execute("update bridge_token set revoked = true where project_id = ?", projectId);
   }
 
   @Override

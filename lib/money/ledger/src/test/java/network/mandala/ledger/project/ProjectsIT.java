@@ -4,6 +4,7 @@ import static network.mandala.ledger.Fixtures.NOON;
 import static network.mandala.ledger.Fixtures.project;
 import static network.mandala.ledger.Fixtures.sat;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.net.URI;
 import java.util.List;
@@ -33,7 +34,7 @@ class ProjectsIT {
             "read-back",
             "mandala-project-read-back",
             "Müller's \"Träume\" 😀",
-            Network.MAIN,
+            Network.TEST,
             List.of(sat(5), sat(-5)),
             new Contacts(
                 List.of("a@example.org"),
@@ -49,7 +50,7 @@ class ProjectsIT {
   }
 
   @Test
-  void whatIsClosedKeepsItsMoneyAndMayComeBack() {
+  void whatIsClosedKeepsItsMoneyAndStaysClosed() {
     var project = project("closed");
     projects.register(project);
     mysql.ledger().journal().credit(project.projectId(), sat(7), "closed-paid", "paid", "tenant");
@@ -60,8 +61,24 @@ class ProjectsIT {
     assertThat(projects.open()).doesNotContain(project);
     assertThat(projects.byName("closed")).contains(project);
     assertThat(mysql.ledger().accounts().balance(project.projectId())).isEqualTo(sat(7));
+    assertThatThrownBy(() -> projects.register(project)).hasMessageContaining("is closed");
+    assertThat(projects.open()).doesNotContain(project);
+  }
+
+  @Test
+  void anAccountKeepsItsNetwork() {
+    var project = project("network");
     projects.register(project);
-    assertThat(projects.open()).contains(project);
+
+    assertThatThrownBy(() -> projects.register(onMainnet(project)))
+        .hasMessageContaining("another network");
+
+    assertThat(projects.byId(project.projectId())).contains(project);
+  }
+
+  private static LedgerProject onMainnet(LedgerProject project) {
+    return new LedgerProject(
+        project.projectId(), "other", "other", "", Network.MAIN, List.of(), Contacts.NONE);
   }
 
   @Test
