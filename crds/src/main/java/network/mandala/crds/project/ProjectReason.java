@@ -24,6 +24,16 @@ public enum ProjectReason implements ConditionReason {
       Actor.NOBODY,
       "An earlier namespace is still terminating.",
       "Check its finalizers if it persists."),
+  ACCOUNT_CLOSED(
+      "AccountClosed",
+      Actor.PROVIDER,
+      "A project with this ID was deleted.",
+      "Use a new ID, or reopen the account as the message says."),
+  ACCOUNT_ON_OTHER_NETWORK(
+      "AccountOnOtherNetwork",
+      Actor.PROVIDER,
+      "The account of this ID is on the other network.",
+      "Create the Project on that network, or with a new ID."),
   RUNTIME_CLASS_MISSING(
       "RuntimeClassMissing",
       Actor.TENANT,

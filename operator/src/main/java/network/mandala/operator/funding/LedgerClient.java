@@ -26,6 +26,8 @@ import network.mandala.ledger.apikey.ApiKeys;
 import network.mandala.ledger.call.Calls;
 import network.mandala.ledger.database.LedgerUnavailable;
 import network.mandala.ledger.hold.Holds;
+import network.mandala.ledger.project.AccountConflict;
+import network.mandala.ledger.project.AccountRefused;
 import network.mandala.ledger.project.JdbiProjectBlocks;
 import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.project.UnknownProject;
@@ -59,6 +61,7 @@ public final class LedgerClient implements AutoCloseable {
   private final Map<String, LedgerProject> registered = new ConcurrentHashMap<>();
   private final DepositAddresses addresses = new DepositAddresses();
   private final Set<String> blocked = ConcurrentHashMap.newKeySet();
+  private final Set<String> claimedUids = ConcurrentHashMap.newKeySet();
   private final Set<String> waiting = ConcurrentHashMap.newKeySet();
   private volatile Consumer<String> listener = projectId -> {};
   private volatile Map<String, Long> reachedLimits = Map.of();
@@ -146,10 +149,16 @@ public final class LedgerClient implements AutoCloseable {
     }
     var terms = project.getSpec().funding();
     if (reachable) {
-      register(
-          LedgerProjects.of(project, projectId, namespace),
-          before,
-          FirstDeposit.appliesTo(project) ? 0 : settings.welcome());
+      try {
+        register(
+            LedgerProjects.of(project, projectId, namespace),
+            before,
+            FirstDeposit.appliesTo(project) ? 0 : settings.welcome());
+      } catch (AccountRefused e) {
+        // The ledger had no answer for claimAccount, or another one. The next run reports it.
+        claimedUids.remove(project.getMetadata().getUid());
+        waiting.add(projectId);
+      }
     } else {
       waiting.add(projectId);
     }
@@ -166,6 +175,33 @@ public final class LedgerClient implements AutoCloseable {
       states.put(projectId, assessment.state());
     }
     return addresses.addTo(assessment, projectId);
+  }
+
+  /**
+   * Why the project cannot have the account of its ID. Reopens a closed account if the provider has
+   * asked for that. Empty while the ledger is unavailable.
+   */
+  public Optional<AccountRefusal> claimAccount(Project project, String projectId) {
+    var uid = project.getMetadata().getUid();
+    if (!reachable || claimedUids.contains(uid)) {
+      return Optional.empty();
+    }
+    try {
+      var conflict = ledger.projects().findConflict(projectId, LedgerProjects.networkOf(project));
+      if (conflict.equals(Optional.of(AccountConflict.CLOSED))
+          && AccountRefusal.isReopenRequested(project)) {
+        ledger.projects().reopen(projectId);
+        log.info("Reopened account {}", projectId);
+      } else if (conflict.isPresent()) {
+        return Optional.of(AccountRefusal.of(conflict.get(), project, projectId));
+      }
+      claimedUids.add(uid);
+      return Optional.empty();
+    } catch (LedgerUnavailable e) {
+      waiting.add(projectId);
+      markUnavailable(e);
+      return Optional.empty();
+    }
   }
 
   /** Tells the gateway, through the ledger, whether to refuse the project's API keys. */
@@ -230,8 +266,8 @@ public final class LedgerClient implements AutoCloseable {
     }
   }
 
-  /** Closes the project's account permanently. Returns false if the ledger is unavailable. */
-  public boolean close(String projectId) {
+  /** Closes the project's account. Returns false if the ledger is unavailable. */
+  public boolean close(Project project, String projectId) {
     if (ledger == null) {
       return true;
     }
@@ -239,6 +275,11 @@ public final class LedgerClient implements AutoCloseable {
       return false;
     }
     try {
+      var conflict = ledger.projects().findConflict(projectId, LedgerProjects.networkOf(project));
+      if (conflict.equals(Optional.of(AccountConflict.OTHER_NETWORK))) {
+        // The account was never this Project's.
+        return true;
+      }
       ledger.projects().close(projectId, clock.instant());
     } catch (UnknownProject e) {
       log.debug("The project was never registered in the ledger", e);
@@ -246,6 +287,7 @@ public final class LedgerClient implements AutoCloseable {
       markUnavailable(e);
       return false;
     }
+    claimedUids.remove(project.getMetadata().getUid());
     balances.remove(projectId);
     states.remove(projectId);
     registered.remove(projectId);

@@ -13,6 +13,10 @@ final class LedgerProjects {
 
   private LedgerProjects() {}
 
+  static Network networkOf(Project project) {
+    return Network.valueOf(project.getSpec().network().name());
+  }
+
   static LedgerProject of(Project project, String projectId, String namespace) {
     var spec = project.getSpec();
     var funding = spec.funding();
@@ -22,7 +26,7 @@ final class LedgerProjects {
         name,
         namespace,
         spec.displayName() == null ? name : spec.displayName(),
-        Network.valueOf(spec.network().name()),
+        networkOf(project),
         funding.alertsAtSatoshis().stream().map(Satoshis::of).toList(),
         new Contacts(
             funding.contacts().emails(),

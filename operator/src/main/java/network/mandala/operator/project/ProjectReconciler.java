@@ -112,6 +112,10 @@ final class ProjectReconciler implements Reconciler<Project>, Cleaner<Project> {
     }
     ledgerClient.recordBlock(project, ProjectStatuses.projectId(project));
     var observed = observer.observe(project, context);
+    var refusal = ledgerClient.claimAccount(project, ProjectStatuses.projectId(project));
+    if (refusal.isPresent()) {
+      return refuse(project, context, observed, refusal.get().reason(), refusal.get().message());
+    }
     if (FirstDeposit.isAwaitedEmpty(project)
         && observed.namespace() instanceof Observed.NamespaceState.Absent) {
       var funding = assess(project);
@@ -152,19 +156,27 @@ final class ProjectReconciler implements Reconciler<Project>, Cleaner<Project> {
         }
         yield after(requeueDelay(now, credentials.renewAt(), funding));
       }
-      case ProjectPlan.Refuse refuse -> {
-        var status = notReady(project, context, refuse.reason(), refuse.fix());
-        if (observed.namespace() instanceof Observed.NamespaceState.Ours) {
-          platform.children().apply(project, context, List.of(copy(project, status)), Set.of());
-        }
-        report(project, status, context);
-        yield after(AFTER_REFUSAL);
-      }
+      case ProjectPlan.Refuse refuse ->
+          refuse(project, context, observed, refuse.reason(), refuse.fix());
       case ProjectPlan.Wait wait -> {
         report(project, notReady(project, context, wait.reason(), wait.message()), context);
         yield after(SOON);
       }
     };
+  }
+
+  private UpdateControl<Project> refuse(
+      Project project,
+      Context<Project> context,
+      Observed observed,
+      ProjectReason reason,
+      String fix) {
+    var status = notReady(project, context, reason, fix);
+    if (observed.namespace() instanceof Observed.NamespaceState.Ours) {
+      platform.children().apply(project, context, List.of(copy(project, status)), Set.of());
+    }
+    report(project, status, context);
+    return after(AFTER_REFUSAL);
   }
 
   private FundingAssessment assess(Project project) {
@@ -192,7 +204,7 @@ final class ProjectReconciler implements Reconciler<Project>, Cleaner<Project> {
   private DeleteControl remove(Project project, Context<Project> context) {
     return switch (removal.advance(project)) {
       case ProjectRemoval.Step.Done done ->
-          ledgerClient.close(ProjectStatuses.projectId(project))
+          ledgerClient.close(project, ProjectStatuses.projectId(project))
               ? DeleteControl.defaultDelete()
               : remain(
                   project,

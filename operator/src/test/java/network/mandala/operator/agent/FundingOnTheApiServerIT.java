@@ -23,6 +23,7 @@ import java.util.UUID;
 import java.util.function.UnaryOperator;
 import network.mandala.accounting.money.EntryKind;
 import network.mandala.accounting.money.Millisatoshis;
+import network.mandala.accounting.money.Network;
 import network.mandala.accounting.money.Satoshis;
 import network.mandala.accounting.price.PriceListJson;
 import network.mandala.accounting.usage.Meter;
@@ -38,6 +39,7 @@ import network.mandala.crds.testing.ApiServer;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.journal.Entry;
 import network.mandala.ledger.journal.EntryQuery;
+import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.testing.MySqlServer;
 import network.mandala.operator.testing.RecordedEvents;
 import network.mandala.operator.testing.TestKeys;
@@ -523,6 +525,75 @@ class FundingOnTheApiServerIT {
       operator.close();
     }
     operate(Writes.unlimited());
+  }
+
+  @Test
+  void theIdOfAClosedAccountIsRefusedUntilTheProviderReopensItForThatProject() {
+    var id = "c1".repeat(16);
+    openAccount(id, Network.MAIN);
+    ledger.journal().welcome(id, sat(WELCOME));
+    ledger.projects().close(id, Instant.EPOCH);
+    operate(Writes.unlimited());
+
+    var uid = createWithReopenAnnotation(id, "the UID of an earlier Project");
+
+    awaitReadyReason(id, "AccountClosed");
+    assertThat(ready(id).getMessage()).contains("mandala.network/reopen-account=" + uid);
+    assertThat(api.client().namespaces().withName("mandala-project-" + id).get()).isNull();
+    assertThat(ledger.projects().open()).noneMatch(open -> open.projectId().equals(id));
+
+    api.client()
+        .resources(Project.class)
+        .withName(id)
+        .unlock()
+        .edit(
+            project -> {
+              project.getMetadata().setAnnotations(Map.of("mandala.network/reopen-account", uid));
+              return project;
+            });
+    restart(Writes.unlimited());
+
+    awaitReadyReason(id, "Ready");
+    assertThat(balance(id)).isEqualTo(WELCOME);
+    assertThat(ledger.projects().open()).anyMatch(open -> open.projectId().equals(id));
+  }
+
+  @Test
+  void aProjectOnAnotherNetworkNeitherTakesNorClosesTheAccountOfItsId() {
+    var id = "c2".repeat(16);
+    var account = openAccount(id, Network.TEST);
+    operate(Writes.unlimited());
+
+    createWithReopenAnnotation(id, "");
+
+    awaitReadyReason(id, "AccountOnOtherNetwork");
+    api.client().resources(Project.class).withName(id).delete();
+    await().atMost(SOON).until(() -> project(id) == null);
+    assertThat(ledger.projects().open()).contains(account);
+  }
+
+  private static LedgerProject openAccount(String id, Network chain) {
+    var account =
+        new LedgerProject(
+            id, id, id, id, chain, List.of(), network.mandala.ledger.project.Contacts.NONE);
+    ledger.projects().register(account);
+    return account;
+  }
+
+  /** Returns the UID of the Project, which is on mainnet. */
+  private static String createWithReopenAnnotation(String name, String value) {
+    var project = new Project();
+    project.getMetadata().setName(name);
+    project.getMetadata().setAnnotations(Map.of("mandala.network/reopen-account", value));
+    project.setSpec(ProjectSpec.standard());
+    return api.client().resource(project).create().getMetadata().getUid();
+  }
+
+  private static void awaitReadyReason(String name, String reason) {
+    await()
+        .atMost(SOON)
+        .ignoreExceptions()
+        .untilAsserted(() -> assertThat(ready(name).getReason()).isEqualTo(reason));
   }
 
   private static boolean isSuspended(Tenant tenant) {

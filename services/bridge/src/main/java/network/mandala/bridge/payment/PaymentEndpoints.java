@@ -65,6 +65,11 @@ public final class PaymentEndpoints {
     if (!isOpened(id)) {
       return Reply.error(503, "The project is being created; try again").with("retry-after", "2");
     }
+    var conflict = accounts.findConflict(id, network);
+    if (conflict.isPresent()) {
+      return Reply.error(
+          409, "No payment is taken: " + conflict.get().describe(id) + ". Create a new project.");
+    }
     var header = call.headers().get(PaymentHeader.NAME);
     if (header == null) {
       return required(amount, topUps.ask(call.identity(), id, amount));

@@ -12,7 +12,6 @@ import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectSpec;
 import network.mandala.crds.project.Role;
 import network.mandala.identity.HexId;
-import network.mandala.identity.PublicKey;
 import network.mandala.kubernetes.tenant.FirstDeposit;
 
 /** Creates projects, with the caller as owner. */
@@ -46,13 +45,7 @@ public final class ProjectCreation {
     return create(request, HexId.random(random));
   }
 
-  /** Idempotent: the same key gives the same project. */
-  public Project createOnce(ProjectRequest request, String key) {
-    var id = idOf(request.owner(), key);
-    return projects.find(id).orElseGet(() -> create(request, id));
-  }
-
-  private Project create(ProjectRequest request, String id) {
+  Project create(ProjectRequest request, String id) {
     var known = projects.of(request.owner());
     boolean isKnown = signUp.admit(request, known);
     var project = desired(id, request, signUp.settings().template());
@@ -79,10 +72,6 @@ public final class ProjectCreation {
     } else {
       projects.create(project);
     }
-  }
-
-  static String idOf(PublicKey owner, String key) {
-    return HexId.derive("mandala project", owner.hex(), key);
   }
 
   static Project desired(String id, ProjectRequest request, ProjectTemplate template) {

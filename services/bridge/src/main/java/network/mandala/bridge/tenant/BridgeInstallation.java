@@ -33,9 +33,17 @@ public record BridgeInstallation(
     InvoiceIssuer invoices,
     Clock clock)
     implements Installation {
+  /** A Project that has the ID of a deleted one must not reach that one's balance. */
   @Override
   public Optional<LedgerProject> account(String name) {
-    return ledger.projects().byId(accountId(project));
+    var id = accountId(project);
+    var account = ledger.projects().byId(id);
+    var conflict = account.flatMap(found -> ledger.projects().findConflict(id, found.network()));
+    if (conflict.isPresent()) {
+      throw new TenantError(
+          ErrorCode.CONFLICT, conflict.get().describe(id) + ": create a new project");
+    }
+    return account;
   }
 
   static String accountId(Project project) {

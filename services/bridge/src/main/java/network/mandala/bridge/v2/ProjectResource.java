@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import network.mandala.bridge.project.IdempotentCreation;
 import network.mandala.bridge.project.ProjectCreation;
 import network.mandala.bridge.project.ProjectRemoval;
 import network.mandala.bridge.project.ProjectRequest;
@@ -25,6 +26,7 @@ public final class ProjectResource {
 
   private final ProjectStore projects;
   private final ProjectCreation creation;
+  private final IdempotentCreation idempotentCreation;
   private final ProjectRemoval removal;
   private final Users users;
   private final SignedTokens signedTokens;
@@ -32,11 +34,13 @@ public final class ProjectResource {
   public ProjectResource(
       ProjectStore projects,
       ProjectCreation creation,
+      IdempotentCreation idempotentCreation,
       ProjectRemoval removal,
       Users users,
       SignedTokens signedTokens) {
     this.projects = projects;
     this.creation = creation;
+    this.idempotentCreation = idempotentCreation;
     this.removal = removal;
     this.users = users;
     this.signedTokens = signedTokens;
@@ -53,7 +57,7 @@ public final class ProjectResource {
     var request = new ProjectRequest(call.identity(), name, network, invitation, false);
     var project =
         IdempotencyKey.of(call)
-            .map(key -> creation.createOnce(request, key))
+            .map(key -> idempotentCreation.createOnce(request, key))
             .orElseGet(() -> creation.create(request));
     if (project.getSpec().network() != network
         || !Objects.equals(project.getSpec().displayName(), name)) {

@@ -134,6 +134,14 @@ class TopUpsIT {
   }
 
   @Test
+  void testnetCoinsAreNotTakenForAnAccountOnMainnet() {
+    var project = play.newProject(OWNER, Network.TEST);
+    play.open(project, Network.MAIN);
+
+    assertThat(ask(owner, project, "1000").status()).isEqualTo(409);
+  }
+
+  @Test
   void whatIsReallyPaidIsCredited() {
     var project = play.project(OWNER, Network.TEST);
     var prefix = prefix(owner, project, 500);

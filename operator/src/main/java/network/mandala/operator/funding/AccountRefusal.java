@@ -1,0 +1,36 @@
+package network.mandala.operator.funding;
+
+import java.util.Locale;
+import network.mandala.crds.project.Project;
+import network.mandala.crds.project.ProjectReason;
+import network.mandala.ledger.project.AccountConflict;
+
+/** Why a Project does not get the account of its ID, and what the provider can do. Pure. */
+public record AccountRefusal(ProjectReason reason, String message) {
+  /** Holds the Project's UID, so that a copy of the Project in a backup reopens nothing. */
+  private static final String REOPEN = "mandala.network/reopen-account";
+
+  /** Whether the provider has asked to give this very Project the closed account of its ID. */
+  static boolean isReopenRequested(Project project) {
+    var metadata = project.getMetadata();
+    return metadata.getAnnotations() != null
+        && metadata.getUid().equals(metadata.getAnnotations().get(REOPEN));
+  }
+
+  static AccountRefusal of(AccountConflict conflict, Project project, String projectId) {
+    var metadata = project.getMetadata();
+    return switch (conflict) {
+      case CLOSED ->
+          new AccountRefusal(
+              ProjectReason.ACCOUNT_CLOSED,
+              "Account %s was closed when a project with this ID was deleted. Delete this Project, and create one with a new ID. To give this one the old balance instead, check its members, and run: kubectl annotate --overwrite projects.mandala.network %s %s=%s"
+                  .formatted(projectId, metadata.getName(), REOPEN, metadata.getUid()));
+      case OTHER_NETWORK ->
+          new AccountRefusal(
+              ProjectReason.ACCOUNT_ON_OTHER_NETWORK,
+              "Account %s is not on %snet, and an account never changes its network. Delete this Project, and create it with the other spec.network or with a new ID."
+                  .formatted(
+                      projectId, project.getSpec().network().name().toLowerCase(Locale.ROOT)));
+    };
+  }
+}
