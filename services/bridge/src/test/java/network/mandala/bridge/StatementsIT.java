@@ -26,11 +26,13 @@ class StatementsIT {
       var tenant = ApiTenant.create(bridge, api, mysql.ledger(), "77", 50);
 
       var own = tenant.call("billing.statement", "{}");
+      var funds = tenant.call("billing.balance", "{}");
       var hours = tenant.call("billing.history", "{'days': 2}");
       var days = tenant.call("billing.history", "{}");
 
       assertThat(own.findValuesAsText("projectId")).containsExactly(tenant.project());
       assertThat(own.path("closingSatoshis").asLong()).isEqualTo(50);
+      assertThat(funds.path("grantedSatoshis").asLong()).isEqualTo(50);
       assertThat(hours.path("stepSeconds").asLong()).isEqualTo(3600);
       assertThat(hours.at("/points/47/balanceSatoshis").asLong()).isEqualTo(50);
       assertThat(days.path("points")).hasSize(30);

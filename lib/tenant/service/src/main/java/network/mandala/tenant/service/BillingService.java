@@ -25,10 +25,12 @@ record BillingService(Scope scope) implements Billing {
   @Override
   public FundsView balance() {
     if (awaitsAccount()) {
-      return new FundsView(scope.project(), scope.project(), 0, 0, null, null, null);
+      return new FundsView(scope.project(), scope.project(), 0, 0, 0L, null, null, null);
     }
     var account = scope.account();
-    return LedgerViews.funds(account, ledger().accounts().funds(account.projectId()));
+    var id = account.projectId();
+    return LedgerViews.funds(
+        account, ledger().accounts().funds(id), ledger().journal().granted(id));
   }
 
   @Override

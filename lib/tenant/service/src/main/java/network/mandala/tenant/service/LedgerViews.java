@@ -61,12 +61,13 @@ public final class LedgerViews {
         Parent.of(key.parent()).text());
   }
 
-  static FundsView funds(LedgerProject project, Funds funds) {
+  static FundsView funds(LedgerProject project, Funds funds, Satoshis granted) {
     return new FundsView(
         project.name(),
         project.projectId(),
         funds.balance().value(),
         funds.held().value(),
+        Math.clamp(funds.balance().value(), 0, granted.value()),
         funds.burnPerHour().map(Satoshis::value).orElse(null),
         funds.runway().map(Duration::toSeconds).orElse(null),
         funds.changedAt().toString());

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 /**
  * What a project has, as it is shown.
  *
+ * @param grantedSatoshis the part of the balance that cannot be transferred or refunded because it
+ *     was granted; null from earlier releases
  * @param burnSatoshisPerHour null: nothing was charged in the last hour
  * @param runwaySeconds null without a rate
  * @param changedAt ISO 8601
@@ -15,6 +17,7 @@ public record FundsView(
     String projectId,
     long balanceSatoshis,
     long heldSatoshis,
+    Long grantedSatoshis,
     Long burnSatoshisPerHour,
     Long runwaySeconds,
     String changedAt) {
@@ -26,6 +29,7 @@ public record FundsView(
         projectId,
         balanceSatoshis,
         heldSatoshis,
+        grantedSatoshis,
         burnSatoshisPerHour,
         runwaySeconds,
         changedAt);
