@@ -1,14 +1,32 @@
 package network.mandala.operator.funding;
 
+import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectReason;
+import network.mandala.crds.project.ProjectStatus;
 import network.mandala.ledger.project.AccountConflict;
 
 /** Why a Project does not get the account of its ID, and what the provider can do. Pure. */
 public record AccountRefusal(ProjectReason reason, String message) {
   /** Holds the Project's UID, so that a copy of the Project in a backup reopens nothing. */
   private static final String REOPEN = "mandala.network/reopen-account";
+
+  /** The refusal that the Project's status reports. */
+  public static Optional<AccountRefusal> findReported(Project project) {
+    var status = Objects.requireNonNullElseGet(project.getStatus(), ProjectStatus::empty);
+    for (var condition : status.conditions()) {
+      for (var reason :
+          List.of(ProjectReason.ACCOUNT_CLOSED, ProjectReason.ACCOUNT_ON_OTHER_NETWORK)) {
+        if (reason.word().equals(condition.getReason())) {
+          return Optional.of(new AccountRefusal(reason, condition.getMessage()));
+        }
+      }
+    }
+    return Optional.empty();
+  }
 
   /** Whether the provider has asked to give this very Project the closed account of its ID. */
   static boolean isReopenRequested(Project project) {

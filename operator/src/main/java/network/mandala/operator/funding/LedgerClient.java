@@ -179,12 +179,16 @@ public final class LedgerClient implements AutoCloseable {
 
   /**
    * Why the project cannot have the account of its ID. Reopens a closed account if the provider has
-   * asked for that. Empty while the ledger is unavailable.
+   * asked for that. While the ledger is unavailable, the answer in the status stands.
    */
   public Optional<AccountRefusal> claimAccount(Project project, String projectId) {
     var uid = project.getMetadata().getUid();
-    if (!reachable || claimedUids.contains(uid)) {
+    if (ledger == null || claimedUids.contains(uid)) {
       return Optional.empty();
+    }
+    if (!reachable) {
+      waiting.add(projectId);
+      return AccountRefusal.findReported(project);
     }
     try {
       var conflict = ledger.projects().findConflict(projectId, LedgerProjects.networkOf(project));
@@ -200,7 +204,7 @@ public final class LedgerClient implements AutoCloseable {
     } catch (LedgerUnavailable e) {
       waiting.add(projectId);
       markUnavailable(e);
-      return Optional.empty();
+      return AccountRefusal.findReported(project);
     }
   }
 

@@ -22,8 +22,8 @@ import network.mandala.crds.job.InferenceJob;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.runner.Runner;
-import network.mandala.kubernetes.tenant.ProjectBlock;
 import network.mandala.operator.funding.ProjectFunds;
+import network.mandala.operator.project.ProjectGate;
 import network.mandala.operator.project.ProjectWatch;
 import network.mandala.operator.quota.QuotaWatch;
 import network.mandala.operator.reconcile.Informers;
@@ -118,7 +118,7 @@ final class JobEventSources {
     }
     return JobProject.of("", now) instanceof JobProject.Closed
             != JobProject.of("", before) instanceof JobProject.Closed
-        || ProjectBlock.isBlocked(now) != ProjectBlock.isBlocked(before)
+        || ProjectGate.isBlocked(now) != ProjectGate.isBlocked(before)
         || ProjectFunds.of(now.getStatus()).changesWorkloads(ProjectFunds.of(before.getStatus()));
   }
 

@@ -6,7 +6,6 @@ import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectStatus;
 import network.mandala.crds.project.Quota;
 import network.mandala.kubernetes.tenant.FirstDeposit;
-import network.mandala.kubernetes.tenant.ProjectBlock;
 import network.mandala.operator.funding.ProjectFunds;
 import network.mandala.operator.project.ProjectGate;
 import network.mandala.operator.reconcile.Problem;
@@ -49,7 +48,7 @@ sealed interface JobProject {
       return new Closed(
           new Problem(InferenceJobReason.QUEUED, NamespaceRules.deleting(name).text()));
     }
-    if (ProjectBlock.isBlocked(project)) {
+    if (ProjectGate.isBlocked(project)) {
       return new Closed(ProjectGate.blocked(WorkloadKind.JOB, name));
     }
     if (status.projectId() == null || FirstDeposit.isAwaited(project)) {

@@ -14,6 +14,7 @@ import network.mandala.crds.project.Quota;
 import network.mandala.crds.project.TrustedSigner;
 import network.mandala.kubernetes.tenant.ProjectBlock;
 import network.mandala.operator.config.FundingSettings;
+import network.mandala.operator.funding.AccountRefusal;
 import network.mandala.operator.funding.DeployGate;
 import network.mandala.operator.funding.ProjectFunds;
 import network.mandala.operator.reconcile.Problem;
@@ -68,7 +69,7 @@ public sealed interface ProjectGate {
     }
     var status = Objects.requireNonNullElseGet(project.getStatus(), ProjectStatus::empty);
     // A closed gate leaves pods running, and a tenant can make its project unready.
-    if (ProjectBlock.isBlocked(project)) {
+    if (isBlocked(project)) {
       return open(project, new ProjectFunds(ProjectFunds.Stage.BLOCKED, status.balance()));
     }
     for (var type : List.of(ProjectCondition.NAMESPACE_READY, ProjectCondition.REGISTRY_READY)) {
@@ -94,6 +95,11 @@ public sealed interface ProjectGate {
         project.getSpec().trustedSigners(),
         project.getSpec().quota(),
         funds);
+  }
+
+  /** A project that is refused its account counts as blocked, because nothing would pay for it. */
+  static boolean isBlocked(Project project) {
+    return ProjectBlock.isBlocked(project) || AccountRefusal.findReported(project).isPresent();
   }
 
   static Problem blocked(WorkloadKind kind, String project) {

@@ -41,6 +41,8 @@ import network.mandala.ledger.journal.Entry;
 import network.mandala.ledger.journal.EntryQuery;
 import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.testing.MySqlServer;
+import network.mandala.operator.project.ProjectGate;
+import network.mandala.operator.reconcile.WorkloadKind;
 import network.mandala.operator.testing.RecordedEvents;
 import network.mandala.operator.testing.TestKeys;
 import network.mandala.operator.testing.TestOperator;
@@ -539,7 +541,9 @@ class FundingOnTheApiServerIT {
 
     awaitReadyReason(id, "AccountClosed");
     assertThat(ready(id).getMessage()).contains("mandala.network/reopen-account=" + uid);
-    assertThat(api.client().namespaces().withName("mandala-project-" + id).get()).isNull();
+    assertThat(ProjectGate.of(WorkloadKind.AGENT, "", project(id)))
+        .isInstanceOfSatisfying(
+            ProjectGate.Open.class, gate -> assertThat(gate.funds().isBlocked()).isTrue());
     assertThat(ledger.projects().open()).noneMatch(open -> open.projectId().equals(id));
 
     api.client()
