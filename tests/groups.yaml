@@ -30,7 +30,7 @@ shards:
   - [restore, helm, lifecycle]
   - [upgrade]
   - [upgrade-second, upgrade-first]
-  - [server, languages, lint]
+  - [server, languages, lint, access-model]
 
 groups:
   - name: core
@@ -40,6 +40,7 @@ groups:
     prepare: [cluster/programs.sh kubernetes mysql registry]
     classes:
       - ledger.{Concurrency,WholePath}IT
+      - bridge.accessmodel.AccessModelIT
       - ledger.*.{Migration,Journal,Debits,Holds,Accounts,Projects,ApiKeys,CallPayments}IT
       - operator.*.{Projects,Agents,Spores,Runners,Jobs}OnTheApiServerIT
       - operator.agent.AgentCostsIT
@@ -258,6 +259,12 @@ groups:
     minutes: 6
     sources: [lib/money]
     classes: ["ledger.*"]
+
+  - name: access-model
+    about: Random steps of members, credentials and money against a model; takes SEED and STEPS
+    minutes: 5
+    sources: [services/bridge, lib/tenant, lib/money]
+    classes: [bridge.accessmodel.RandomAccessModelIT]
 
   - name: payments
     about: Deposits, payments, wallets, metering and alerts with their servers

@@ -131,6 +131,11 @@
       <groupId>network.mandala</groupId>
       <artifactId>mandala-tenant-service</artifactId>
     </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-tenant-client</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -48,6 +48,11 @@ public final class RunningBridge implements AutoCloseable {
    * @param more configuration, by the names of variables without their prefix
    */
   public static RunningBridge start(ApiServer api, MySqlServer mysql, Map<String, String> more) {
+    return start(api, mysql, more, Clock.systemUTC());
+  }
+
+  public static RunningBridge start(
+      ApiServer api, MySqlServer mysql, Map<String, String> more, Clock clock) {
     try {
       var file = Files.createTempFile("bridge", ".yaml");
       Files.writeString(
@@ -66,7 +71,7 @@ public final class RunningBridge implements AutoCloseable {
               new BridgeSecrets(
                   NODE, List.of(), SessionKeys.parse("ab".repeat(32)), mysql.settings()),
               new KubernetesClientBuilder().withConfig(api.config()).build(),
-              Clock.systemUTC());
+              clock);
       process.start();
       return new RunningBridge(api, mysql, process);
     } catch (IOException e) {

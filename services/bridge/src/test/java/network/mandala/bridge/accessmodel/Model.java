@@ -1,0 +1,327 @@
+package network.mandala.bridge.accessmodel;
+
+import static network.mandala.tenant.api.request.TenantRole.ADMIN;
+import static network.mandala.tenant.api.request.TenantRole.OWNER;
+import static network.mandala.tenant.api.request.TenantRole.VIEWER;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import network.mandala.tenant.api.request.TenantRole;
+
+/** Predicts who may do what, and whose each satoshi is. It shares no code with the product. */
+final class Model {
+  final Map<Integer, Project> projects = new TreeMap<>();
+  final Map<Integer, Credential> credentials = new TreeMap<>();
+  private final Map<String, Project> byIdempotencyKey = new HashMap<>();
+
+  static final class Project {
+    int serial;
+    String name;
+    boolean onTestnet;
+    Map<Integer, TenantRole> roles = new TreeMap<>();
+    Set<Integer> invited = new HashSet<>();
+    boolean blocked;
+    boolean deleted;
+    long paidSatoshis;
+    long grantedSatoshis;
+
+    long balanceSatoshis() {
+      return paidSatoshis + grantedSatoshis;
+    }
+
+    boolean isJoinedBy(int person) {
+      return !deleted && roles.containsKey(person) && !invited.contains(person);
+    }
+  }
+
+  enum Kind {
+    TOKEN,
+    API_KEY,
+    SIGN_IN,
+    COOKIE
+  }
+
+  static final class Credential {
+    int serial;
+    Kind kind;
+    Project project;
+    TenantRole role;
+
+    /** The token or sign-in that is its parent; null if the person is. */
+    Credential parent;
+
+    int person;
+    boolean shortLived;
+    boolean ended;
+
+    boolean hasEnded() {
+      return ended || (parent != null && parent.hasEnded());
+    }
+
+    int rootPerson() {
+      return parent == null ? person : parent.rootPerson();
+    }
+
+    /** The HTTP status that its use gets. */
+    int status() {
+      if (hasEnded() || (kind != Kind.SIGN_IN && project.deleted)) {
+        return 401;
+      }
+      if (kind == Kind.COOKIE && !project.roles.containsKey(rootPerson())) {
+        return 401;
+      }
+      return kind != Kind.SIGN_IN && project.blocked ? 403 : 200;
+    }
+  }
+
+  /**
+   * @param result the serial of the project that a creation gives, or the satoshis that are moved
+   */
+  record Prediction(boolean allowed, long result) {
+    static final Prediction REFUSED = new Prediction(false, 0);
+    static final Prediction ALLOWED = new Prediction(true, 0);
+  }
+
+  /** False if the step names something that the steps before it have not made. */
+  boolean knowsAllOf(Step step) {
+    if ((step.via() != 0 && !credentials.containsKey(step.via()))
+        || (step.project() != 0 && !projects.containsKey(step.project()))) {
+      return false;
+    }
+    var project = projects.get(step.project());
+    return switch (step.action()) {
+      case REVOKE, ADOPT ->
+          credentials.containsKey(step.object())
+              && credentials.get(step.object()).project == project;
+      case CALL -> credentials.containsKey(step.object());
+      case TRANSFER -> projects.containsKey(step.object()) && step.object() != step.project();
+      case REMOVE_WITH_KUBECTL ->
+          !project.deleted && project.roles.getOrDefault(step.object(), OWNER) != OWNER;
+      case GRANT -> !project.deleted;
+      default -> true;
+    };
+  }
+
+  /** Takes the step, if it is allowed. */
+  Prediction apply(Step step) {
+    var project = projects.get(step.project());
+    var object = credentials.get(step.object());
+    var via = credentials.get(step.via());
+    int person = via == null ? step.person() : via.rootPerson();
+    return switch (step.action()) {
+      case CREATE_BY_NAME -> createByName(step);
+      case CREATE_WITH_IDEMPOTENCY_KEY -> createOnce(step);
+      case DELETE -> when(may(step, OWNER) && !project.blocked, () -> project.deleted = true);
+      case PUT_MEMBER -> {
+        var before = project.roles.get(step.object());
+        boolean gives = before == null || !before.includes(step.role());
+        yield personMay(step, ADMIN) && !(gives && project.blocked)
+            ? setRole(project, person, step.object(), step.role())
+            : Prediction.REFUSED;
+      }
+      case ACCEPT -> when(personMay(step, VIEWER), () -> project.invited.remove(person));
+      case LEAVE ->
+          personMay(step, VIEWER) ? setRole(project, person, person, null) : Prediction.REFUSED;
+      case REMOVE ->
+          personMay(step, ADMIN) && project.roles.containsKey(step.object())
+              ? setRole(project, person, step.object(), null)
+              : Prediction.REFUSED;
+      case REMOVE_WITH_KUBECTL -> setRole(project, step.object(), step.object(), null);
+      case PREVIEW_REMOVAL -> when(may(step, ADMIN), () -> {});
+      case ISSUE_TOKEN ->
+          when(personMay(step, ADMIN) && !project.blocked, () -> issue(step, Kind.TOKEN, person));
+      case ISSUE_KEY ->
+          when(may(step, ADMIN) && !project.blocked, () -> issue(step, Kind.API_KEY, person));
+      case REVOKE -> when(may(step, ADMIN), () -> object.ended = true);
+      case ADOPT ->
+          when(
+              personMay(step, OWNER) && !object.hasEnded(),
+              () -> {
+                object.parent = null;
+                object.person = person;
+              });
+      case SIGN_IN -> when(true, () -> issue(step, Kind.SIGN_IN, person));
+      case OPEN_AGENT ->
+          when(personMay(step, VIEWER) && !project.blocked, () -> issue(step, Kind.COOKIE, person));
+      case SIGN_OUT -> when(!via.hasEnded(), () -> via.ended = true);
+      case BLOCK -> when(!project.deleted, () -> project.blocked = true);
+      case UNBLOCK -> when(!project.deleted, () -> project.blocked = false);
+      case GRANT -> when(true, () -> project.grantedSatoshis += step.number());
+      case PAY -> when(!project.deleted, () -> project.paidSatoshis += step.number());
+      case CALL -> call(object, project, step.number());
+      case TRANSFER -> transfer(step, project, projects.get(step.object()));
+      case REFUND -> refund(step, project, project.paidSatoshis);
+      case REFUND_WITH_GRANTS -> refund(step, project, project.balanceSatoshis());
+      case WAIT_TWO_HOURS -> when(true, () -> end(one -> one.shortLived));
+      case RESTART -> Prediction.ALLOWED;
+    };
+  }
+
+  /** The tokens and API keys that end if this person is removed. */
+  List<Credential> dependingOn(Project project, int person) {
+    return credentials.values().stream()
+        .filter(one -> one.kind == Kind.TOKEN || one.kind == Kind.API_KEY)
+        .filter(one -> one.project == project && one.rootPerson() == person && !one.hasEnded())
+        .toList();
+  }
+
+  private boolean may(Step step, TenantRole least) {
+    var project = projects.get(step.project());
+    var via = credentials.get(step.via());
+    if (project.deleted || (via != null && via.status() != 200)) {
+      return false;
+    }
+    if (via != null && via.kind == Kind.TOKEN) {
+      return via.project == project && via.role.includes(least);
+    }
+    var role = project.roles.get(via == null ? step.person() : via.person);
+    return role != null && role.includes(least);
+  }
+
+  /** For what no token may do. */
+  private boolean personMay(Step step, TenantRole least) {
+    return may(step, least) && (step.via() == 0 || credentials.get(step.via()).kind != Kind.TOKEN);
+  }
+
+  private Prediction createByName(Step step) {
+    var named =
+        projects.values().stream()
+            .filter(one -> one.isJoinedBy(step.person()) && one.name.equals(step.projectName()))
+            .toList();
+    return named.size() > 1
+        ? Prediction.REFUSED
+        : new Prediction(true, (named.isEmpty() ? create(step) : named.getFirst()).serial);
+  }
+
+  private Prediction createOnce(Step step) {
+    var project =
+        byIdempotencyKey.computeIfAbsent(step.person() + step.idempotencyKey(), _ -> create(step));
+    return project.deleted
+            || project.onTestnet != step.onTestnet()
+            || !project.roles.containsKey(step.person())
+        ? Prediction.REFUSED
+        : new Prediction(true, project.serial);
+  }
+
+  private Project create(Step step) {
+    var project = new Project();
+    project.serial = step.serial();
+    project.name = step.projectName();
+    project.onTestnet = step.onTestnet();
+    project.roles.put(step.person(), OWNER);
+    projects.put(project.serial, project);
+    return project;
+  }
+
+  /**
+   * A project keeps an owner who has accepted. An invited owner who removes the last one accepts.
+   *
+   * @param role null removes the member
+   */
+  private Prediction setRole(Project project, int by, int member, TenantRole role) {
+    var before = project.roles.get(member);
+    if (before == role) {
+      return Prediction.ALLOWED;
+    }
+    if ((before == OWNER || role == OWNER) && project.roles.get(by) != OWNER) {
+      return Prediction.REFUSED;
+    }
+    if (before == OWNER
+        && project.roles.keySet().stream()
+            .noneMatch(
+                one ->
+                    one != member && project.roles.get(one) == OWNER && project.isJoinedBy(one))) {
+      if (by == member) {
+        return Prediction.REFUSED;
+      }
+      project.invited.remove(by);
+    }
+    if (role == null || role == VIEWER) {
+      dependingOn(project, member).forEach(one -> one.ended = true);
+    }
+    if (role == null) {
+      project.roles.remove(member);
+      project.invited.remove(member);
+    } else if (project.roles.put(member, role) == null) {
+      project.invited.add(member);
+    }
+    return Prediction.ALLOWED;
+  }
+
+  private void issue(Step step, Kind kind, int person) {
+    var via = credentials.get(step.via());
+    var made = new Credential();
+    made.serial = step.serial();
+    made.kind = kind;
+    made.project = projects.get(step.project());
+    made.role = step.role();
+    made.person = person;
+    // What a browser makes belongs to its person, except for the cookies of that browser.
+    made.parent = kind == Kind.COOKIE || (via != null && via.kind == Kind.TOKEN) ? via : null;
+    made.shortLived = kind == Kind.SIGN_IN || (kind == Kind.TOKEN && step.isShortLived());
+    credentials.put(made.serial, made);
+  }
+
+  private void end(Predicate<Credential> which) {
+    credentials.values().stream().filter(which).forEach(one -> one.ended = true);
+  }
+
+  /** A charge uses granted credit first. The provider keeps a tenth, and earnings are granted. */
+  private static Prediction call(Credential key, Project payee, long priceSatoshis) {
+    var payer = key.project;
+    return when(
+        key.status() == 200
+            && !payee.deleted
+            && !payee.blocked
+            && payer.onTestnet == payee.onTestnet
+            && payer.balanceSatoshis() >= priceSatoshis,
+        () -> {
+          long granted = Math.min(payer.grantedSatoshis, priceSatoshis);
+          payer.grantedSatoshis -= granted;
+          payer.paidSatoshis -= priceSatoshis - granted;
+          payee.grantedSatoshis += priceSatoshis - priceSatoshis / 10;
+        });
+  }
+
+  private Prediction transfer(Step step, Project from, Project to) {
+    long satoshis = step.number() == 0 ? from.paidSatoshis : step.number();
+    if (!personMay(step, OWNER)
+        || from.blocked
+        || to.deleted
+        || from.onTestnet != to.onTestnet
+        || satoshis < 1
+        || satoshis > from.paidSatoshis) {
+      return Prediction.REFUSED;
+    }
+    from.paidSatoshis -= satoshis;
+    to.paidSatoshis += satoshis;
+    return new Prediction(true, satoshis);
+  }
+
+  /** Paid money goes first. A refund that fails leaves everything as it was. */
+  private static Prediction refund(Step step, Project project, long mostSatoshis) {
+    long satoshis = step.number() == 0 ? mostSatoshis : step.number();
+    if (satoshis < 1 || satoshis > mostSatoshis) {
+      return Prediction.REFUSED;
+    }
+    if (!step.failsOnTheChain()) {
+      long paid = Math.min(project.paidSatoshis, satoshis);
+      project.paidSatoshis -= paid;
+      project.grantedSatoshis -= satoshis - paid;
+    }
+    return new Prediction(true, satoshis);
+  }
+
+  private static Prediction when(boolean allowed, Runnable effect) {
+    if (!allowed) {
+      return Prediction.REFUSED;
+    }
+    effect.run();
+    return Prediction.ALLOWED;
+  }
+}
