@@ -43,7 +43,7 @@ class GrantedBalanceTest {
   }
 
   private static Row entry(List<Row> earlier, String step, long n) {
-    long id = earlier.size() + 1;
+    long id = earlier.size() + 1L;
     return switch (step) {
       case "pay" -> row(id, "TOP_UP", "payment:", n, 0, -n);
       case "voucher" -> row(id, "TOP_UP", "voucher:", n, 0, -n);
