@@ -68,7 +68,10 @@ spec:
     - namespaceSelector:
         matchLabels:
           kubernetes.io/metadata.name: "traefik"
-    - podSelector: {}
+    - podSelector:
+        matchExpressions:
+        - key: "mandala.network/fork"
+          operator: "DoesNotExist"
     - namespaceSelector:
         matchLabels:
           kubernetes.io/metadata.name: "mandala"
@@ -181,9 +184,14 @@ spec:
     - podSelector: {}
   ingress:
   - from:
-    - podSelector: {}
+    - podSelector:
+        matchExpressions:
+        - key: "mandala.network/fork"
+          operator: "DoesNotExist"
   podSelector:
     matchExpressions:
+    - key: "mandala.network/fork"
+      operator: "DoesNotExist"
     - key: "mandala.network/component"
       operator: "In"
       values:
@@ -282,6 +290,9 @@ spec:
         matchLabels:
           app: "activator"
   podSelector:
+    matchExpressions:
+    - key: "mandala.network/fork"
+      operator: "DoesNotExist"
     matchLabels:
       mandala.network/bucket: "true"
   policyTypes:
@@ -315,13 +326,6 @@ spec:
     - podSelector:
         matchLabels:
           mandala.network/fork: "true"
-  - to:
-    - podSelector:
-        matchExpressions:
-        - key: "mandala.network/passwordless"
-          operator: "DoesNotExist"
-        matchLabels:
-          mandala.network/component: "database"
   ingress:
   - from:
     - namespaceSelector:
@@ -335,6 +339,57 @@ spec:
         matchLabels:
           app: "activator"
   podSelector:
+    matchExpressions:
+    - key: "mandala.network/component"
+      operator: "NotIn"
+      values:
+      - "build"
+      - "database"
+      - "database-job"
+    matchLabels:
+      mandala.network/fork: "true"
+  policyTypes:
+  - "Ingress"
+  - "Egress"
+---
+apiVersion: "networking.k8s.io/v1"
+kind: "NetworkPolicy"
+metadata:
+  labels:
+    app.kubernetes.io/managed-by: "mandala"
+    mandala.network/project: "all-set"
+  name: "fork-databases"
+  namespace: "mandala-project-all-set"
+spec:
+  egress:
+  - ports:
+    - port: 53
+      protocol: "UDP"
+    - port: 53
+      protocol: "TCP"
+    to:
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: "dns"
+      podSelector:
+        matchLabels:
+          app: "coredns"
+    - ipBlock:
+        cidr: "169.254.20.10/32"
+  - to:
+    - podSelector:
+        matchLabels:
+          mandala.network/fork: "true"
+  ingress:
+  - from:
+    - podSelector: {}
+  podSelector:
+    matchExpressions:
+    - key: "mandala.network/component"
+      operator: "In"
+      values:
+      - "database"
+      - "database-job"
     matchLabels:
       mandala.network/fork: "true"
   policyTypes:

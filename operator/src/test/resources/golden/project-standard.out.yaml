@@ -78,7 +78,10 @@ spec:
     - namespaceSelector:
         matchLabels:
           kubernetes.io/metadata.name: "kube-system"
-    - podSelector: {}
+    - podSelector:
+        matchExpressions:
+        - key: "mandala.network/fork"
+          operator: "DoesNotExist"
   podSelector:
     matchExpressions:
     - key: "mandala.network/component"
@@ -191,9 +194,14 @@ spec:
     - podSelector: {}
   ingress:
   - from:
-    - podSelector: {}
+    - podSelector:
+        matchExpressions:
+        - key: "mandala.network/fork"
+          operator: "DoesNotExist"
   podSelector:
     matchExpressions:
+    - key: "mandala.network/fork"
+      operator: "DoesNotExist"
     - key: "mandala.network/component"
       operator: "In"
       values:
@@ -302,6 +310,9 @@ spec:
         - "2001:db8::/32"
         - "2002::/16"
   podSelector:
+    matchExpressions:
+    - key: "mandala.network/fork"
+      operator: "DoesNotExist"
     matchLabels:
       mandala.network/bucket: "true"
   policyTypes:
@@ -334,13 +345,6 @@ spec:
         matchLabels:
           mandala.network/fork: "true"
   - to:
-    - podSelector:
-        matchExpressions:
-        - key: "mandala.network/passwordless"
-          operator: "DoesNotExist"
-        matchLabels:
-          mandala.network/component: "database"
-  - to:
     - ipBlock:
         cidr: "0.0.0.0/0"
         except:
@@ -369,6 +373,55 @@ spec:
           kubernetes.io/metadata.name: "kube-system"
     - podSelector: {}
   podSelector:
+    matchExpressions:
+    - key: "mandala.network/component"
+      operator: "NotIn"
+      values:
+      - "build"
+      - "database"
+      - "database-job"
+    matchLabels:
+      mandala.network/fork: "true"
+  policyTypes:
+  - "Ingress"
+  - "Egress"
+---
+apiVersion: "networking.k8s.io/v1"
+kind: "NetworkPolicy"
+metadata:
+  labels:
+    app.kubernetes.io/managed-by: "mandala"
+    mandala.network/project: "demo"
+  name: "fork-databases"
+  namespace: "mandala-project-demo"
+spec:
+  egress:
+  - ports:
+    - port: 53
+      protocol: "UDP"
+    - port: 53
+      protocol: "TCP"
+    to:
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: "kube-system"
+      podSelector:
+        matchLabels:
+          k8s-app: "kube-dns"
+  - to:
+    - podSelector:
+        matchLabels:
+          mandala.network/fork: "true"
+  ingress:
+  - from:
+    - podSelector: {}
+  podSelector:
+    matchExpressions:
+    - key: "mandala.network/component"
+      operator: "In"
+      values:
+      - "database"
+      - "database-job"
     matchLabels:
       mandala.network/fork: "true"
   policyTypes:

@@ -4,6 +4,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -105,6 +106,44 @@ class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(OPERATOR + ".agent..", OPERATOR + ".build..");
+
+  /**
+   * {@code Children} labels the pods of forks, so a workload that is created in another way would
+   * be outside their network policy. The exceptions write ConfigMaps and Agents.
+   */
+  @ArchTest
+  static final ArchRule theObjectsOfAnAgentAreCreatedThroughChildren =
+      noClasses()
+          .that()
+          .resideInAnyPackage(
+              OPERATOR + ".agent..", OPERATOR + ".build..", OPERATOR + ".database..")
+          .and()
+          .haveNameNotMatching(".*\\.(LogArchiver|BuildLogArchiver|GitWriter)")
+          .should()
+          .callMethodWhere(
+              DescribedPredicate.describe(
+                  "it creates a Kubernetes object",
+                  call ->
+                      call.getTargetOwner()
+                              .getPackageName()
+                              .matches("io.fabric8.kubernetes.client.*|network.mandala.kubernetes")
+                          && call.getName().matches("create(Or.*)?|serverSideApply|apply")));
+
+  /** {@code PodTemplates} finds no pod in these. */
+  @ArchTest
+  static final ArchRule podsComeFromDeploymentsStatefulSetsJobsAndCronJobs =
+      noClasses()
+          .that()
+          .resideInAPackage(OPERATOR + "..")
+          .should()
+          .callConstructorWhere(
+              DescribedPredicate.describe(
+                  "it makes another kind of workload",
+                  call ->
+                      call.getTargetOwner()
+                          .getName()
+                          .matches(
+                              "io.fabric8.*\\.(Pod|ReplicaSet|DaemonSet|ReplicationController)(Builder)?")));
 
   /** Time comes from a Clock, so that tests own it. */
   @ArchTest

@@ -245,8 +245,7 @@ public final class AgentChildren {
         new ContainerEnvironment(observed.names(), observed.spec(), observed.settings()),
         sharesProcesses(observed, target),
         claimName(observed),
-        observed.siblings().addresses(),
-        observed.isFork());
+        observed.siblings().addresses());
   }
 
   private static String claimName(Observed observed) {

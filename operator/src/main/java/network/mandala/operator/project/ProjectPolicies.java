@@ -28,7 +28,8 @@ import network.mandala.operator.reconcile.Labels;
  * A project's network policies: default deny, with these exceptions. Agents accept traffic from the
  * ingress controller, the activator and their namespace, and reach DNS, their namespace and public
  * addresses. Databases talk only within their namespace. Builds accept nothing, and reach DNS, the
- * registry, the token endpoint and public addresses.
+ * registry, the token endpoint and public addresses. Pods of forks reach no other pod of the
+ * project.
  */
 final class ProjectPolicies {
 
@@ -66,6 +67,8 @@ final class ProjectPolicies {
   private static final String NAMESPACE_NAME = "kubernetes.io/metadata.name";
   private static final LabelSelector EVERYTHING = new LabelSelector();
 
+  private static final Map<String, String> FORK = Map.of(Labels.FORK, "true");
+
   private final String project;
   private final String namespace;
   private final OperatorConfig config;
@@ -93,7 +96,8 @@ final class ProjectPolicies {
             policies.programs(),
             policies.models(),
             policies.buckets(egress),
-            policies.forks(egress));
+            policies.forks(egress),
+            policies.databasesOfForks());
     return Stream.concat(always, policies.telemetry().stream()).toList();
   }
 
@@ -152,52 +156,47 @@ final class ProjectPolicies {
                 .endMatchExpression()
                 .build())
         .withPolicyTypes("Ingress", "Egress")
-        .withIngress(new NetworkPolicyIngressRuleBuilder().withFrom(ingressPeers()).build())
+        .withIngress(
+            new NetworkPolicyIngressRuleBuilder().withFrom(ingressPeers(podsExceptForks())).build())
         .withEgress(out)
         .endSpec()
         .build();
   }
 
-  /**
-   * Of the project, a fork's preview reaches only other forks, and databases that ask for a
-   * password.
-   */
+  /** Of the project, a fork's preview reaches only the pods of forks. */
   private NetworkPolicy forks(Egress egress) {
-    var forks = labels(Map.of(Labels.FORK, "true"));
-    var databases =
-        labels(Map.of(Labels.COMPONENT, Labels.COMPONENT_DATABASE))
-            .edit()
-            .addNewMatchExpression()
-            .withKey(Labels.PASSWORDLESS)
-            .withOperator("DoesNotExist")
-            .endMatchExpression()
-            .build();
-    var out = new ArrayList<>(List.of(dns()));
-    Stream.of(forks, databases)
-        .forEach(
-            pods ->
-                out.add(
-                    to(List.of(), new NetworkPolicyPeerBuilder().withPodSelector(pods).build())));
+    var out = new ArrayList<>(List.of(dns(), to(List.of(), podsOfForks())));
     if (egress == Egress.INTERNET) {
       out.addAll(internet());
     }
+    var selector =
+        labels(FORK)
+            .edit()
+            .addNewMatchExpression()
+            .withKey(Labels.COMPONENT)
+            .withOperator("NotIn")
+            .withValues(
+                Labels.COMPONENT_BUILD, Labels.COMPONENT_DATABASE, Labels.COMPONENT_DATABASE_JOB)
+            .endMatchExpression()
+            .build();
     return named("forks")
         .editSpec()
-        .withPodSelector(forks)
+        .withPodSelector(selector)
         .withPolicyTypes("Ingress", "Egress")
-        .withIngress(new NetworkPolicyIngressRuleBuilder().withFrom(ingressPeers()).build())
+        .withIngress(
+            new NetworkPolicyIngressRuleBuilder().withFrom(ingressPeers(sameNamespace())).build())
         .withEgress(out)
         .endSpec()
         .build();
   }
 
-  private List<NetworkPolicyPeer> ingressPeers() {
+  private List<NetworkPolicyPeer> ingressPeers(NetworkPolicyPeer ofProject) {
     var ingressPeers = new ArrayList<NetworkPolicyPeer>();
     ingressPeers.add(
         new NetworkPolicyPeerBuilder()
             .withNamespaceSelector(namespace(config.ingress().namespace()))
             .build());
-    ingressPeers.add(sameNamespace());
+    ingressPeers.add(ofProject);
     if (config.activator().enabled()) {
       ingressPeers.add(pods(config.activator().namespace(), config.activator().podLabels()));
     }
@@ -230,10 +229,21 @@ final class ProjectPolicies {
 
   /** Databases are reachable only within their project. */
   private NetworkPolicy databases() {
-    return named("databases")
+    return databases("databases", exceptForks(EVERYTHING), podsExceptForks(), sameNamespace());
+  }
+
+  /** The user of a database may be a superuser, who can make the server open connections. */
+  private NetworkPolicy databasesOfForks() {
+    return databases("fork-databases", labels(FORK), sameNamespace(), podsOfForks());
+  }
+
+  private NetworkPolicy databases(
+      String name, LabelSelector among, NetworkPolicyPeer from, NetworkPolicyPeer to) {
+    return named(name)
         .editSpec()
         .withPodSelector(
-            new LabelSelectorBuilder()
+            among
+                .edit()
                 .addNewMatchExpression()
                 .withKey(Labels.COMPONENT)
                 .withOperator("In")
@@ -241,8 +251,8 @@ final class ProjectPolicies {
                 .endMatchExpression()
                 .build())
         .withPolicyTypes("Ingress", "Egress")
-        .withIngress(new NetworkPolicyIngressRuleBuilder().withFrom(sameNamespace()).build())
-        .withEgress(dns(), to(List.of(), sameNamespace()))
+        .withIngress(new NetworkPolicyIngressRuleBuilder().withFrom(from).build())
+        .withEgress(dns(), to(List.of(), to))
         .endSpec()
         .build();
   }
@@ -251,7 +261,7 @@ final class ProjectPolicies {
   private NetworkPolicy buckets(Egress egress) {
     return named("buckets")
         .editSpec()
-        .withPodSelector(labels(Map.of(Labels.BUCKET, "true")))
+        .withPodSelector(exceptForks(labels(Map.of(Labels.BUCKET, "true"))))
         .withPolicyTypes("Egress")
         .withEgress(agents(egress).getSpec().getEgress())
         .endSpec()
@@ -380,6 +390,24 @@ final class ProjectPolicies {
 
   private static NetworkPolicyPeer sameNamespace() {
     return new NetworkPolicyPeerBuilder().withPodSelector(EVERYTHING).build();
+  }
+
+  private static NetworkPolicyPeer podsOfForks() {
+    return new NetworkPolicyPeerBuilder().withPodSelector(labels(FORK)).build();
+  }
+
+  /** Some network plugins limit a new pod's egress a moment late, so the other end refuses too. */
+  private static NetworkPolicyPeer podsExceptForks() {
+    return new NetworkPolicyPeerBuilder().withPodSelector(exceptForks(EVERYTHING)).build();
+  }
+
+  private static LabelSelector exceptForks(LabelSelector pods) {
+    return pods.edit()
+        .addNewMatchExpression()
+        .withKey(Labels.FORK)
+        .withOperator("DoesNotExist")
+        .endMatchExpression()
+        .build();
   }
 
   private static NetworkPolicyPeer pods(String namespace, Map<String, String> labels) {

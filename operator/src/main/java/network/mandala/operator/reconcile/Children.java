@@ -120,6 +120,13 @@ public final class Children {
       if (seen != null && seen.isMarkedForDeletion()) {
         return;
       }
+      if (seen != null && ForkLabel.needsReplacement(primary, seen)) {
+        // The version keeps a late cache from deleting its successor.
+        client.resource(seen).lockResourceVersion(seen.getMetadata().getResourceVersion()).delete();
+        count(child, "delete");
+        log.info("Deleted {}: its pods lack the label of a fork", where(child));
+        return;
+      }
       if (seen != null && isMadeOnce(child)) {
         return;
       }
@@ -267,6 +274,7 @@ public final class Children {
                   || isElsewhere(child)
               ? List.of()
               : List.of(owner));
+      ForkLabel.inherit(primary, child);
       GpuPod.hideUnrequested(child);
       NodePlacement.confine(child, this::project);
     }

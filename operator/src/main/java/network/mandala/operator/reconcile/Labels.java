@@ -53,7 +53,10 @@ public final class Labels {
   /** On backup pods that may reach a bucket, with the value true. */
   public static final String BUCKET = "mandala.network/bucket";
 
-  /** On database servers that ask for no password, with the value true. */
+  /**
+   * On database servers that ask for no password, with the value true. Only the network policies of
+   * earlier releases select it, but removing it would restart those servers.
+   */
   public static final String PASSWORDLESS = "mandala.network/passwordless";
 
   /** On an Agent that the operator made: the name of the Agent whose repository it is from. */

@@ -1,12 +1,7 @@
 package network.mandala.operator.reconcile;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodSpec;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
-import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -21,7 +16,8 @@ final class NodePlacement {
    * @param projects by name; asked only for a workload in a project's namespace
    */
   static void confine(HasMetadata child, Function<String, Optional<Project>> projects) {
-    pod(child)
+    PodTemplates.find(child)
+        .map(PodTemplateSpec::getSpec)
         .ifPresent(
             pod ->
                 projectOf(child.getMetadata().getNamespace())
@@ -35,19 +31,6 @@ final class NodePlacement {
                           selector.putAll(labels);
                           pod.setNodeSelector(selector);
                         }));
-  }
-
-  private static Optional<PodSpec> pod(HasMetadata child) {
-    return Optional.ofNullable(
-        switch (child) {
-          case Deployment deployment -> deployment.getSpec().getTemplate().getSpec();
-          case StatefulSet set -> set.getSpec().getTemplate().getSpec();
-          case Job job -> job.getSpec().getTemplate().getSpec();
-          case CronJob schedule ->
-              schedule.getSpec().getJobTemplate().getSpec().getTemplate().getSpec();
-          case Pod pod -> pod.getSpec();
-          default -> null;
-        });
   }
 
   private static Optional<String> projectOf(String namespace) {

@@ -84,6 +84,7 @@ class ProjectsOnTheApiServerIT {
             "NetworkPolicy/builds",
             "NetworkPolicy/databases",
             "NetworkPolicy/default-deny",
+            "NetworkPolicy/fork-databases",
             "NetworkPolicy/forks",
             "NetworkPolicy/models",
             "NetworkPolicy/programs",

@@ -74,6 +74,16 @@ public record GitWriter(KubernetesClient client) {
   public void syncPreviews(Agent parent, List<Agent> children) {
     var previews = Preview.of(parent);
     for (var preview : previews) {
+      var ofOtherOrigin =
+          children.stream()
+              .filter(child -> nameOf(child).equals(preview.name()) && isPreview(child))
+              .filter(child -> preview.fork() == Labels.label(child, Labels.FORK).isEmpty())
+              .toList();
+      if (!ofOtherOrigin.isEmpty()) {
+        // Its releases, services and data have had the project's secrets, or a stranger's code.
+        others(ofOtherOrigin.stream(), List.of()).forEach(child -> client.resource(child).delete());
+        continue;
+      }
       var current =
           children.stream()
               .filter(child -> nameOf(child).equals(preview.name()))
@@ -142,6 +152,8 @@ public record GitWriter(KubernetesClient client) {
     if (fetch.observed().isFork()) {
       spec.remove(List.of("models", "resources", "scaling"));
       spec.path("databases").forEach(database -> ((ObjectNode) database).removeAll());
+      ForkImages.check(
+          spec, fetch.observed().projectName(), fetch.observed().settings().registryHost());
     }
     var existing = load(parent, name);
     if (name.equals(nameOf(parent))) {

@@ -43,8 +43,7 @@ public record AgentPod(
     ContainerEnvironment environment,
     boolean sharesProcesses,
     String claim,
-    Map<String, String> serviceAddresses,
-    boolean fork) {
+    Map<String, String> serviceAddresses) {
 
   public static final String CONTAINER = "agent";
 
@@ -64,12 +63,10 @@ public record AgentPod(
     return labels;
   }
 
-  /** The labels that network policies select. */
+  /** The labels by which network policies give the release more than other pods. */
   Map<String, String> accessLabels() {
     var labels = new TreeMap<String, String>();
-    if (fork) {
-      labels.put(Labels.FORK, "true");
-    }
+
     if (target.content().callsModels()) {
       labels.put(Labels.MODELS, "true");
     }
