@@ -85,6 +85,7 @@ final class AgentReconciler implements Reconciler<Agent>, Cleaner<Agent> {
     if (git.finishFetch(observed, children, context, now)) {
       return UpdateControl.<Agent>noUpdate().rescheduleAfter(FOR_THE_CACHE);
     }
+    git.closeServices(agent, children);
     git.syncPreviews(agent, children);
     var plan = AgentPlan.decide(observed, now);
     if (podlessBuilds.build(plan, observed, context)) {

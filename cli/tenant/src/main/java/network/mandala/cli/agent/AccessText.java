@@ -71,11 +71,11 @@ final class AccessText {
         choice.openPaths().isEmpty()
             ? ""
             : ". Open to all: " + String.join(" ", choice.openPaths());
-    if (spec.access() == Access.PRIVATE) {
+    if (choice.access() == Access.PRIVATE) {
       return Optional.of(
           "only the agents of project %s reach it, at http://%s".formatted(project, name));
     }
-    if (spec.access() == Access.MEMBERS) {
+    if (choice.access() == Access.MEMBERS) {
       return Optional.of(
           "only members can call it: open it in a browser, or send 'Authorization: Bearer TOKEN' with a token from 'mandala token create --role caller --project %s'%s"
               .formatted(project, open));

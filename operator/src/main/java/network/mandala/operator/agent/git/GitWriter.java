@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import network.mandala.crds.agent.Access;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.agent.AgentReason;
@@ -69,6 +70,27 @@ public record GitWriter(KubernetesClient client) {
     new StatusWriter<AgentStatus, Agent>(Agent::new, UnaryOperator.identity())
         .writeAndRememberIfChanged(
             context, agent, Json.PLAIN.convertValue(status, AgentStatus.class));
+  }
+
+  /** Closes the other services with their main agent, without waiting for a fetch. */
+  public void closeServices(Agent parent, List<Agent> children) {
+    if (parent.getSpec().source().git() == null
+        || parent.getSpec().effectiveAccess() == Access.PUBLIC) {
+      return;
+    }
+    var access = accessOf(parent);
+    others(children.stream().filter(child -> !isPreview(child)), List.of())
+        .filter(service -> access.closeService(Json.PLAIN.valueToTree(service)).isPresent())
+        .flatMap(service -> load(parent, nameOf(service)).flatMap(access::closeService).stream())
+        .forEach(
+            closed ->
+                refusal(() -> write(closed, false))
+                    .ifPresent(
+                        why ->
+                            log.warn(
+                                "Cannot close the service {}: {}",
+                                closed.at("/metadata/name").asText(),
+                                why)));
   }
 
   public void syncPreviews(Agent parent, List<Agent> children) {
@@ -141,9 +163,7 @@ public record GitWriter(KubernetesClient client) {
     // A repository cannot name the project's Secrets, and a fork cannot spend more than an ordinary
     // pod.
     var spec = service.path("spec").<ObjectNode>deepCopy().remove(List.of("secretEnv", "envFrom"));
-    var access =
-        new PlannedAccess(
-            PlannedFields.OF_REPOSITORY.rest(Json.PLAIN.valueToTree(parent)), isPreview(parent));
+    var access = accessOf(parent);
     if (name.equals(nameOf(parent))) {
       access.restrictMain(spec);
     } else {
@@ -266,6 +286,11 @@ public record GitWriter(KubernetesClient client) {
 
   private static Stream<Agent> others(Stream<Agent> agents, List<String> kept) {
     return agents.filter(agent -> !kept.contains(nameOf(agent)) && !agent.isMarkedForDeletion());
+  }
+
+  private static PlannedAccess accessOf(Agent parent) {
+    return new PlannedAccess(
+        PlannedFields.OF_REPOSITORY.rest(Json.PLAIN.valueToTree(parent)), isPreview(parent));
   }
 
   private static boolean isPreview(Agent agent) {

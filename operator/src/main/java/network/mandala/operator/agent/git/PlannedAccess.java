@@ -4,6 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import network.mandala.crds.agent.Access;
+import network.mandala.crds.agent.AgentSpec;
+import network.mandala.http.Json;
 
 /**
  * Applies to a repository's plan what a person, or a preview's parent, said about access. Pure.
@@ -17,8 +21,11 @@ record PlannedAccess(JsonNode given, boolean isPreview) {
     if (isGuardedPreview()) {
       plan.remove(FIELDS);
     }
-    if (given.has("access")) {
+    if (namesAccess(given)) {
       plan.remove("visibility");
+    }
+    if (accessOf(given) == Access.PRIVATE) {
+      plan.remove("access");
     }
   }
 
@@ -28,12 +35,25 @@ record PlannedAccess(JsonNode given, boolean isPreview) {
       plan.remove(isClosed(plan) || !isClosed(given) ? List.of("openPaths") : FIELDS);
     }
     boolean hasUrl =
-        !plan.path("visibility").asText().equals("Private")
+        accessOf(plan) != Access.PRIVATE
             && !plan.has("schedule")
             && !(plan.has("ports") && plan.get("ports").isEmpty());
     if (hasUrl && isClosed(given) && !plan.has("access") && !plan.has("price")) {
-      plan.set("access", given.get("access"));
+      plan.set("access", Json.PLAIN.valueToTree(accessOf(given)));
     }
+  }
+
+  /**
+   * Another service as the next fetch would close it; empty if that would not. No fetch runs while
+   * the project or the agent is stopped, and one may fail.
+   */
+  Optional<ObjectNode> closeService(ObjectNode service) {
+    var plan = PlannedFields.OF_PARENT.planned(service);
+    restrictService(plan);
+    return Optional.of(plan)
+        .filter(_ -> !isClosed(service.path("spec")) && isClosed(plan))
+        .map(_ -> inherit(service, plan))
+        .filter(closed -> isClosed(closed.path("spec")));
   }
 
   /**
@@ -49,7 +69,7 @@ record PlannedAccess(JsonNode given, boolean isPreview) {
       agent.path("spec").optional(field).ifPresent(value -> plan.putIfAbsent(field, value));
     }
     var ofPerson = fields.rest(agent);
-    if (!namesPrice && isClosed(ofPerson.has("access") ? ofPerson : plan)) {
+    if (!namesPrice && isClosed(namesAccess(ofPerson) ? ofPerson : plan)) {
       plan.remove("price");
     }
   }
@@ -66,7 +86,7 @@ record PlannedAccess(JsonNode given, boolean isPreview) {
     if (isClosed(plan)) {
       overruled.add("visibility");
     }
-    if (plan.path("access").asText().equals("private")) {
+    if (accessOf(plan) == Access.PRIVATE) {
       overruled.addAll(List.of("frontend", "domains"));
     }
     return PlannedFields.OF_PARENT.apply(
@@ -83,6 +103,20 @@ record PlannedAccess(JsonNode given, boolean isPreview) {
   }
 
   private static boolean isClosed(JsonNode spec) {
-    return !spec.path("access").asText("public").equals("public");
+    return accessOf(spec) != Access.PUBLIC;
+  }
+
+  /** The visibility Public says nothing about members, so it leaves the access to others. */
+  private static boolean namesAccess(JsonNode spec) {
+    return spec.has("access") || isClosed(spec);
+  }
+
+  /** {@link AgentSpec#effectiveAccess} of a spec, or of some of its fields. */
+  static Access accessOf(JsonNode spec) {
+    var fields = Json.object();
+    for (var field : List.of("access", "visibility")) {
+      spec.optional(field).ifPresent(value -> fields.set(field, value));
+    }
+    return Json.PLAIN.convertValue(fields, AgentSpec.class).effectiveAccess();
   }
 }

@@ -51,6 +51,14 @@ record PlannedFields(String annotation) {
     return rest;
   }
 
+  /** Only these fields of the spec. */
+  ObjectNode planned(JsonNode agent) {
+    var values = withDefaults(agent.path("spec"));
+    var plan = Json.object();
+    owned(agent).forEach(path -> set(plan, path, values.get(path)));
+    return plan;
+  }
+
   /** The Agent with a new plan. Its volume and databases stay, whatever the plan says. */
   ObjectNode apply(ObjectNode agent, ObjectNode plan) {
     var result = agent.deepCopy();

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import network.mandala.crds.agent.Access;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.agent.Previews;
@@ -52,6 +53,9 @@ record Preview(String name, boolean fork, ObjectNode spec) {
         Json.PLAIN
             .<ObjectNode>valueToTree(parent.getSpec())
             .retain("access", "openPaths", "price"));
+    if (parent.getSpec().effectiveAccess() == Access.PRIVATE) {
+      spec.set("access", Json.PLAIN.valueToTree(Access.PRIVATE));
+    }
     spec.withObjectProperty("source")
         .retain("git")
         .withObjectProperty("git")

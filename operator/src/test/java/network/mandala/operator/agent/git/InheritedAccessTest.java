@@ -84,6 +84,50 @@ class InheritedAccessTest {
     assertThat(PlannedAccess.inherit(closed, members)).isEqualTo(closed);
   }
 
+  @Test
+  void aPreviewIsPrivateIfItsParentIsSoByVisibility() throws IOException {
+    var parent = commit(json(AGENT), "{'visibility': 'Private'}");
+    parent
+        .withObject("/metadata/annotations")
+        .put(AgentAnnotations.PULL_REQUEST + "1", "fork abc 2026-03-01T12:00:00Z");
+    var preview = Preview.of(Json.PLAIN.convertValue(parent, Agent.class)).getFirst();
+
+    var closed = PlannedAccess.inherit(commit(json(AGENT), "{'access': 'public'}"), preview.spec());
+
+    assertThat(accessOf(closed)).isEqualTo(json("{'access': 'private'}"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          # main agent              | preview | plan of the service  | by a person          | result
+          {'access': 'members'}     | false   | {}                   | {}                   | members
+          {'visibility': 'Private'} | false   | {}                   | {}                   | private
+          {'access': 'members'}     | true    | {'access': 'public'} | {}                   | members
+          {'access': 'members'}     | false   | {'access': 'public'} | {}                   |
+          {'access': 'members'}     | false   | {}                   | {'access': 'public'} |
+          {'access': 'members'}     | false   | {'ports': []}        | {}                   |
+          {}                        | false   | {}                   | {}                   |
+          """)
+  void aServiceClosesWithItsMainAgentWithoutAFetch(
+      String main, boolean preview, String plan, String ofPerson, String result)
+      throws IOException {
+    var fields = json(plan).setAll(json("{'source': {'image': 'a'}, 'env': {'A': 'b'}}"));
+    var service = PlannedAccess.inherit(json("{'metadata': {}}"), (ObjectNode) fields);
+    service.withObject("/spec").setAll(json(ofPerson));
+    var access = new PlannedAccess(json(main), preview);
+
+    var closed = access.closeService(service);
+
+    var expected = service.withObject("/spec").deepCopy().put("access", result);
+    assertThat(closed.map(agent -> agent.path("spec")).orElse(null))
+        .isEqualTo(result == null ? null : expected);
+    assertThat(closed.flatMap(access::closeService)).isEmpty();
+  }
+
   private static ObjectNode accessOf(ObjectNode agent) throws IOException {
     return json(agent.path("spec").toString()).retain("access", "openPaths", "price");
   }

@@ -22,6 +22,10 @@ class PlannedAccessTest {
           {access: members} | false   | {}                                | {}                                | {access: members}
           {access: members} | false   | {visibility: Private}             | {}                                | {visibility: Private}
           {access: members} | false   | {ports: []}                       | {ports: []}                       | {ports: []}
+          {visibility: Private} | false | {}                              | {}                                | {access: private}
+          {visibility: Private} | false | {access: public}                | {}                                | {access: public}
+          {visibility: Private} | true  | {access: public, openPaths: [/]} | {}                               | {access: private}
+          {visibility: Public}  | false | {}                              | {}                                | {}
           {access: public}  | false   | {}                                | {}                                | {}
           """)
   void noServiceOrPullRequestIsMoreOpenThanItsAgentByOmission(

@@ -45,7 +45,7 @@ record ApplicationAccess(ProjectApi project, PushFlags flags) {
     }
     return AccessChoice.of(
         find(main)
-            .map(AgentSpec::access)
+            .map(AgentSpec::effectiveAccess)
             .filter(access -> access != Access.PUBLIC && find(name).isEmpty())
             .orElse(null));
   }
