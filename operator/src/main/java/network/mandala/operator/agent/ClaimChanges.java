@@ -80,6 +80,22 @@ final class ClaimChanges {
             .noneMatch(database -> database.engine().word().equals(claim.part().word()));
   }
 
+  /**
+   * Gives a claim that was removed before the end of a block its whole period from then on. Empty
+   * if it has that, or had no period, as the data of a preview.
+   */
+  static Map<String, String> afterBlock(AgentClaim claim, Duration keepFor, Instant unblockedAt) {
+    var until = unblockedAt.plus(keepFor);
+    return claim.isRemoved()
+            && claim.removedAt().isBefore(unblockedAt)
+            && claim
+                .keptUntil()
+                .filter(end -> end.isAfter(claim.removedAt()) && end.isBefore(until))
+                .isPresent()
+        ? Map.of(AgentClaim.KEPT_UNTIL, until.toString())
+        : Map.of();
+  }
+
   static boolean isDue(AgentClaim claim, Instant now) {
     return claim.isRequested(AgentClaim.PURGE)
         || (claim.isRemoved() && claim.keptUntil().filter(end -> !now.isBefore(end)).isPresent());

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.Agent;
@@ -46,8 +47,15 @@ record ClaimSweep(Platform platform, AgentEventSources sources, ClaimWriter writ
   private void sweep(AgentClaim claim, Instant now) {
     var metadata = claim.claim().getMetadata();
     var namespace = metadata.getNamespace();
-    if (ClaimChanges.isDue(claim, now)) {
-      if (!isBlocked(namespace)
+    var periodsStart = periodsStart(namespace, now);
+    var extended =
+        periodsStart
+            .map(start -> ClaimChanges.afterBlock(claim, writer.keepFor(), start))
+            .orElse(Map.of());
+    if (!extended.isEmpty()) {
+      writer.annotateIfUnchanged(claim, extended);
+    } else if (ClaimChanges.isDue(claim, now)) {
+      if (periodsStart.isPresent()
           && !isAwaited(claim, namespace)
           && !isMounted(claim.name(), namespace)) {
         // The version makes this fail if a restore was requested meanwhile.
@@ -65,11 +73,12 @@ record ClaimSweep(Platform platform, AgentEventSources sources, ClaimWriter writ
     }
   }
 
-  private boolean isBlocked(String namespace) {
+  /** Empty while the project is blocked. */
+  private Optional<Instant> periodsStart(String namespace, Instant now) {
     return Namespaces.projectOf(namespace)
         .flatMap(sources::project)
-        .filter(ProjectBlock::isBlocked)
-        .isPresent();
+        .map(project -> ProjectBlock.periodsStart(project, now))
+        .orElse(Optional.of(Instant.EPOCH));
   }
 
   /** By an agent that has not attached it yet, such as a suspended one. */

@@ -110,6 +110,14 @@ record ClaimWriter(KubernetesClient client, Duration keepFor) {
     }
   }
 
+  /** Fails with 409 if the claim has changed since it was read, as by a restore. */
+  void annotateIfUnchanged(AgentClaim claim, Map<String, String> changes) {
+    var version = claim.claim().getMetadata().getResourceVersion();
+    MANAGER.merge(
+        client.resource(claim.claim()),
+        Map.of("metadata", Map.of("annotations", changes, "resourceVersion", version)));
+  }
+
   private Quantity grow(AgentClaim claim, Quantity wanted) {
     var size = claim.size();
     String failure = null;

@@ -169,7 +169,7 @@ public final class LedgerClient implements AutoCloseable {
             Optional.ofNullable(balances.get(projectId))
                 .map(balance -> balance.withReachedLimit(reachedLimits.get(projectId))),
             new FundingPolicy(
-                terms, settings, ReclaimPeriod.earliestStart(project, before, clock.instant())),
+                terms, settings, ReclaimPeriod.earliestStart(project, clock.instant())),
             clock.instant());
     if (assessment.state() != null) {
       states.put(projectId, assessment.state());

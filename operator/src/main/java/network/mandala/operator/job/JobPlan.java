@@ -1,5 +1,6 @@
 package network.mandala.operator.job;
 
+import java.time.Duration;
 import java.time.Instant;
 import network.mandala.crds.job.InferenceJobReason;
 import network.mandala.crds.job.Program;
@@ -57,7 +58,8 @@ sealed interface JobPlan {
 
   static JobPlan decide(Observed observed, Instant now) {
     if (Observed.isFinished(observed.status())) {
-      var until = observed.keptUntil();
+      // The end of a block reconciles only unfinished jobs.
+      var until = observed.keptUntil().orElse(now.plus(Duration.ofHours(1)));
       return now.isBefore(until) ? new Keep(until) : new Remove();
     }
     if (observed.result() != null) {

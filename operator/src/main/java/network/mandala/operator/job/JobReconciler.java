@@ -13,9 +13,11 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import network.mandala.crds.job.InferenceJob;
 import network.mandala.crds.job.JobPhase;
+import network.mandala.kubernetes.tenant.ProjectBlock;
 import network.mandala.ledger.database.LedgerUnavailable;
 import network.mandala.operator.jobpod.ProgramState;
 import network.mandala.operator.reconcile.Fault;
@@ -92,9 +94,10 @@ final class JobReconciler implements Reconciler<InferenceJob>, Cleaner<Inference
   private Observed observe(InferenceJob job, Context<InferenceJob> context) {
     var dispatch = scheduler.state(job.getMetadata().getUid());
     var namespace = job.getMetadata().getNamespace();
+    var project = eventSources.projectOf(namespace).orElse(null);
     return new Observed(
         job,
-        JobProject.of(namespace, eventSources.projectOf(namespace).orElse(null)),
+        JobProject.of(namespace, project),
         dispatch,
         context
             .getSecondaryResource(Job.class)
@@ -105,7 +108,10 @@ final class JobReconciler implements Reconciler<InferenceJob>, Cleaner<Inference
         dispatch instanceof DispatchState.Unknown
                 && Observed.statusOf(job).phase() == JobPhase.RUNNING
             ? secrets.find(job).orElse(null)
-            : null);
+            : null,
+        project == null
+            ? Instant.EPOCH
+            : ProjectBlock.periodsStart(project, clock.instant()).orElse(null));
   }
 
   private static List<Pod> podsOf(Context<InferenceJob> context) {

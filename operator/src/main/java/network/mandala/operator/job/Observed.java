@@ -8,6 +8,7 @@ import network.mandala.crds.job.InferenceJobReason;
 import network.mandala.crds.job.InferenceJobSpec;
 import network.mandala.crds.job.InferenceJobStatus;
 import network.mandala.crds.job.JobPhase;
+import network.mandala.kubernetes.tenant.ProjectBlock;
 import network.mandala.operator.jobpod.ProgramState;
 import network.mandala.scheduler.job.Cause;
 import network.mandala.scheduler.job.Cause.Reason;
@@ -18,13 +19,15 @@ import network.mandala.scheduler.job.DispatchState;
  *
  * @param program null unless its program's Job exists
  * @param result the final receipt that an earlier process stored, or null
+ * @param periodsStart see {@link ProjectBlock#periodsStart}; null while the project is blocked
  */
 record Observed(
     InferenceJob job,
     JobProject project,
     DispatchState dispatch,
     ProgramState program,
-    JobReceiptContent result) {
+    JobReceiptContent result,
+    Instant periodsStart) {
 
   String uid() {
     return job.getMetadata().getUid();
@@ -48,9 +51,14 @@ record Observed(
         && status.phase() != JobPhase.RUNNING;
   }
 
-  /** When the TTL of a finished job expires. */
-  Instant keptUntil() {
-    return Instant.parse(status().completedAt()).plus(Formats.duration(spec().ttlAfterFinished()));
+  /**
+   * When the TTL of a finished job expires; empty during a block, when nobody can read its output.
+   */
+  Optional<Instant> keptUntil() {
+    var completed = Instant.parse(status().completedAt());
+    return Optional.ofNullable(periodsStart)
+        .map(start -> start.isAfter(completed) ? start : completed)
+        .map(start -> start.plus(Formats.duration(spec().ttlAfterFinished())));
   }
 
   Optional<Instant> deadline() {

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,6 +25,7 @@ import network.mandala.crds.testing.ApiServer;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.kubernetes.OptimisticUpdate;
 import network.mandala.kubernetes.agent.AgentClaim;
+import network.mandala.kubernetes.tenant.ProjectBlock;
 import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.testing.AgentControllers;
 import network.mandala.tenant.api.view.RemovedVolume;
@@ -200,6 +202,39 @@ class RemovedDataOnTheApiServerIT {
                     && !tenant.deleted("fresh-data")
                     && !tenant.deleted("mounted-data")
                     && !tenant.deleted("awaited-data"));
+  }
+
+  @Test
+  void dataThatExpiredDuringABlockIsKeptForAWholePeriodAfterIt() {
+    var other = Tenant.withProject(API.client(), "unblocked");
+    other.run("shop", STORED);
+    other.run("shop", PLAIN);
+    await().atMost(SOON).until(() -> other.expires("shop-data"));
+    var claim =
+        API.client().persistentVolumeClaims().inNamespace(other.namespace()).withName("shop-data");
+    ProjectBlock.set(API.client(), FieldManager.CLI, "unblocked", "spam");
+    other.awaitReason("shop", AgentReason.PROJECT_BLOCKED);
+    FieldManager.CLI.merge(
+        claim,
+        Map.of(
+            "metadata",
+            Map.of(
+                "annotations",
+                Map.of(
+                    AgentClaim.REMOVED_AT, "2020-01-01T00:00:00Z",
+                    AgentClaim.KEPT_UNTIL, "2020-01-08T00:00:00Z"))));
+    var soonest = Instant.now().plus(Duration.ofDays(7)).minusSeconds(1);
+
+    ProjectBlock.lift(API.client(), FieldManager.CLI, "unblocked");
+
+    await()
+        .atMost(SOON)
+        .until(
+            () ->
+                other.deleted("shop-data")
+                    || new AgentClaim(claim.get()).keptUntil().orElseThrow().isAfter(soonest));
+    assertThat(other.deleted("shop-data")).isFalse();
+    other.leave();
   }
 
   @Test

@@ -47,7 +47,9 @@ class ReclaimPeriodTest {
         new ProjectStatus(
             null, null, null, null, null, null, blocked == null ? List.of() : List.of(condition));
 
-    var start = ReclaimPeriod.earliestStart(project, before, Instant.parse("2026-03-20T00:00:00Z"));
+    project.setStatus(before);
+
+    var start = ReclaimPeriod.earliestStart(project, Instant.parse("2026-03-20T00:00:00Z"));
 
     var policy = new FundingPolicy(new Funding(null, "7d", null, null), null, start);
     assertThat(policy.reclaimsAt(Instant.parse("2026-03-01T00:00:00Z")).orElse(null))

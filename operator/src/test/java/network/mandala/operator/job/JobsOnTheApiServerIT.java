@@ -30,6 +30,8 @@ import network.mandala.crds.runner.RunnerStatus;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.identity.fedai.Ed25519PrivateKey;
 import network.mandala.identity.job.JobReceipt;
+import network.mandala.kubernetes.FieldManager;
+import network.mandala.kubernetes.tenant.ProjectBlock;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.testing.MySqlServer;
 import network.mandala.operator.reconcile.Labels;
@@ -186,6 +188,31 @@ class JobsOnTheApiServerIT {
 
     ada.apply("greeting", "say good morning", ", ttlAfterFinished: 0s");
     await().atMost(JobTenant.SOON).until(() -> ada.get("greeting") == null);
+  }
+
+  @Test
+  void aFinishedJobOutlastsABlockInWhichNobodyCanReadItsOutput() {
+    var eve = JobTenant.withProject(api.client(), mysql.ledger(), "kept-jobs");
+    eve.apply("done", "say thanks", ", cancel: true");
+    eve.await("done", InferenceJobReason.CANCELLED);
+    ProjectBlock.set(api.client(), FieldManager.CLI, "kept-jobs", "spam");
+    eve.applySpec("waiting", "{model: huge, input: {text: hello}}");
+    eve.await("waiting", InferenceJobReason.PROJECT_BLOCKED);
+
+    eve.apply("done", "say thanks", ", cancel: true, ttlAfterFinished: 0s");
+
+    await()
+        .atMost(JobTenant.SOON)
+        .until(
+            () -> eve.get("done") == null || eve.get("done").getStatus().observedGeneration() == 2);
+    assertThat(eve.get("done")).isNotNull().matches(job -> !job.isMarkedForDeletion());
+
+    ProjectBlock.lift(api.client(), FieldManager.CLI, "kept-jobs");
+    eve.await("waiting", InferenceJobReason.NO_RUNNER);
+    // In place of the hourly check.
+    eve.apply("done", "say thanks", ", cancel: true, ttlAfterFinished: 1s");
+    await().atMost(JobTenant.SOON).until(() -> eve.get("done") == null);
+    eve.cleanUp();
   }
 
   @Test

@@ -20,6 +20,13 @@ import network.mandala.tenant.api.view.AgentChange;
 
 /** Reads from an Agent's status how far a push has come. Pure. */
 final class AgentProgress {
+  private static final Set<String> ACCESS_FIELDS = Set.of("/access", "/openPaths", "/price");
+  private static final Set<String> STOPPED =
+      Set.of(
+          AgentReason.PROJECT_BLOCKED.word(),
+          AgentReason.PROJECT_SUSPENDED.word(),
+          AgentReason.VOLUME_OVERFULL.word());
+
   private AgentProgress() {}
 
   /**
@@ -51,6 +58,11 @@ final class AgentProgress {
                 .formatted(replaced.get().replace('/', '.')));
       }
     }
+    if (isAboutAccessOnly(change)
+        && isObserved(agent, written.getMetadata().getGeneration())
+        && isStopped(agent)) {
+      return new Progress.Arrived();
+    }
     var ignored =
         new HashSet<>(
             Set.of(AgentCondition.DOMAINS_VERIFIED.word(), AgentCondition.CERTIFIED.word()));
@@ -75,6 +87,17 @@ final class AgentProgress {
                 .formatted(
                     stuck.message(), agent.getMetadata().getName(), written.getStatus().release()))
         : progress;
+  }
+
+  private static boolean isAboutAccessOnly(AgentChange change) {
+    return !change.fields().isEmpty() && ACCESS_FIELDS.containsAll(change.fields());
+  }
+
+  /** It serves nobody now, and has its new access when it starts again. */
+  private static boolean isStopped(Agent agent) {
+    return StatusConditions.find(agent.getStatus().conditions(), "Ready")
+        .filter(ready -> STOPPED.contains(ready.getReason()))
+        .isPresent();
   }
 
   /** After a change of settings, which may stop the agent and does not depend on its domains. */

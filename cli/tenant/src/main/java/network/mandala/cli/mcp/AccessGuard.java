@@ -54,24 +54,11 @@ final class AccessGuard {
 
   private static void check(Agent agent, AccessChoice said) {
     var before = AccessChoice.of(agent.getSpec());
-    if (opens(before, said.over(before))) {
+    if (said.over(before).opens(before)) {
       throw new TenantError(
           ErrorCode.FORBIDDEN,
           "an assistant cannot open agent %1$s or change its price: ask your user to run 'mandala agent access %1$s'"
               .formatted(agent.getMetadata().getName()));
     }
-  }
-
-  static boolean opens(AccessChoice before, AccessChoice after) {
-    if (!before.restricts() || after.access() == Access.PRIVATE) {
-      return false;
-    }
-    if (before.access() == Access.PRIVATE || !before.openPaths().containsAll(after.openPaths())) {
-      return true;
-    }
-    return after.access() == Access.PUBLIC
-        && !(before.hasPrice()
-            && before.priceSatoshis().equals(after.priceSatoshis())
-            && before.pathPrices().equals(after.pathPrices()));
   }
 }

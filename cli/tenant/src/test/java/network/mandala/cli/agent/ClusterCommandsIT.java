@@ -394,6 +394,18 @@ class ClusterCommandsIT {
   }
 
   @Test
+  void closingAnAgentSucceedsWhileItsProjectIsStopped() {
+    for (var reason : List.of("ProjectBlocked", "ProjectSuspended", "VolumeOverfull")) {
+      setStatus(
+          "{observedGeneration: 9, conditions: [{type: Ready, status: 'False', reason: %s, message: Stopped., lastTransitionTime: '2026-01-01T00:00:00Z'}]}"
+              .formatted(reason));
+
+      assertThat(run("agent access shop --access members --timeout 5s").ok()).contains("members");
+      assertThat(run("agent restart shop --timeout 5s").failed()).contains(reason);
+    }
+  }
+
+  @Test
   void anUploadOfAnOlderClientOpensNothing() {
     var writer = new AgentWriter(api.client(), FieldManager.BRIDGE, namespace);
     var upload = Map.<String, Object>of("source", Map.of("image", "registry.test/shop:2"));

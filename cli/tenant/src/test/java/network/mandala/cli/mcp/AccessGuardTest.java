@@ -26,7 +26,7 @@ class AccessGuardTest {
   })
   void onlyClosingIsLeftToAnAssistant(
       Access was, long cost, String had, Access is, long costs, String has, boolean opens) {
-    assertThat(AccessGuard.opens(choice(was, cost, had), choice(is, costs, has))).isEqualTo(opens);
+    assertThat(choice(is, costs, has).opens(choice(was, cost, had))).isEqualTo(opens);
   }
 
   private static AccessChoice choice(Access access, long price, String open) {

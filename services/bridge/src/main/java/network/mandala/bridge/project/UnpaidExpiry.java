@@ -5,12 +5,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Predicate;
 import network.mandala.kubernetes.tenant.FirstDeposit;
+import network.mandala.kubernetes.tenant.ProjectBlock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes projects that never got their first deposit. It spares each that has a namespace or is
- * blocked, and deletes nothing while the ledger is unavailable.
+ * Deletes projects that never got their first deposit. It spares each that has a namespace, or was
+ * blocked within its lifetime, and deletes nothing while the ledger is unavailable.
  *
  * @param lifetime zero: nothing expires
  * @param holdsSomething whether the project with this ID has money, a payment or stored settings
@@ -27,7 +28,9 @@ public record UnpaidExpiry(
     for (var project : projects.unpaid()) {
       var id = project.getMetadata().getName();
       if (FirstDeposit.isAwaitedEmpty(project)
-          && project.getSpec().block() == null
+          && ProjectBlock.periodsStart(project, clock.instant())
+              .filter(createdBefore::isAfter)
+              .isPresent()
           && Instant.parse(project.getMetadata().getCreationTimestamp()).isBefore(createdBefore)
           && !holdsSomething.test(id)
           && projects.deleteIfUnchanged(project)) {

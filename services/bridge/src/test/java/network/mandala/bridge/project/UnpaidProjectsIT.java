@@ -9,6 +9,8 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -190,6 +192,23 @@ class UnpaidProjectsIT {
                 running,
                 "of-the-provider"))
         .allSatisfy(id -> assertThat(stored(id)).isNotNull());
+  }
+
+  @Test
+  void theLifetimeStartsAgainAfterABlock() {
+    start(0);
+    var id = rig.withAccount(rig.newcomer().createProject());
+    var project = stored(id);
+    var at = Instant.now().plus(WEEK).truncatedTo(ChronoUnit.SECONDS).toString();
+    var lifted = new Condition(at, "", 1L, "Unblocked", "False", "Blocked");
+    project.setStatus(new ProjectStatus(1L, id, null, null, null, 0, List.of(lifted)));
+    API.client().resource(project).updateStatus();
+
+    sweep(WEEK, WEEK.plusHours(1));
+    assertThat(stored(id)).isNotNull();
+
+    sweep(WEEK, WEEK.plus(WEEK).plusHours(1));
+    assertThat(stored(id)).isNull();
   }
 
   @Test

@@ -1,11 +1,17 @@
 package network.mandala.kubernetes.tenant;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import network.mandala.crds.condition.StatusConditions;
 import network.mandala.crds.project.Block;
 import network.mandala.crds.project.Project;
+import network.mandala.crds.project.ProjectCondition;
+import network.mandala.crds.project.ProjectStatus;
 import network.mandala.kubernetes.FieldManager;
 
 /** Sets, lifts and describes the provider's block of a project. */
@@ -41,6 +47,26 @@ public final class ProjectBlock {
 
   public static boolean isBlocked(Project project) {
     return project.getSpec().block() != null;
+  }
+
+  /**
+   * The earliest start of any period after which something of the project is deleted. Its members
+   * can save nothing during a block, so each such period starts again when the block ends.
+   *
+   * @return empty while it is blocked
+   */
+  public static Optional<Instant> periodsStart(Project project, Instant now) {
+    if (isBlocked(project)) {
+      return Optional.empty();
+    }
+    var status = Objects.requireNonNullElseGet(project.getStatus(), ProjectStatus::empty);
+    return StatusConditions.find(status.conditions(), ProjectCondition.BLOCKED.word())
+        .map(
+            blocked ->
+                "True".equals(blocked.getStatus())
+                    ? now.truncatedTo(ChronoUnit.SECONDS)
+                    : Instant.parse(blocked.getLastTransitionTime()))
+        .or(() -> Optional.of(Instant.EPOCH));
   }
 
   /** What its members are told; empty unless the project is blocked. */

@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.PodLabels;
 import network.mandala.http.Json;
+import network.mandala.kubernetes.tenant.ProjectBlock;
 import network.mandala.kubernetes.tenant.ReadRequests;
 import network.mandala.tenant.api.Agents;
 import network.mandala.tenant.api.error.ErrorCode;
@@ -144,6 +145,7 @@ record AgentService(Scope scope) implements Agents {
         "agent " + name,
         () -> {
           var before = get(name);
+          requireClosingIfBlocked(before, choice);
           var changed = scope.writer().setAccess(before, choice);
           return new AgentChange(
               changed,
@@ -170,6 +172,23 @@ record AgentService(Scope scope) implements Agents {
   @Override
   public void delete(String agent) {
     scope.client().resource(get(agent)).delete();
+  }
+
+  /**
+   * The bridge lets this operation through in a blocked project, so that access can be taken away.
+   */
+  private void requireClosingIfBlocked(Agent agent, AccessChoice choice) {
+    var before = AccessChoice.of(agent.getSpec());
+    if (scope.isBridged() && choice.over(before).opens(before)) {
+      ProjectBlock.describe(scope.original())
+          .ifPresent(
+              blocked -> {
+                throw new TenantError(
+                    ErrorCode.FORBIDDEN,
+                    "agent %s can only be closed further now. %s"
+                        .formatted(agent.getMetadata().getName(), blocked));
+              });
+    }
   }
 
   private AgentChange change(Agent agent, Object spec, String... fields) {

@@ -104,6 +104,23 @@ public record AccessChoice(
     return (access != null && access != Access.PUBLIC) || hasPrice();
   }
 
+  /**
+   * Whether this lets in a call that {@code before} kept out, or changes a price. Both must be
+   * complete, as those of a spec are.
+   */
+  public boolean opens(AccessChoice before) {
+    if (!before.restricts() || access == Access.PRIVATE) {
+      return false;
+    }
+    if (before.access == Access.PRIVATE || !before.openPaths.containsAll(openPaths)) {
+      return true;
+    }
+    return access == Access.PUBLIC
+        && !(before.hasPrice()
+            && before.priceSatoshis.equals(priceSatoshis)
+            && before.pathPrices.equals(pathPrices));
+  }
+
   private static List<Long> prices(Long price, Map<String, Long> byPath) {
     return Stream.concat(
             Stream.ofNullable(price),
