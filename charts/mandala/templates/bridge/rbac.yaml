@@ -79,10 +79,10 @@ rules:
     verbs: [create]
   - apiGroups: [""]
     resources: [secrets]
-    resourceNames: [mandala-bridge-environment, mandala-bridge-key]
+    resourceNames: [mandala-bridge-environment, mandala-bridge-key, mandala-git-webhook]
     verbs: [get, patch]
   - apiGroups: [""]
     resources: [secrets]
-    resourceNames: [mandala-registry-push, mandala-git-webhook]
+    resourceNames: [mandala-registry-push]
     verbs: [get]
 {{- end }}

@@ -43,6 +43,12 @@ public final class AgentAnnotations {
   public static final String PULL_REQUEST = "pull-request.mandala.network/";
 
   /**
+   * The {@code spec.source.git.url} that the {@link #PULL_REQUEST} annotations are about. They
+   * count for no other repository.
+   */
+  public static final String PULL_REQUESTS_OF = "mandala.network/pull-requests-of";
+
+  /**
    * JSON with the options about the whole application. {@code from} names the file that describes
    * it.
    */

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -22,6 +23,7 @@ import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.agent.GitStatus;
 import network.mandala.http.Json;
+import network.mandala.kubernetes.FieldManager;
 import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.reconcile.StatusWriter;
@@ -94,6 +96,7 @@ public record GitWriter(KubernetesClient client) {
   }
 
   public void syncPreviews(Agent parent, List<Agent> children) {
+    bindPullRequests(parent);
     var previews = Preview.of(parent);
     for (var preview : previews) {
       var ofOtherOrigin =
@@ -134,6 +137,22 @@ public record GitWriter(KubernetesClient client) {
             children.stream().filter(GitWriter::isPreview),
             previews.stream().map(Preview::name).toList())
         .forEach(child -> client.resource(child).delete());
+  }
+
+  /** Earlier releases recorded pull requests without their repository. */
+  private void bindPullRequests(Agent parent) {
+    var git = parent.getSpec().source().git();
+    var keys = parent.getMetadata().getAnnotations().keySet();
+    if (git != null
+        && !keys.contains(AgentAnnotations.PULL_REQUESTS_OF)
+        && keys.stream().anyMatch(key -> key.startsWith(AgentAnnotations.PULL_REQUEST))) {
+      new FieldManager(Labels.FIELD_MANAGER)
+          .merge(
+              client.resource(parent),
+              Map.of(
+                  "metadata",
+                  Map.of("annotations", Map.of(AgentAnnotations.PULL_REQUESTS_OF, git.url()))));
+    }
   }
 
   /** Nothing is written unless the cluster accepts all. */

@@ -32,7 +32,11 @@ record Preview(String name, boolean fork, ObjectNode spec) {
     if (git == null || git.previews() == null || git.previews() == Previews.NONE) {
       return List.of();
     }
-    return parent.getMetadata().getAnnotations().entrySet().stream()
+    var annotations = parent.getMetadata().getAnnotations();
+    if (!annotations.getOrDefault(AgentAnnotations.PULL_REQUESTS_OF, git.url()).equals(git.url())) {
+      return List.of();
+    }
+    return annotations.entrySet().stream()
         .map(entry -> REQUEST.matcher(entry.getKey() + "=" + entry.getValue()))
         .filter(Matcher::matches)
         .filter(request -> git.previews() == Previews.ALL || request.group(2).equals("branch"))

@@ -37,7 +37,7 @@ public record GitWebhookResource(GitWebhooks webhooks, ProjectStore projects) {
     return Reply.ok(
         Map.of(
             "accepted",
-            webhooks.deliver(project, path.get("agent"), parse(new String(body, UTF_8)))));
+            webhooks.deliver(project, path.get("agent"), parse(new String(body, UTF_8)), secret)));
   }
 
   /** GitHub and Gitea sign the body. GitLab sends the secret itself. */

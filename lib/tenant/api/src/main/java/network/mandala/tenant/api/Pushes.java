@@ -63,4 +63,13 @@ public interface Pushes {
       forAssistants = false,
       summary = "Shows the path and the secret for the webhook of an agent's repository.")
   GitWebhook webhook(String agent);
+
+  @Operation(
+      name = "push.rotate-webhook",
+      role = TenantRole.ADMIN,
+      effect = Effect.DESTROYS,
+      forAssistants = false,
+      summary =
+          "Replaces the webhook secret of all the project's agents, and deletes their previews. Shows the new secret with this agent's path.")
+  GitWebhook rotateWebhook(String agent);
 }

@@ -61,6 +61,12 @@ record PushService(Scope scope) implements Pushes {
   }
 
   @Override
+  public GitWebhook rotateWebhook(String agent) {
+    return new GitWebhooks(scope.client(), scope.manager(), scope.clock())
+        .rotate(Scope.checked(scope.project()), Scope.checked(agent));
+  }
+
+  @Override
   public String register(Blob blob, Map<String, byte[]> documents) {
     scope.installation().requireFunds(scope.project());
     return new ArtifactRegistry(scope).register(blob, documents);

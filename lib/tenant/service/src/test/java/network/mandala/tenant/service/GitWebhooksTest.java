@@ -1,6 +1,7 @@
 package network.mandala.tenant.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
@@ -11,6 +12,7 @@ import network.mandala.http.Json;
 import org.junit.jupiter.api.Test;
 
 class GitWebhooksTest {
+  private static final String URL = "https://git.test/ada/shop.git";
   private static final String PULL =
       "{pull_request: {number: 7, state: %s, base: {ref: main, repo: {id: 1}}, head: {repo: %s}}, repository: {default_branch: main}}";
   private static final String MERGE =
@@ -45,11 +47,42 @@ class GitWebhooksTest {
         .containsOnly("");
   }
 
+  @Test
+  void aRecordNamesItsRepositoryAndEndsThoseOfAnEarlierOne() {
+    var earlier =
+        "{pull-request.mandala.network/3: branch r t, mandala.network/pull-requests-of: %s}";
+    var opened = PULL.formatted("open", "{id: 1}");
+
+    assertThat(patch("All", opened, earlier.formatted("old")))
+        .contains("/7=branch", "/3=null", "pull-requests-of=" + URL);
+    assertThat(patch("All", opened, earlier.formatted("'" + URL + "'")))
+        .contains("/7=branch")
+        .doesNotContain("/3=");
+  }
+
+  @Test
+  void aPullRequestOfAnotherRepositoryIsRefused() {
+    var github = PULL.formatted("open", "{id: 1}").replace("{default", "{full_name: %s, default");
+    var gitlab = MERGE.formatted("main").replace("{default", "{path_with_namespace: %s, default");
+
+    for (var event : List.of(github, gitlab)) {
+      assertThat(patch("All", event.formatted("Ada/Shop"))).contains("/7=branch");
+      for (var other : List.of("ada/old", "da/shop")) {
+        assertThatThrownBy(() -> patch("All", event.formatted(other)))
+            .hasMessageContainingAll(other, "another repository");
+      }
+    }
+  }
+
   private static String patch(String previews, String event) {
+    return patch(previews, event, "{}");
+  }
+
+  private static String patch(String previews, String event, String annotations) {
     var agent =
         Serialization.unmarshal(
-            "metadata: {name: a}\nspec: {source: {git: {url: u, previews: %s}}}"
-                .formatted(previews),
+            "metadata: {name: a, annotations: %s}\nspec: {source: {git: {url: '%s', previews: %s}}}"
+                .formatted(annotations, URL, previews),
             Agent.class);
     return GitWebhooks.patch(
             agent,
