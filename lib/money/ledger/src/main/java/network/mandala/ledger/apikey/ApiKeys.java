@@ -3,7 +3,9 @@ package network.mandala.ledger.apikey;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The keys of all projects. */
 public interface ApiKeys {
@@ -39,6 +41,9 @@ public interface ApiKeys {
 
   /** Changes what an agent may spend from now on. */
   void limitAgent(String projectId, String agent, KeyLimits limits);
+
+  /** The agents that have a key which is not revoked, by the IDs of these projects. One query. */
+  Map<String, Set<String>> agentsWithKeys(Set<String> projectIds);
 
   /** Revokes an agent's key, if it has one. */
   void revokeOfAgent(String projectId, String agent);

@@ -8,7 +8,10 @@ import java.time.LocalDateTime;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import network.mandala.accounting.money.Millisatoshis;
 import network.mandala.accounting.money.Satoshis;
 import network.mandala.ledger.archive.JdbiArchives;
@@ -152,6 +155,24 @@ public final class JdbiApiKeys implements ApiKeys {
                 .bind("budget", limits.budget().value())
                 .bind("dailyBudget", limits.dailyBudget().value())
                 .execute());
+  }
+
+  @Override
+  public Map<String, Set<String>> agentsWithKeys(Set<String> projectIds) {
+    if (projectIds.isEmpty()) {
+      return Map.of();
+    }
+    return database.read(
+        handle ->
+            handle
+                .createQuery(
+                    "select project_id, agent from api_key where project_id in (<projects>) and agent != '' and revoked_at is null")
+                .bindList("projects", projectIds)
+                .map((row, _) -> Map.entry(row.getString("project_id"), row.getString("agent")))
+                .collect(
+                    Collectors.groupingBy(
+                        Map.Entry::getKey,
+                        Collectors.mapping(Map.Entry::getValue, Collectors.toSet()))));
   }
 
   @Override

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
+import java.util.List;
 import network.mandala.accounting.money.Millisatoshis;
 import network.mandala.accounting.money.Satoshis;
 import network.mandala.ledger.account.JdbiAccountRows;
@@ -76,18 +77,30 @@ public final class JdbiKeySpending {
                 + " h.state <> 'OPEN'")
         .bind("key", key.id())
         .execute();
+    var ids = sharingBudgets(tx, key);
     long held =
         tx.createQuery(
                 "select coalesce(sum(h.amount) * 1000, 0) from api_key_hold k join hold h on h.id ="
-                    + " k.hold_id where k.key_id = :key")
-            .bind("key", key.id())
+                    + " k.hold_id where k.key_id in (<keys>) and h.state = 'OPEN'")
+            .bindList("keys", ids)
             .mapTo(Long.class)
             .one();
     var wanted = Millisatoshis.of(held).plus(most);
     require(
-        key.limits().budget(), month(now).toString(), spent(tx, key, "month", month(now)), wanted);
+        key.limits().budget(), month(now).toString(), spent(tx, ids, "month", month(now)), wanted);
     require(
-        key.limits().dailyBudget(), day(now).toString(), spent(tx, key, "day", day(now)), wanted);
+        key.limits().dailyBudget(), day(now).toString(), spent(tx, ids, "day", day(now)), wanted);
+  }
+
+  /** The budgets of an agent go on when its key is replaced. */
+  private static List<Long> sharingBudgets(Handle tx, ApiKey key) {
+    return key.agent().isEmpty()
+        ? List.of(key.id())
+        : tx.createQuery("select id from api_key where project_id = :project and agent = :agent")
+            .bind("project", key.projectId())
+            .bind("agent", key.agent())
+            .mapTo(Long.class)
+            .list();
   }
 
   private static void require(
@@ -101,12 +114,12 @@ public final class JdbiKeySpending {
   /**
    * @param period month or day
    */
-  private static Millisatoshis spent(Handle tx, ApiKey key, String period, Object value) {
+  private static Millisatoshis spent(Handle tx, List<Long> ids, String period, Object value) {
     return Millisatoshis.of(
         tx.createQuery(
-                "select coalesce(sum(msat), 0) from api_key_%1$s where key_id = :key and %1$s = :value"
+                "select coalesce(sum(msat), 0) from api_key_%1$s where key_id in (<keys>) and %1$s = :value"
                     .formatted(period))
-            .bind("key", key.id())
+            .bindList("keys", ids)
             .bind("value", value.toString())
             .mapTo(Long.class)
             .one());

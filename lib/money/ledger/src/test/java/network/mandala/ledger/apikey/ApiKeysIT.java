@@ -10,6 +10,8 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
+import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
@@ -133,6 +135,33 @@ class ApiKeysIT {
     keys.revokeOfAgent(project, "shop");
     assertThat(keys.of(project, MARCH).getFirst().key().state(NOON))
         .isEqualTo(ApiKey.State.REVOKED);
+  }
+
+  @Test
+  void anAgentsNextKeyContinuesTheBudgetOfTheDay() {
+    var limits = new KeyLimits(0, sat(0), sat(50));
+    var first = keys.createForAgent(project, "shop", limits).key();
+    spend(first, reserve(first));
+    var running = reserve(first);
+
+    var next = keys.createForAgent(project, "shop", limits).key();
+
+    assertThat(reserve(next)).as("20 of 50 are spent, and 31 are held").isNull();
+    spend(first, running);
+    assertThat(reserve(next)).as("40 of 50 are spent").isNull();
+    assertThat(reserve(keys.createForAgent(project, "other", limits).key())).isNotNull();
+  }
+
+  @Test
+  void oneQueryTellsWhichAgentsStillHaveAKey() {
+    keys.createForAgent(project, "shop", KeyLimits.NONE);
+    keys.createForAgent(project, "shop", KeyLimits.NONE);
+    keys.revoke(keys.createForAgent(project, "blog", KeyLimits.NONE).key().id());
+    keys.create(project, "laptop", KeyLimits.NONE, null);
+
+    assertThat(keys.agentsWithKeys(Set.of(project, "unknown")))
+        .isEqualTo(Map.of(project, Set.of("shop")));
+    assertThat(keys.agentsWithKeys(Set.of())).isEmpty();
   }
 
   /** Null if the budget does not suffice. */
