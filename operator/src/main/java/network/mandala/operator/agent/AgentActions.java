@@ -104,7 +104,13 @@ final class AgentActions {
       }
 
       if (!(plan instanceof AgentPlan.Leave)) {
-        modelKeys.desired(observed).ifPresent(desired::add);
+        modelKeys
+            .desired(observed)
+            .ifPresent(
+                key -> {
+                  desired.add(key);
+                  ModelKeys.markPods(key, rest.desired());
+                });
         desired.addAll(GeneratedSecrets.desired(observed));
         GitFetch.due(observed, now)
             .map(fetch -> fetch.input(loadVariableNames(observed)))

@@ -106,6 +106,7 @@ public final class AgentController {
             new SymptomReader(client),
             new AccessReader(activatorPods, ledgerClient));
     var claims = new ClaimWriter(client, config.keepRemovedData());
+    var modelKeys = new ModelKeys(client, ledgerClient, eventSources);
     var tasks = new PeriodicTasks();
     context.lifecycle().onShutdown(tasks::cancel);
     context
@@ -121,12 +122,13 @@ public final class AgentController {
                         Duration.ofMinutes(1),
                         "log-archive",
                         () -> logs.catchUp(eventSources.pods().toList()))
+                    .every(ModelKeys.CHECK_INTERVAL, "model-keys", modelKeys::deleteRevoked)
                     .every(Duration.ofHours(1), "log-expiry", logs::expire));
     var actions =
         new AgentActions(
             platform,
             new BuildGrants(context.registry().grants(), settings.registryHost(), settings.build()),
-            new ModelKeys(client, ledgerClient, eventSources),
+            modelKeys,
             routes,
             claims);
     var usage = new ImagesInUse(eventSources, client, config.inference().sharedProjects());

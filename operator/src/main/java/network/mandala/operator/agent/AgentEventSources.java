@@ -74,6 +74,7 @@ final class AgentEventSources {
   private InformerEventSource<Service, Agent> services;
   private InformerEventSource<Project, Agent> projects;
   private InformerEventSource<PersistentVolumeClaim, Agent> claims;
+  private InformerEventSource<Secret, Agent> secrets;
   private final SimpleInboundEventSource<Agent> domains = new SimpleInboundEventSource<>("domains");
   private final SimpleInboundEventSource<Agent> woken = new SimpleInboundEventSource<>("woken");
   private final ChildEvents childEvents =
@@ -125,6 +126,7 @@ final class AgentEventSources {
     projects = projects();
     services = children(Service.class);
     claims = children(PersistentVolumeClaim.class);
+    secrets = trimmedChildren(Secret.class, AgentSecrets::trim);
     var sources = new ArrayList<>(routes.eventSources(context));
     Collections.addAll(
         sources,
@@ -139,7 +141,7 @@ final class AgentEventSources {
         jobs,
         children(StatefulSet.class),
         quietChildren(CronJob.class, CronJob::getSpec),
-        trimmedChildren(Secret.class, AgentSecrets::trim),
+        secrets,
         pods);
     for (var source : sources) {
       childEvents.route((InformerEventSource<?, ?>) source, RolloutSteps::canWait);
@@ -168,6 +170,11 @@ final class AgentEventSources {
   /** All volumes of tenants; none before this replica leads. */
   Stream<PersistentVolumeClaim> claims() {
     return claims == null || !claims.isRunning() ? Stream.empty() : claims.list();
+  }
+
+  /** All Secrets of agents, most without their data; none before this replica leads. */
+  Stream<Secret> secrets() {
+    return secrets == null || !secrets.isRunning() ? Stream.empty() : secrets.list();
   }
 
   List<Job> jobsIn(String namespace) {

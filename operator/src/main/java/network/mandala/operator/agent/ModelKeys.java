@@ -1,19 +1,30 @@
 package network.mandala.operator.agent;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import network.mandala.accounting.money.Satoshis;
 import network.mandala.crds.agent.AgentModels;
+import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectStatus;
 import network.mandala.ledger.apikey.KeyLimits;
 import network.mandala.ledger.apikey.NewApiKey;
 import network.mandala.ledger.database.LedgerUnavailable;
 import network.mandala.operator.agent.observed.Observed;
+import network.mandala.operator.agent.release.AgentSecrets;
 import network.mandala.operator.agent.release.ModelAccess;
 import network.mandala.operator.funding.LedgerClient;
 import network.mandala.operator.reconcile.Labels;
@@ -25,6 +36,11 @@ import org.slf4j.LoggerFactory;
  * a new key, which revokes the old one.
  */
 final class ModelKeys {
+  static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
+
+  /** Annotation of the Secret and of the pods that read it: the key's ID in the ledger. */
+  private static final String KEY_ID = "mandala.network/model-key";
+
   private static final Logger log = LoggerFactory.getLogger(ModelKeys.class);
 
   private final KubernetesClient client;
@@ -41,26 +57,119 @@ final class ModelKeys {
   Optional<Secret> desired(Observed observed) {
     var models = observed.spec().models();
     if (models == null || observed.settings().modelsUrl().isEmpty()) {
-      if (!isCached(observed)) {
-        return Optional.empty();
-      }
-      if (isInUse(observed)) {
-        return Optional.of(secret(observed).build());
+      var cached = findCached(observed);
+      if (cached.isEmpty() || isInUse(observed)) {
+        return cached.map(secret -> kept(observed, secret));
       }
       revoke(observed.projectName(), observed.name());
       return Optional.empty();
     }
     var keys = ledgerClient.apiKeys();
     var project = projectId(observed.projectName());
-    if (isCached(observed) || isLive(observed)) {
+    var stored = findCached(observed).or(() -> loadLive(observed));
+    if (stored.isPresent()) {
       if (observed.specChanged() && project.isPresent()) {
         keys.ifPresent(all -> all.limitAgent(project.get(), observed.name(), limits(models)));
       }
-      return Optional.of(secret(observed).build());
+      return Optional.of(kept(observed, stored.get()));
     }
     return keys.filter(all -> project.isPresent())
         .map(all -> all.createForAgent(project.get(), observed.name(), limits(models)))
-        .map(made -> secret(observed).addToData(ModelAccess.KEY, base64(made)).build());
+        .map(
+            made ->
+                secret(observed, Long.toString(made.key().id()))
+                    .addToData(ModelAccess.KEY, base64(made))
+                    .build());
+  }
+
+  /**
+   * Notes the key's ID in the template of the Deployment that uses it, so that a new key replaces
+   * the pods: the kubelet does not update variables. Each run of a Job reads the Secret anew. A
+   * Secret of an earlier release has no ID, and restarts nothing.
+   */
+  static void markPods(Secret key, List<HasMetadata> desired) {
+    var id = Labels.annotation(key, KEY_ID);
+    for (var object : desired) {
+      if (!id.isEmpty() && object instanceof Deployment deployment && reads(deployment, key)) {
+        var pod = deployment.getSpec().getTemplate();
+        pod.setMetadata(pod.getMetadata().edit().addToAnnotations(KEY_ID, id).build());
+      }
+    }
+  }
+
+  /**
+   * Deletes each Secret whose key is revoked, upon which its agent is reconciled and gets a new
+   * one. Asks the ledger once for all agents. Runs on the leader.
+   */
+  void deleteRevoked() {
+    // Before the query: a key is in the ledger before it is in a Secret.
+    var secrets = new HashMap<String, List<Secret>>();
+    sources
+        .secrets()
+        .filter(ModelKeys::holdsKey)
+        .forEach(
+            secret ->
+                Namespaces.projectOf(secret.getMetadata().getNamespace())
+                    .flatMap(this::projectId)
+                    .ifPresent(
+                        id -> secrets.computeIfAbsent(id, _ -> new ArrayList<>()).add(secret)));
+    loadAgentsWithKeys(secrets.keySet())
+        .ifPresent(
+            agents ->
+                secrets.forEach(
+                    (project, ofProject) ->
+                        ofProject.stream()
+                            .filter(
+                                secret ->
+                                    !agents
+                                        .getOrDefault(project, Set.of())
+                                        .contains(Labels.label(secret, Labels.AGENT)))
+                            .forEach(this::delete)));
+  }
+
+  private Optional<Map<String, Set<String>>> loadAgentsWithKeys(Set<String> projectIds) {
+    try {
+      return ledgerClient.apiKeys().map(keys -> keys.agentsWithKeys(projectIds));
+    } catch (LedgerUnavailable e) {
+      log.debug("Revoked model API keys are looked for again later", e);
+      return Optional.empty();
+    }
+  }
+
+  private void delete(Secret secret) {
+    var metadata = secret.getMetadata();
+    try {
+      // The version keeps a late cache from deleting the next key.
+      client.resource(secret).lockResourceVersion(metadata.getResourceVersion()).delete();
+      log.info(
+          "Deleted Secret {} in namespace {}: its key is revoked",
+          metadata.getName(),
+          metadata.getNamespace());
+    } catch (KubernetesClientException e) {
+      log.warn("Secret {} is checked again later: {}", metadata.getName(), e.getMessage());
+    }
+  }
+
+  private static boolean holdsKey(Secret secret) {
+    return secret
+            .getMetadata()
+            .getName()
+            .equals(ModelAccess.secretName(Labels.label(secret, Labels.AGENT)))
+        && !Labels.annotation(secret, Labels.CREATE_ONCE).isEmpty()
+        && !secret.isMarkedForDeletion();
+  }
+
+  private static boolean reads(Deployment deployment, Secret key) {
+    return deployment.getSpec().getTemplate().getSpec().getContainers().stream()
+        .flatMap(container -> container.getEnv().stream())
+        .filter(AgentSecrets::isReference)
+        .anyMatch(
+            variable ->
+                variable
+                    .getValueFrom()
+                    .getSecretKeyRef()
+                    .getName()
+                    .equals(key.getMetadata().getName()));
   }
 
   /** A ledger outage does not block the agent's deletion. */
@@ -79,10 +188,18 @@ final class ModelKeys {
         0, Satoshis.ZERO, budget == null ? Satoshis.ZERO : Satoshis.of(budget.longValue()));
   }
 
-  private static SecretBuilder secret(Observed observed) {
+  private static Secret kept(Observed observed, Secret stored) {
+    var secret = secret(observed, Labels.annotation(stored, KEY_ID)).build();
+    // Without the UID, applying would recreate a just-deleted Secret, empty.
+    secret.getMetadata().setUid(stored.getMetadata().getUid());
+    return secret;
+  }
+
+  private static SecretBuilder secret(Observed observed, String keyId) {
     return new SecretBuilder()
         .withNewMetadataLike(observed.names().metadata(ModelAccess.secretName(observed.name())))
         .addToAnnotations(Labels.CREATE_ONCE, "true")
+        .addToAnnotations(KEY_ID, keyId)
         .endMetadata();
   }
 
@@ -105,19 +222,20 @@ final class ModelKeys {
         .anyMatch(pod -> pod.getMetadata().getLabels().containsKey(Labels.MODELS));
   }
 
-  private static boolean isCached(Observed observed) {
+  private static Optional<Secret> findCached(Observed observed) {
     var name = ModelAccess.secretName(observed.name());
     return observed.secrets().stream()
-        .anyMatch(secret -> name.equals(secret.getMetadata().getName()));
+        .filter(secret -> name.equals(secret.getMetadata().getName()))
+        .findFirst();
   }
 
   /** The cache may lag behind what was written a moment ago, and pods have that key by now. */
-  private boolean isLive(Observed observed) {
-    return client
+  private Optional<Secret> loadLive(Observed observed) {
+    return Optional.ofNullable(
+        client
             .secrets()
             .inNamespace(observed.namespace())
             .withName(ModelAccess.secretName(observed.name()))
-            .get()
-        != null;
+            .get());
   }
 }

@@ -1,21 +1,27 @@
 package network.mandala.operator.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
+import java.time.YearMonth;
 import java.time.ZoneOffset;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +34,7 @@ import network.mandala.accounting.money.Satoshis;
 import network.mandala.accounting.price.PriceListJson;
 import network.mandala.accounting.usage.Meter;
 import network.mandala.accounting.usage.MeterItem;
+import network.mandala.crds.agent.Access;
 import network.mandala.crds.agent.AgentActivity;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.condition.StatusConditions;
@@ -36,7 +43,11 @@ import network.mandala.crds.project.Funding;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectSpec;
 import network.mandala.crds.testing.ApiServer;
+import network.mandala.kubernetes.FieldManager;
+import network.mandala.kubernetes.tenant.ProjectBlock;
 import network.mandala.ledger.Ledger;
+import network.mandala.ledger.apikey.ApiKey;
+import network.mandala.ledger.apikey.ApiKeySecret;
 import network.mandala.ledger.journal.Entry;
 import network.mandala.ledger.journal.EntryQuery;
 import network.mandala.ledger.project.LedgerProject;
@@ -48,12 +59,17 @@ import network.mandala.operator.testing.TestKeys;
 import network.mandala.operator.testing.TestOperator;
 import network.mandala.operator.testing.TestRegistry;
 import network.mandala.operator.testing.Writes;
+import network.mandala.tenant.api.ProjectApi;
+import network.mandala.tenant.api.request.AccessChoice;
+import network.mandala.tenant.service.TenantService;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Funding, suspension and top-ups, on a real API server and a real MySQL. */
 class FundingOnTheApiServerIT {
@@ -92,6 +108,8 @@ class FundingOnTheApiServerIT {
             String.valueOf(tokenPort),
             "MANDALA_CONFIG_ACTIVATOR_ENABLED",
             "true",
+            "MANDALA_CONFIG_INFERENCE_AGENTS_URL",
+            "http://gateway.test/v1",
             "MANDALA_CONFIG_LEDGER_FOLDER",
             secret.toString(),
             "MANDALA_CONFIG_FUNDING_POLL_INTERVAL",
@@ -615,6 +633,99 @@ class FundingOnTheApiServerIT {
     operate(dying);
     await().atMost(SOON).until(() -> dying.isDead() || done.now());
     operator.close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"running", "pinned", "suspended", "blocked"})
+  void anAgentWhoseKeyIsRevokedGetsANewOneInItsPods(String state) {
+    operate(Writes.unlimited());
+    var name = "key-" + state;
+    var tenant = Tenant.withProject(api.client(), name);
+    var spec = "{source: {image: a}, models: {dailyBudgetSatoshis: 50}%s}";
+    tenant.run("bot", spec.formatted(""));
+    tenant.run("other", spec.formatted(""));
+    switch (state) {
+      case "pinned" ->
+          tenant.run(
+              "bot",
+              spec.formatted(", release: '" + tenant.get("bot").getStatus().release() + "'"));
+      case "suspended" -> {
+        tenant.apply("bot", spec.formatted(", suspend: true"));
+        tenant.awaitReason("bot", AgentReason.SUSPENDED);
+      }
+      case "blocked" -> {
+        ProjectBlock.set(api.client(), FieldManager.CLI, name, "spam");
+        tenant.awaitReason("bot", AgentReason.PROJECT_BLOCKED);
+      }
+      default -> {}
+    }
+    var revoked = modelKey(tenant, "bot");
+    var pods = podTemplate(tenant, "bot");
+    var podsOfOther = podTemplate(tenant, "other");
+    var releases = tenant.get("bot").getStatus().releases();
+
+    ledger.apiKeys().revoke(revoked.id());
+
+    await().atMost(SOON).until(() -> !podTemplate(tenant, "bot").equals(pods));
+    operator.awaitIdle("Agent");
+    assertThat(modelKey(tenant, "bot").revokedAt()).isNull();
+    assertThat(modelKey(tenant, "bot").limits()).isEqualTo(revoked.limits());
+    assertThat(ledger.apiKeys().of(revoked.projectId(), YearMonth.of(2026, 1))).hasSize(3);
+    assertThat(podTemplate(tenant, "other")).isEqualTo(podsOfOther);
+    assertThat(tenant.get("bot").getStatus().releases()).isEqualTo(releases);
+    tenant.leave();
+  }
+
+  @Test
+  void anAgentCanBeClosedWhileItsProjectIsBlocked() {
+    operate(Writes.unlimited());
+    var tenant = Tenant.withProject(api.client(), "closing");
+    tenant.run("shop", "{source: {image: a}}");
+    ProjectBlock.set(api.client(), FieldManager.CLI, "closing", "spam");
+    tenant.awaitReason("shop", AgentReason.PROJECT_BLOCKED);
+    var agents =
+        new ProjectApi(
+                new TenantService(
+                    api.client(), FieldManager.BRIDGE, "ada", null, Clock.systemUTC()),
+                "closing")
+            .agents();
+
+    agents.access("shop", AccessChoice.of(Access.MEMBERS));
+    agents.access("shop", AccessChoice.of(Access.PRIVATE));
+
+    await().atMost(SOON).until(() -> backend(tenant, "shop").isEmpty());
+    for (var wider : List.of(Access.MEMBERS, Access.PUBLIC)) {
+      assertThatThrownBy(() -> agents.access("shop", AccessChoice.of(wider)))
+          .hasMessageContainingAll("blocked", "can only be closed");
+    }
+    assertThat(tenant.get("shop").getSpec().access()).isEqualTo(Access.PRIVATE);
+    tenant.leave();
+  }
+
+  /** The one in the agent's Secret. */
+  private static ApiKey modelKey(Tenant tenant, String agent) {
+    var secret =
+        api.client()
+            .secrets()
+            .inNamespace(tenant.namespace())
+            .withName(agent + "-models")
+            .require();
+    var text =
+        new String(
+            Base64.getDecoder().decode(secret.getData().get("OPENAI_API_KEY")),
+            StandardCharsets.US_ASCII);
+    return ledger.apiKeys().find(ApiKeySecret.parse(text).orElseThrow()).orElseThrow();
+  }
+
+  private static PodTemplateSpec podTemplate(Tenant tenant, String agent) {
+    return api.client()
+        .apps()
+        .deployments()
+        .inNamespace(tenant.namespace())
+        .withName(agent)
+        .require()
+        .getSpec()
+        .getTemplate();
   }
 
   private void operate(Writes writes) {
