@@ -139,7 +139,11 @@ final class ResourceExport {
       case PROJECT -> !name.equals(Project.CANARY);
       case NAMESPACE -> isOfProject(name);
       case SECRET -> inProject && !object.path("type").asText().endsWith("/service-account-token");
-      case CONFIG_MAP -> inProject && !name.equals("kube-root-ca.crt");
+      // A sign-in that a killed command left behind is its user's, whom a restore cannot speak for.
+      case CONFIG_MAP ->
+          inProject
+              && !name.equals("kube-root-ca.crt")
+              && !metadata.path("labels").has("mandala.network/sign-in");
       case SERVICE_ACCOUNT -> inProject && !name.equals("default");
       case AGENT, SPORE, RUNNER, INFERENCE_JOB, REVISION, CLAIM, ROLE, ROLE_BINDING -> inProject;
     };
