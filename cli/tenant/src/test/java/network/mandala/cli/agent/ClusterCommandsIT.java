@@ -406,6 +406,18 @@ class ClusterCommandsIT {
   }
 
   @Test
+  void theWebhookSecretChangesOnlyWhenItIsRotated() {
+    var git = Map.of("git", Map.of("url", "https://git.test/ada/site"));
+    FieldManager.CLI.apply(api.client(), Agent.class, namespace, "site", Map.of("source", git));
+    var first = run("agent webhook site").ok();
+    assertThat(run("agent webhook site").ok()).isEqualTo(first);
+
+    var rotated = run("agent webhook site --rotate").ok();
+
+    assertThat(rotated).isNotEqualTo(first).isEqualTo(run("agent webhook site").ok());
+  }
+
+  @Test
   void anUploadOfAnOlderClientOpensNothing() {
     var writer = new AgentWriter(api.client(), FieldManager.BRIDGE, namespace);
     var upload = Map.<String, Object>of("source", Map.of("image", "registry.test/shop:2"));

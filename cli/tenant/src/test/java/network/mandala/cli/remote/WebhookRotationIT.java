@@ -2,6 +2,7 @@ package network.mandala.cli.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.URI;
@@ -9,10 +10,12 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Clock;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import network.mandala.bridge.testing.RunningBridge;
+import network.mandala.crds.agent.Access;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.project.Namespaces;
@@ -20,8 +23,10 @@ import network.mandala.crds.testing.ApiServer;
 import network.mandala.http.Json;
 import network.mandala.identity.bsv.WalletKey;
 import network.mandala.kubernetes.FieldManager;
+import network.mandala.kubernetes.tenant.ProjectBlock;
 import network.mandala.ledger.testing.MySqlServer;
 import network.mandala.tenant.api.ProjectApi;
+import network.mandala.tenant.api.request.AccessChoice;
 import network.mandala.tenant.api.view.GitWebhook;
 import network.mandala.tenant.client.BridgeClient;
 import network.mandala.tenant.client.BridgeUrl;
@@ -106,6 +111,32 @@ class WebhookRotationIT {
     assertThatThrownBy(() -> webhooks.deliver(owner.name(), "shop", event, checked))
         .hasMessageContaining("was replaced");
     assertThat(annotations("shop")).doesNotContainKey(RECORD);
+  }
+
+  @Test
+  void aBlockedProjectCanRotateCloseAndSuspendButOpenNothing() {
+    var old = owner.pushes().webhook("shop");
+    ProjectBlock.set(API.client(), FieldManager.CLI, owner.name(), "spam");
+    await()
+        .untilAsserted(
+            () ->
+                assertThatThrownBy(() -> owner.pushes().webhook("shop"))
+                    .hasMessageContaining("blocked"));
+
+    assertThat(owner.pushes().rotateWebhook("shop")).isNotEqualTo(old);
+    owner.agents().access("shop", AccessChoice.of(Access.MEMBERS));
+    owner.agents().suspend("shop");
+
+    for (var wider :
+        List.of(
+            AccessChoice.of(Access.PUBLIC), new AccessChoice(null, List.of("/a"), null, null))) {
+      assertThatThrownBy(() -> owner.agents().access("shop", wider))
+          .hasMessageContaining("can only be closed");
+    }
+    assertThatThrownBy(() -> owner.agents().resume("shop")).hasMessageContaining("blocked");
+    assertThat(owner.agents().get("shop").getSpec())
+        .extracting("access", "openPaths", "suspend")
+        .containsExactly(Access.MEMBERS, List.of(), true);
   }
 
   private Map<String, String> annotations(String agent) {

@@ -77,6 +77,7 @@ public interface Agents {
       role = TenantRole.DEPLOYER,
       effect = Effect.WRITES,
       forAssistants = false,
+      whileBlocked = true,
       summary = "Sets who may call an agent, its open paths and its price. No pod restarts.")
   AgentChange access(String agent, AccessChoice choice);
 
@@ -84,6 +85,7 @@ public interface Agents {
       name = "agent.suspend",
       role = TenantRole.DEPLOYER,
       effect = Effect.WRITES,
+      whileBlocked = true,
       summary = "Stops an agent and keeps its data.")
   AgentChange suspend(String agent);
 

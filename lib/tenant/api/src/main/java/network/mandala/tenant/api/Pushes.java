@@ -69,6 +69,7 @@ public interface Pushes {
       role = TenantRole.ADMIN,
       effect = Effect.DESTROYS,
       forAssistants = false,
+      whileBlocked = true,
       summary =
           "Replaces the webhook secret of all the project's agents, and deletes their previews. Shows the new secret with this agent's path.")
   GitWebhook rotateWebhook(String agent);
