@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import network.mandala.crds.agent.Access;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.project.ProjectSpec;
@@ -131,6 +132,19 @@ class PreviewsOnTheApiServerIT {
     tenant.apply("moved", REPOSITORY.formatted("b"));
 
     soon().untilAsserted(() -> assertThat(isDeleted("moved-pr-7")).isTrue());
+  }
+
+  @Test
+  void aServiceClosesWithItsMainAgentThoughNoFetchEnds() {
+    var main = "{source: {git: {url: 'https://git.test/a'}}%s}";
+    tenant.apply("main", main.formatted(""));
+    tenant.apply("main-web", "{source: {image: a}}");
+    FieldManager.CLI.merge(
+        agent("main-web"), Map.of("metadata", Map.of("labels", Map.of(Labels.PARENT, "main"))));
+
+    tenant.apply("main", main.formatted(", visibility: Private"));
+
+    soon().until(() -> tenant.get("main-web").getSpec().access() == Access.PRIVATE);
   }
 
   /** An Agent that has had a finalizer waits a minute for the registry, which is absent here. */

@@ -1,0 +1,47 @@
+package network.mandala.tenant.service.folder;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.lang.reflect.Proxy;
+import network.mandala.crds.agent.Access;
+import network.mandala.crds.agent.Agent;
+import network.mandala.tenant.api.ProjectApi;
+import network.mandala.tenant.api.TenantApi;
+import network.mandala.tenant.api.error.ErrorCode;
+import network.mandala.tenant.api.error.TenantError;
+import network.mandala.tenant.api.request.PushFlags;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ApplicationAccessTest {
+  @ParameterizedTest
+  @CsvSource({
+    "access: members, MEMBERS",
+    "access: private, PRIVATE",
+    "visibility: Private, PRIVATE",
+    "visibility: Public, "
+  })
+  void aNewServiceIsAsClosedAsTheMainAgent(String field, Access inherited) {
+    var main =
+        Serialization.unmarshal("metadata: {name: shop}\nspec: {%s}".formatted(field), Agent.class);
+    var access = new ApplicationAccess(projectWith(main), PushFlags.NONE);
+
+    assertThat(access.ofServiceWithUrl("shop-admin", "shop").access()).isEqualTo(inherited);
+  }
+
+  /** It answers only agent.get. */
+  private static ProjectApi projectWith(Agent agent) {
+    var api =
+        Proxy.newProxyInstance(
+            TenantApi.class.getClassLoader(),
+            new Class<?>[] {TenantApi.class},
+            (_, _, call) -> {
+              if (((Object[]) call[2])[0].equals(agent.getMetadata().getName())) {
+                return agent;
+              }
+              throw new TenantError(ErrorCode.NOT_FOUND, "there is no such agent");
+            });
+    return new ProjectApi((TenantApi) api, "demo");
+  }
+}
