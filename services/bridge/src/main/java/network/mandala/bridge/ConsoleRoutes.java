@@ -64,6 +64,7 @@ final class ConsoleRoutes {
         .open("POST", "/v2/sign-in/link", session::redeemLink)
         .open("POST", "/v2/sign-in/challenges", passkeys::challengeToSignIn)
         .open("POST", "/v2/sign-in/passkey", passkeys::authenticate)
+        .open("POST", "/v2/sign-out", session::signOutByToken)
         .signed(
             "POST",
             "/v2/projects/:id/agents/:agent/sign-in",
@@ -77,7 +78,13 @@ final class ConsoleRoutes {
         .reading("/v2/passkeys/challenges")
         .signed("POST", "/v2/passkeys", passkeys::add)
         .signed("GET", "/v2/passkeys", passkeys::list)
-        .signed("DELETE", "/v2/passkeys/:passkey", passkeys::delete);
+        .signed("DELETE", "/v2/passkeys/:passkey", passkeys::delete)
+        .forAnyActor(
+            "DELETE /v2/session",
+            "GET /v2/sessions",
+            "DELETE /v2/sessions/:session",
+            "GET /v2/passkeys",
+            "DELETE /v2/passkeys/:passkey");
   }
 
   ConsoleHost around(RequestPipeline api) {

@@ -16,13 +16,19 @@ import network.mandala.ledger.database.LedgerDatabase;
 import network.mandala.runtime.http.Refusal;
 import network.mandala.runtime.http.Reply;
 
-/** Begins and checks sessions. Nothing is cached, so one that is ended ends on every replica. */
+/**
+ * Begins, renews and checks sessions. Nothing is cached, so one that is ended ends on every
+ * replica.
+ */
 public final class BrowserSessions {
   /** Of one identity. One more ends the least recently used. */
   private static final int MOST = 50;
 
   /** A page that polls would otherwise write with every call. */
   private static final Duration USE_PRECISION = Duration.ofMinutes(1);
+
+  /** A renewed token is the session's first one, this, and a new secret. */
+  private static final char RENEWAL_SEPARATOR = '.';
 
   private final JdbiSessions store;
   private final Limits limits;
@@ -48,7 +54,27 @@ public final class BrowserSessions {
     var now = now();
     long id = store.add(token.hash(), identityKey, signIn, now);
     store.of(identityKey).stream().skip(MOST).forEach(old -> store.delete(identityKey, old.id()));
-    return new Begun(token.text(), new BrowserSession(id, identityKey, signIn, now, now));
+    return new Begun(token.text(), new BrowserSession(id, identityKey, signIn, now, now, now));
+  }
+
+  /**
+   * Signs in a browser that has a token already. Its session goes on if it is valid and of this
+   * identity; otherwise another begins. The token changes, so that a stolen copy gains nothing.
+   *
+   * @param token any that the session has had, since the answer to a renewal can get lost
+   */
+  public Begun renew(String token, String identityKey, SignIn signIn) {
+    var now = now();
+    var first = firstToken(token);
+    var next = Secret.random(first.text() + RENEWAL_SEPARATOR, random);
+    var session =
+        store
+            .findBegunWith(first.hash())
+            .filter(found -> found.identityKey().equals(identityKey) && found.isValidAt(now));
+    if (session.isPresent() && store.renew(session.get().id(), next.hash(), signIn, now)) {
+      return new Begun(next.text(), session.get().renewedAt(now));
+    }
+    return begin(identityKey, signIn);
   }
 
   /** Counts as a use. Refuses with 401, or with 429 above the rate. */
@@ -62,7 +88,11 @@ public final class BrowserSessions {
     var identity = PublicKey.parse(session.identityKey());
     limits.call(identity);
     return new SessionCaller(
-        session.id(), identity, session.signedInAt(), recordUse(session, now).expiresAt());
+        session.id(),
+        identity,
+        session.signedInAt(),
+        session.confirmedAt(),
+        recordUse(session, now).expiresAt());
   }
 
   /** For an agent's cookie, which stands for a session. Counts as a use; empty if it has ended. */
@@ -91,6 +121,18 @@ public final class BrowserSessions {
   /** False if the identity has no such session. */
   public boolean end(String identityKey, long id) {
     return store.delete(identityKey, id);
+  }
+
+  /** Ends the session that has or had this token, if there is one. */
+  public void signOut(String token) {
+    store
+        .findBegunWith(firstToken(token).hash())
+        .ifPresent(session -> store.delete(session.identityKey(), session.id()));
+  }
+
+  private static Secret firstToken(String token) {
+    int end = token.indexOf(RENEWAL_SEPARATOR);
+    return new Secret(end < 0 ? token : token.substring(0, end));
   }
 
   public void forgetExpired() {

@@ -69,16 +69,30 @@ record JdbiPasskeys(LedgerDatabase database) {
                 .execute());
   }
 
+  /** With the sessions that it began or renewed. */
   boolean delete(String identityKey, long id) {
-    return database.inOneStatement(
-        handle ->
-            handle
-                    .createUpdate(
-                        "delete from console_passkey where id = :id and identity_key = :key")
-                    .bind("id", id)
-                    .bind("key", identityKey)
-                    .execute()
-                == 1);
+    return database.inTransaction(
+        handle -> {
+          int deleted =
+              handle
+                  .createUpdate(
+                      "delete from console_passkey where id = :id and identity_key = :key")
+                  .bind("id", id)
+                  .bind("key", identityKey)
+                  .execute();
+          handle
+              .createUpdate(
+                  """
+                  delete from console_session
+                  where identity_key = :key and (passkey_id = :id or exists (
+                    select 1 from console_session_passkey used
+                    where used.session_id = console_session.id and used.passkey_id = :id))
+                  """)
+              .bind("id", id)
+              .bind("key", identityKey)
+              .execute();
+          return deleted == 1;
+        });
   }
 
   private static Passkey passkey(ResultSet row) throws SQLException {

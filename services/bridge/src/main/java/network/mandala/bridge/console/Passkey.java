@@ -1,6 +1,7 @@
 package network.mandala.bridge.console;
 
 import java.time.Instant;
+import network.mandala.runtime.http.Refusal;
 
 /**
  * A passkey that signs in as an identity key.
@@ -14,6 +15,13 @@ public record Passkey(
     Credential credential,
     Instant createdAt,
     Instant lastUsedAt) {
+
+  static Refusal unknown() {
+    return Refusal.of(
+        401,
+        "This passkey was removed or never added: sign in with your key file or"
+            + " 'mandala console', and add one");
+  }
 
   /**
    * What the authenticator told us.

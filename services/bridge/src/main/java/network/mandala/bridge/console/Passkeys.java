@@ -66,15 +66,7 @@ public final class Passkeys {
   /** The passkey that made the assertion. Refuses with 401. */
   public Passkey authenticate(Passkey.Assertion assertion) {
     var challenge = open(SIGN_IN, assertion.challenge(), 401);
-    var passkey =
-        store
-            .find(assertion.credentialId())
-            .orElseThrow(
-                () ->
-                    Refusal.of(
-                        401,
-                        "This passkey was removed or never added: sign in with your key file or"
-                            + " 'mandala console', and add one"));
+    var passkey = store.find(assertion.credentialId()).orElseThrow(Passkey::unknown);
     long signCount = verifier().verify(assertion, passkey.credential());
     requireUnused(challenge, 401);
     store.recordUse(passkey.id(), signCount, now());
@@ -86,7 +78,7 @@ public final class Passkeys {
     return store.of(identityKey);
   }
 
-  /** False if the identity has no such passkey. */
+  /** Also ends the sessions that it began or renewed. False if the identity has no such passkey. */
   public boolean remove(String identityKey, long id) {
     return store.delete(identityKey, id);
   }

@@ -27,6 +27,7 @@ public final class Routes {
 
   private final Map<String, UnaryOperator<Reply>> forms = new HashMap<>();
   private final Set<String> reading = new HashSet<>();
+  private final Set<String> forAnyActor = new HashSet<>();
 
   private Predicate<String> bearerPaths = _ -> false;
   private Function<String, TokenCaller> tokens;
@@ -102,6 +103,12 @@ public final class Routes {
     return this;
   }
 
+  /** Exempts routes that take access away from the check of actors, by method and path. */
+  public Routes forAnyActor(String... routes) {
+    forAnyActor.addAll(List.of(routes));
+    return this;
+  }
+
   /** Adds a public route. */
   public Routes open(String method, String path, OpenHandler handler) {
     open.add(new Entry<>(method, PathTemplate.of(path), handler));
@@ -173,7 +180,9 @@ public final class Routes {
         if (entry.method.equals(method)) {
           Handler checked =
               call -> {
-                actorCheck.accept(call.actor());
+                if (!forAnyActor.contains(method + " " + entry.path)) {
+                  actorCheck.accept(call.actor());
+                }
                 return entry.handler.answer(call);
               };
           return new Found<>(checked, entry.path.toString(), variables.get());

@@ -49,11 +49,13 @@ public record PasskeyResource(ConsoleAddress address, Passkeys passkeys, Session
             bytes(fields, "clientDataJSON"),
             bytes(fields, "authenticatorData"),
             bytes(fields, "signature"));
+    var renews = SessionResource.renews(fields);
     fields.failIfAnythingIsWrong();
     var passkey = passkeys.authenticate(assertion);
     return signIn.begin(
         passkey.identityKey(),
-        SessionResource.signIn(SignIn.Method.PASSKEY, passkey.id(), request));
+        SessionResource.signIn(SignIn.Method.PASSKEY, passkey.id(), request),
+        renews);
   }
 
   public Reply challengeToAdd(Call call) {
@@ -90,18 +92,9 @@ public record PasskeyResource(ConsoleAddress address, Passkeys passkeys, Session
             passkeys.of(call.identity().hex()).stream().map(PasskeyView::of).toList(), null));
   }
 
-  /** Also signs out the other browsers that used it, since it may have been stolen. */
   public Reply delete(Call call) {
-    var key = call.identity().hex();
     long id = SessionResource.number(call, "passkey");
-    boolean existed = passkeys.remove(key, id);
-    for (var session : signIn.sessions().of(key)) {
-      if (Long.valueOf(id).equals(session.signIn().passkeyId())
-          && !SessionResource.isCurrent(session, call)) {
-        signIn.sessions().end(key, session.id());
-      }
-    }
-    if (!existed) {
+    if (!passkeys.remove(call.identity().hex(), id)) {
       throw Problem.of(ProblemType.NOT_FOUND, "You have no passkey " + id);
     }
     return Reply.ok(Map.of("removed", Long.toString(id)));

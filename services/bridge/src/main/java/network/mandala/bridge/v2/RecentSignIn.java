@@ -63,7 +63,7 @@ public final class RecentSignIn implements SessionGuard {
 
   @Override
   public void requireAllowed(SessionCaller session, String route) {
-    if (ROUTES.contains(route) && !clock.instant().isBefore(session.signedInAt().plus(MAX_AGE))) {
+    if (ROUTES.contains(route) && !clock.instant().isBefore(session.confirmedAt().plus(MAX_AGE))) {
       throw Problem.of(
           ProblemType.SIGN_IN_TOO_OLD,
           "This needs a sign-in from the last five minutes: sign in again, then repeat it");

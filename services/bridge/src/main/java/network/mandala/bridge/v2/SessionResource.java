@@ -25,9 +25,10 @@ public record SessionResource(
     Set<String> providerKeys) {
   private static final int MAX_BODY_BYTES = 16 << 10;
   private static final int LONGEST_CODE = 100;
+  private static final int LONGEST_TOKEN = 200;
 
   /**
-   * @param token only when it begins
+   * @param token only when it begins or is renewed
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   private record SessionView(
@@ -47,7 +48,7 @@ public record SessionResource(
 
   /** The code is in the fragment, which browsers send to no server. */
   public Reply createLink(Call call) {
-    var key = signingKey(call);
+    var key = signingKey(call, new Fields(call.body()));
     var url = address.origin() + "/sign-in#code=" + links.create(key);
     return Reply.json(
         201, new LinkView(url, JdbiSignInLinks.LIFE.toSeconds(), providerKeys.contains(key)));
@@ -55,20 +56,30 @@ public record SessionResource(
 
   /** Lets the page name the identity before it signs in. */
   public Reply inspectLink(IncomingRequest request, Map<String, String> variables) {
+    address.requireOn();
+    var code = required(fields(request), "code", LONGEST_CODE);
     return Reply.ok(
-        Map.of("identityKey", links.find(code(request)).orElseThrow(SessionResource::staleLink)));
+        Map.of("identityKey", links.find(code).orElseThrow(SessionResource::staleLink)));
   }
 
   public Reply redeemLink(IncomingRequest request, Map<String, String> variables) {
-    var key = links.redeem(code(request)).orElseThrow(SessionResource::staleLink);
-    return begin(key, signIn(SignIn.Method.LINK, null, request));
+    address.requireOn();
+    var fields = fields(request);
+    var renews = renews(fields);
+    var code = required(fields, "code", LONGEST_CODE);
+    var key = links.redeem(code).orElseThrow(SessionResource::staleLink);
+    return begin(key, signIn(SignIn.Method.LINK, null, request), renews);
   }
 
   /** For a wallet or a key file. */
   public Reply create(Call call) {
     var agent = call.headers().getOrDefault("user-agent", "");
+    var fields = new Fields(call.body());
+    var renews = renews(fields);
     return begin(
-        signingKey(call), new SignIn(SignIn.Method.KEY, null, agent, call.remoteAddress()));
+        signingKey(call, fields),
+        new SignIn(SignIn.Method.KEY, null, agent, call.remoteAddress()),
+        renews);
   }
 
   public Reply get(Call call) {
@@ -78,6 +89,15 @@ public record SessionResource(
 
   public Reply signOut(Call call) {
     return end(call, session(call).id());
+  }
+
+  /**
+   * Asks for nothing but a token that the session has had: no valid session, and none of the key's
+   * rate limit, which a stolen session could use up.
+   */
+  public Reply signOutByToken(IncomingRequest request, Map<String, String> variables) {
+    sessions.signOut(required(fields(request), "token", LONGEST_TOKEN));
+    return Reply.ok(Map.of());
   }
 
   public Reply list(Call call) {
@@ -97,8 +117,16 @@ public record SessionResource(
     return Reply.ok(Map.of("removed", Long.toString(id)));
   }
 
-  Reply begin(String identityKey, SignIn signIn) {
-    var begun = sessions.begin(identityKey, signIn);
+  /** The token that the browser has already; null: none. */
+  static String renews(Fields fields) {
+    return fields.text("renews", LONGEST_TOKEN).orElse(null);
+  }
+
+  Reply begin(String identityKey, SignIn signIn, String renews) {
+    var begun =
+        renews == null
+            ? sessions.begin(identityKey, signIn)
+            : sessions.renew(renews, identityKey, signIn);
     var session = begun.session();
     return Reply.json(
             201, view(begun.token(), identityKey, session.signedInAt(), session.expiresAt()))
@@ -124,14 +152,14 @@ public record SessionResource(
     return Long.parseLong(text);
   }
 
-  static boolean isCurrent(BrowserSession session, Call call) {
+  private static boolean isCurrent(BrowserSession session, Call call) {
     return call.session() != null && call.session().id() == session.id();
   }
 
   /** A session that could begin another would never end. */
-  private String signingKey(Call call) {
+  private String signingKey(Call call, Fields fields) {
     address.requireOn();
-    new Fields(call.body()).failIfAnythingIsWrong();
+    fields.failIfAnythingIsWrong();
     if (call.session() != null) {
       throw Problem.of(
           ProblemType.FORBIDDEN, "A session cannot begin another: sign this request with the key");
@@ -147,13 +175,12 @@ public record SessionResource(
     return call.session();
   }
 
-  private String code(IncomingRequest request) {
-    address.requireOn();
-    var fields = fields(request);
-    fields.require("code");
-    var code = fields.text("code", LONGEST_CODE);
+  /** Reads the last member of a body, and refuses if any was wrong. */
+  private static String required(Fields fields, String name, int longest) {
+    fields.require(name);
+    var text = fields.text(name, longest);
     fields.failIfAnythingIsWrong();
-    return code.orElseThrow();
+    return text.orElseThrow();
   }
 
   private static Refusal staleLink() {

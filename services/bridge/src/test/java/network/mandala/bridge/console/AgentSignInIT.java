@@ -168,6 +168,18 @@ class AgentSignInIT {
   }
 
   @Test
+  void theCookieOutlastsAConfirmationAndEndsWithTheSignOutAfterIt() {
+    var first = page.signIn(owner);
+    var cookie = cookie(first);
+
+    var confirmed = page.renew(owner, first);
+    assertThat(identify(chat, cookie).caller()).isEqualTo("key:" + owner.key());
+    page.call(confirmed, "DELETE /v2/session", null, 200);
+
+    assertThat(identify(chat, cookie).caller()).isNull();
+  }
+
+  @Test
   void usingAnAgentKeepsTheSessionFromIdlingOut() {
     var person = member("c4");
     var cookie = cookie(page.signIn(person));

@@ -75,4 +75,10 @@ final class ConsoleClient {
         .get("token")
         .asText();
   }
+
+  /** Signs in again in the browser that has this token, and returns its new one. */
+  String renew(RunningBridge.Person person, String token) {
+    var body = Map.of("code", linkCode(person), "renews", token);
+    return call("", "POST /v2/sign-in/link", body, 201).get("token").asText();
+  }
 }

@@ -81,7 +81,7 @@ class PasskeysIT {
   }
 
   @Test
-  void removingAPasskeySignsOutTheOtherBrowsersThatUsedIt() throws Exception {
+  void removingAPasskeySignsOutTheBrowsersThatUsedIt() throws Exception {
     var byLink = page.signIn(bridge.stranger("c5"));
     var device = addPasskey(byLink);
     var here = page.call("", SIGN_IN, device.get(challenge()), 201).get("token").asText();
@@ -90,7 +90,7 @@ class PasskeysIT {
     page.call(here, removal(here), null, 200);
 
     page.call(elsewhere, "GET /v2/session", null, 401);
-    page.call(here, "GET /v2/session", null, 200);
+    page.call(here, "GET /v2/session", null, 401);
     page.call(byLink, "GET /v2/session", null, 200);
     assertThat(page.call("", SIGN_IN, device.get(challenge()), 401).get("detail").asText())
         .contains("was removed");
