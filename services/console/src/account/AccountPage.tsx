@@ -1,10 +1,10 @@
 import { useSignal } from '@preact/signals';
 import { useAction } from '../api/action';
-import { allPages, request, send } from '../api/client';
+import { allPages, ApiError, request, send } from '../api/client';
 import { now, useQuery } from '../api/query';
 import type { Schema } from '../api/schema';
 import { ago, day, printable } from '../format';
-import { renewSession, session, setSession } from '../session/session';
+import { renewSession, session, signOut } from '../session/session';
 import { useTitle } from '../shell/page';
 import { addPasskey, SignInError } from '../signin/methods';
 import { Copyable } from '../ui/Copy';
@@ -20,6 +20,15 @@ const SYSTEMS = [/iPhone|iPad|Android/, /Windows|Mac OS|Linux/];
 function browserName(userAgent: string): string {
   const first = (patterns: RegExp[]) => patterns.map((pattern) => pattern.exec(userAgent)?.[0]).find(Boolean);
   return `${first(BROWSERS)?.replace('Edg', 'Edge') ?? 'A browser'} on ${first(SYSTEMS) ?? 'an unknown system'}`;
+}
+
+async function removePasskey(id: string): Promise<void> {
+  await request('DELETE', `/passkeys/${id}`);
+  const hasEnded = await send('/v2/session', { headers: { authorization: `Bearer ${session.value?.token}` } }).then(
+    () => false,
+    (error) => error instanceof ApiError && error.status === 401,
+  );
+  if (hasEnded) await signOut();
 }
 
 function Passkeys() {
@@ -38,7 +47,8 @@ function Passkeys() {
     </DialogButton>
   );
   const remove = ({ id }: Schema<'Passkey'>) => (
-    <DialogButton dangerous label="Remove" title="Remove this passkey" work={() => request('DELETE', `/passkeys/${id}`)}>
+    <DialogButton dangerous label="Remove" title="Remove this passkey" work={() => removePasskey(id)}>
+      <p>Every browser that signed in or confirmed with it is signed out, also this one if it did.</p>
       <p>Make sure that you have your key file or another passkey.</p>
     </DialogButton>
   );
@@ -72,11 +82,11 @@ function Browsers() {
       <span class="muted">this one</span>
     ) : (
       <DialogButton dangerous label="Sign out" title="Sign this browser out" work={() => request('DELETE', `/sessions/${id}`)}>
-        <p>Its next request is refused.</p>
+        <p>Its next request is refused, also at agents for members.</p>
       </DialogButton>
     );
   return (
-    <Panel title="Signed-in browsers" about="A sign-in ends after an idle hour, or after twelve hours.">
+    <Panel title="Signed-in browsers" about="A sign-in ends after an idle hour, or twelve hours after you last confirmed it.">
       <Loaded query={useQuery('sessions', () => allPages<Schema<'Browser'>>('/sessions'), 30_000)} rows={1}>
         {(browsers) => (
           <Table
@@ -98,22 +108,22 @@ function Browsers() {
 
 export function AccountPage() {
   useTitle('Account');
-  const signOut = useAction(async () => {
-    // Without an answer, this browser forgets the token all the same.
-    await send('/v2/session', { method: 'DELETE', headers: { authorization: `Bearer ${session.value?.token}` } }).catch(() => undefined);
-    await setSession(undefined);
-  });
+  const leave = useAction(signOut);
   return (
     <>
       <div class="heading">
         <h1>Account</h1>
-        <Button busy={signOut.busy} onClick={signOut.run}>
+        <Button busy={leave.busy} onClick={leave.run}>
           Sign out
         </Button>
       </div>
-      <Failure error={signOut.error} />
-      <Panel title="Identity key" about="It is public. Give it to an owner who wants to add you to a project.">
+      <Failure error={leave.error} />
+      <Panel title="Identity key" about="It is public. Give it to an owner who wants to invite you to a project.">
         <Copyable text={session.value?.identityKey ?? ''} what="key" />
+        <p class="muted">
+          The provider cannot replace a key file. If you have none, get started in another browser, and make that new key an owner of your
+          projects.
+        </p>
       </Panel>
       <Passkeys />
       <Browsers />

@@ -2,7 +2,7 @@ import { useLocation } from 'preact-iso';
 import { useEffect, useState } from 'preact/hooks';
 import { useAction } from '../api/action';
 import { useQuery } from '../api/query';
-import { renewal, session, setSession } from '../session/session';
+import { discardSession, renewal, session, setSession, signOut } from '../session/session';
 import { useTitle } from '../shell/page';
 import { linkIdentity, type Session, signInWithKeyFile, signInWithLink, signInWithPasskey, signInWithWallet } from '../signin/methods';
 import { Command, Copyable } from '../ui/Copy';
@@ -11,26 +11,19 @@ import { Button } from '../ui/Form';
 import { Icon } from '../ui/Icon';
 import { Loaded } from '../ui/Panel';
 import { Failure, Notice } from '../ui/Status';
-
-const MOST_KEY_FILE_BYTES = 4096;
+import { KeyFileButton } from './KeyFileButton';
 
 /** @param accept may refuse the session by throwing */
 function Methods({ accept }: { accept: (session: Session) => Promise<void> }) {
-  const signIn = useAction(async (_, method: () => Promise<Session>) => accept(await method()));
-  function onFile({ currentTarget: input }: { currentTarget: HTMLInputElement }) {
-    const file = input.files?.[0];
-    if (file)
-      void signIn.run(async () => signInWithKeyFile(await file.slice(0, MOST_KEY_FILE_BYTES).text())).then(() => (input.value = ''));
-  }
+  const signIn = useAction(async (_, method: (renews?: string) => Promise<Session>) => accept(await method(session.value?.token)));
   return (
     <div class="stack methods">
       <Button kind="primary" busy={signIn.busy} onClick={() => signIn.run(signInWithPasskey)}>
         Use a passkey
       </Button>
-      <label class="button">
-        <Icon name="key" /> Use a key file
-        <input class="file" type="file" onChange={onFile} />
-      </label>
+      <KeyFileButton onChosen={(file) => signIn.run(async (renews) => signInWithKeyFile(await file.text(), renews))}>
+        Use a key file
+      </KeyFileButton>
       <Button onClick={() => signIn.run(signInWithWallet)}>
         <Icon name="wallet" /> Use a BRC-100 wallet
       </Button>
@@ -46,7 +39,7 @@ function Methods({ accept }: { accept: (session: Session) => Promise<void> }) {
 
 function Link({ code, accept }: { code: string; accept: (session: Session) => Promise<void> }) {
   const identity = useQuery(`link ${code}`, () => linkIdentity(code), 0);
-  const signIn = useAction(async () => accept(await signInWithLink(code)));
+  const signIn = useAction(async () => accept(await signInWithLink(code, session.value?.token)));
   return (
     <Loaded query={identity}>
       {(key) => (
@@ -91,6 +84,7 @@ export function SignInPage({ reason }: { reason?: string }) {
     <section class="panel narrow">
       <h1>Sign in</h1>
       {reason && <p>{reason}</p>}
+      {!code && session.value && <Notice tone="info">You are signed in. Signing in with another key signs this one out.</Notice>}
       {code ? <Link code={code} accept={accept} /> : <Methods accept={accept} />}
       <p class="muted">
         {code ? (
@@ -112,13 +106,16 @@ export function RenewalDialog() {
   const { reason, finish } = renewal.value ?? {};
   if (!finish) return null;
   async function accept(next: Session) {
-    if (next.identityKey !== session.value?.identityKey)
+    if (next.identityKey !== session.value?.identityKey) {
+      await discardSession(next);
       throw new Error('That is another key. Use the one that was signed in, or close this.');
+    }
     await setSession(next);
   }
   function decline() {
     finish?.(false);
-    if (reason === 'expired') void setSession(undefined);
+    // The sign-in may live on, if the answer to its renewal was lost. After a failure, the next request asks again.
+    if (reason === 'expired') signOut().catch(() => undefined);
   }
   return (
     <Dialog title={reason === 'expired' ? 'Your sign-in has expired' : 'Confirm that it is you'} onClose={decline}>

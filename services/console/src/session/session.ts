@@ -1,6 +1,7 @@
 /** Who is signed in, in every tab of this browser. */
 import { signal } from '@preact/signals';
-import type { Session } from '../signin/methods';
+import { endSignIn, type Session } from '../signin/methods';
+import { isSameSignIn } from '../signin/session';
 import { loadSession, saveSession } from './storage';
 
 export const session = signal<Session | undefined>(undefined);
@@ -25,12 +26,41 @@ function adopt(next: Session | undefined): void {
 export async function restoreSession(): Promise<void> {
   session.value = await loadSession();
   otherTabs.onmessage = async () => adopt(await loadSession());
+  // Back can bring a page out of the browser's cache, with the session that it had then.
+  addEventListener('pageshow', ({ persisted }) => persisted && void loadSession().then(adopt));
 }
 
-export async function setSession(next: Session | undefined): Promise<void> {
+async function share(next: Session | undefined): Promise<void> {
   await saveSession(next);
   otherTabs.postMessage('changed');
   adopt(next);
+}
+
+/** Ends a sign-in that this browser does not keep. It has opened no agent, so it may also just idle out. */
+export async function discardSession(unwanted: Session): Promise<void> {
+  await endSignIn(unwanted).catch(() => undefined);
+}
+
+/** A browser has one sign-in, so another one ends first. Forgotten instead, its cookies at agents would outlast the next sign-out. */
+export async function setSession(next: Session): Promise<void> {
+  const previous = (await loadSession()) ?? session.value;
+  try {
+    if (previous && !isSameSignIn(previous, next)) await endSignIn(previous);
+  } catch (error) {
+    await discardSession(next);
+    throw error;
+  }
+  await share(next);
+}
+
+/** Keeps the token until the provider has answered, because nothing else in this browser can end the sign-in. */
+export async function signOut(): Promise<void> {
+  try {
+    if (session.value) await endSignIn(session.value);
+  } catch (cause) {
+    throw new Error(`Signing out failed, so you may still be signed in. ${(cause as Error).message}`, { cause });
+  }
+  await share(undefined);
 }
 
 /** Asks for a new sign-in over the current page, so that its input stays. False if the person declines. */

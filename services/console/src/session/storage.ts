@@ -15,7 +15,14 @@ async function use<T>(mode: IDBTransactionMode, work: (store: IDBObjectStore) =>
     const opening = indexedDB.open('mandala', 1);
     opening.onupgradeneeded = () => opening.result.createObjectStore(STORE);
     const database = await done(opening);
-    return await done(work(database.transaction(STORE, mode).objectStore(STORE))).finally(() => database.close());
+    const transaction = database.transaction(STORE, mode);
+    const request = work(transaction.objectStore(STORE));
+    // Leaving the page would undo a write whose transaction is not complete.
+    await new Promise((resolve, reject) => {
+      transaction.oncomplete = resolve;
+      transaction.onabort = () => reject(transaction.error);
+    }).finally(() => database.close());
+    return request.result;
   } catch {
     return undefined; // A browser without storage keeps the session until the page closes.
   }

@@ -1,4 +1,5 @@
 // The ways to a session. Each failure is an Error whose message a person can act on.
+// `renews` is the token that this browser has already. If that is of the same key and has not ended, its sign-in goes on.
 import { parseKeyFile, randomKey } from './key';
 import { addPasskey, hasOwnAuthenticator } from './passkey';
 import { post, UNREACHABLE } from './request';
@@ -8,13 +9,13 @@ export { addPasskey, signInWithPasskey } from './passkey';
 export { SignInError } from './request';
 export type { Session };
 
-export interface NewIdentity {
-  session: Session;
-  /** The only copy of the key, in the command line's format. */
-  keyFile: { name: string; text: string };
-  /** False if the key file is the only way to sign in again. */
-  hasPasskey: boolean;
+/** A key in the command line's format. */
+export interface KeyFile {
+  name: string;
+  text: string;
 }
+
+const nameOf = (identityKey: string) => `mandala-${identityKey.slice(0, 8)}`;
 
 function loadWallet() {
   return import('./wallet').catch((cause: unknown) => {
@@ -27,33 +28,36 @@ export async function linkIdentity(code: string): Promise<string> {
   return (await post<{ identityKey: string }>('/v2/sign-in/link-identity', { code })).identityKey;
 }
 
-export function signInWithLink(code: string): Promise<Session> {
-  return post<Session>('/v2/sign-in/link', { code });
+export function signInWithLink(code: string, renews?: string): Promise<Session> {
+  return post<Session>('/v2/sign-in/link', { code, renews });
 }
 
 /** Contacts the wallet, so call it only after a click. */
-export async function signInWithWallet(): Promise<Session> {
-  return (await loadWallet()).signInWithWallet();
+export async function signInWithWallet(renews?: string): Promise<Session> {
+  return (await loadWallet()).signInWithWallet(renews);
 }
 
-export async function signInWithKeyFile(text: string): Promise<Session> {
+export async function signInWithKeyFile(text: string, renews?: string): Promise<Session> {
   const key = parseKeyFile(text);
-  return (await loadWallet()).signInWithKey(key);
+  return (await loadWallet()).signInWithKey(key, renews);
 }
 
-/** Makes a key and signs in with it. Where the device makes passkeys, it asks for one. */
-export async function signUp(): Promise<NewIdentity> {
-  const text = `${randomKey()}\n`;
-  const session = await signInWithKeyFile(text);
-  const name = `mandala-${session.identityKey.slice(0, 8)}`;
-  return { session, keyFile: { name: `${name}.key`, text }, hasPasskey: await tryToAddPasskey(session.token, name) };
+/** Also ends the sign-in's cookies at agents. It succeeds if the sign-in has ended before. */
+export async function endSignIn({ token }: Session): Promise<void> {
+  await post('/v2/sign-out', { token });
 }
 
-/** A declined prompt must not lose the key. */
-async function tryToAddPasskey(token: string, name: string): Promise<boolean> {
+/** Tells the provider nothing. */
+export async function newKeyFile(): Promise<KeyFile> {
+  const key = randomKey();
+  return { name: `${nameOf((await loadWallet()).identityKeyOf(key))}.key`, text: `${key}\n` };
+}
+
+/** Asks for a passkey where the device makes them. False if none was made. */
+export async function offerPasskey({ token, identityKey }: Session): Promise<boolean> {
   try {
     if (!(await hasOwnAuthenticator())) return false;
-    await addPasskey(token, name);
+    await addPasskey(token, nameOf(identityKey));
     return true;
   } catch {
     return false;

@@ -44,7 +44,7 @@ async function ask(prompt: () => Promise<Credential | null>, declined: string): 
   return credential;
 }
 
-export async function signInWithPasskey(): Promise<Session> {
+export async function signInWithPasskey(renews?: string): Promise<Session> {
   const { challenge, rpId } = await post<Challenge>('/v2/sign-in/challenges', {});
   const credential = await ask(
     () =>
@@ -60,6 +60,7 @@ export async function signInWithPasskey(): Promise<Session> {
     clientDataJSON: encode(response.clientDataJSON),
     authenticatorData: encode(response.authenticatorData),
     signature: encode(response.signature),
+    renews,
   });
 }
 

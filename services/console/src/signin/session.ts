@@ -4,3 +4,6 @@ export interface Session {
   identityKey: string;
   provider: boolean;
 }
+
+/** Each renewal of a sign-in gives it a new token, with the same part before the dot. */
+export const isSameSignIn = (one: Session, other: Session): boolean => one.token.split('.')[0] === other.token.split('.')[0];

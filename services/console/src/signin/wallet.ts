@@ -21,8 +21,8 @@ async function within<T>(millis: number, work: Promise<T>, failure: string): Pro
   }
 }
 
-async function signIn(wallet: WalletInterface, millis: number, failure: string): Promise<Session> {
-  const request = { method: 'POST', headers: { 'content-type': 'application/json' }, body: '{}' };
+async function signIn(wallet: WalletInterface, millis: number, failure: string, renews?: string): Promise<Session> {
+  const request = { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify({ renews }) };
   return resultOf<Session>(await within(millis, new AuthFetch(wallet).fetch(`${location.origin}/v2/sessions`, request), failure));
 }
 
@@ -32,16 +32,19 @@ export async function findWallet(): Promise<WalletInterface> {
   return wallet;
 }
 
-export async function signInWithWallet(): Promise<Session> {
+export async function signInWithWallet(renews?: string): Promise<Session> {
   return signIn(
     await findWallet(),
     APPROVAL_MILLIS,
     'The wallet did not sign you in. Approve its requests, check your connection, then try again.',
+    renews,
   );
 }
 
 /** @param key 64 hexadecimal digits; it never leaves the page */
-export function signInWithKey(key: string): Promise<Session> {
+export function signInWithKey(key: string, renews?: string): Promise<Session> {
   // Signing needs only the methods that a bare key has.
-  return signIn(new ProtoWallet(PrivateKey.fromHex(key)) as WalletInterface, TIMEOUT_MILLIS, UNREACHABLE);
+  return signIn(new ProtoWallet(PrivateKey.fromHex(key)) as WalletInterface, TIMEOUT_MILLIS, UNREACHABLE, renews);
 }
+
+export const identityKeyOf = (key: string): string => PrivateKey.fromHex(key).toPublicKey().toString();

@@ -93,12 +93,14 @@ test('a newcomer has a running agent within ten clicks', async () => {
   await tenant.page.goto('/');
   await tenant.click('Get started');
   await tenant.inspect('sign-up');
-  await tenant.click('Make my key');
-  await tenant.sees('Your passkey signs you in');
+  const file = await tenant.download('Make and download my key');
+  keyFile = file.buffer.toString();
+  await tenant.sees('Keep your key');
   await tenant.inspect('sign-up-key');
-  const download = tenant.page.waitForEvent('download');
-  await tenant.click('Download key and create project');
-  keyFile = readFileSync(await (await download).path(), 'utf8');
+  await tenant.choose(file);
+  await tenant.sees('Your passkey signs you in');
+  await tenant.inspect('sign-up-project');
+  await tenant.click('Create project');
   // The local cluster gives everybody welcome credit, which a public provider does not.
   await tenant.sees('10,000,000 sat');
   project = new URL(tenant.page.url()).pathname;
@@ -402,8 +404,7 @@ test('a member with the role viewer reads, and is told which role a change needs
   await tenant.click('Access', 'Add member');
   await tenant.type('Identity key', key);
   await tenant.page.getByLabel('Role', { exact: true }).selectOption('viewer');
-  const tooOld = { status: 403, json: { type: '/v2/problems/sign-in-too-old', detail: 'Sign in again' } };
-  await tenant.page.route('**/member.put', (route) => route.fulfill(tooOld), { times: 1 });
+  await tenant.needConfirmation('**/member.put');
   await tenant.confirm('Save', tenant.page.getByRole('cell', { name: /^(Role )?viewer$/ }));
   await tenant.click('New token');
   await tenant.confirm('Create', tenant.page.getByText('It is not shown again'));

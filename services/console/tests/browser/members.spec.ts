@@ -29,12 +29,8 @@ test.afterAll(async () => {
 });
 
 async function signUp(visitor: Visitor) {
-  await visitor.page.goto('/sign-up');
-  await visitor.click('Make my key');
-  await visitor.sees('Your passkey signs you in');
-  await visitor.click('Download key and create project');
-  await visitor.page.waitForURL('**/projects/*');
-  projects.push(new URL(visitor.page.url()).pathname.split('/').pop() ?? '');
+  await visitor.signUp();
+  projects.push(await visitor.createFirstProject());
   await visitor.sees('Run your first agent');
 }
 
@@ -58,20 +54,6 @@ async function callAsProgram(bearer?: string): Promise<string> {
   } finally {
     await page.close();
   }
-}
-
-async function createSecret(visitor: Visitor): Promise<string> {
-  await visitor.confirm('Create', visitor.page.getByText('It is not shown again'));
-  const secret = await visitor.page.locator('dialog .copyable code').innerText();
-  await visitor.click('Done');
-  return secret;
-}
-
-async function signOut(visitor: Visitor) {
-  await visitor.page.goto('/account');
-  await visitor.sees('this one');
-  await visitor.click('Sign out');
-  await visitor.sees('See prices');
 }
 
 test('a newcomer deploys an agent for members, and opens it without another sign-in', async () => {
@@ -100,7 +82,7 @@ test('a newcomer deploys an agent for members, and opens it without another sign
 
 test('a stranger signs in, is told that they are no member, and passes once they are one', async () => {
   await signUp(guest);
-  await signOut(guest);
+  await guest.signOut();
   await visit(guest, '/notes?page=2', 'The agent whoami is for the members of its project');
   await guest.inspect('open-sign-in');
   await guest.click('Use a passkey');
@@ -124,8 +106,16 @@ test("the console sends no code to a host that is not the agent's", async () => 
   await guest.inspect('open-wrong-host');
 });
 
-test('signing out of the console closes the agent', async () => {
-  await signOut(guest);
+test('a confirmation leaves the agent open, and signing out after it closes the agent', async () => {
+  await guest.page.goto(`/projects/${projects[1]}/access`);
+  await guest.click('New token');
+  await guest.needConfirmation('**/token.create');
+  await guest.createSecret();
+  const answer = await guest.page.goto(origin);
+  expect(answer?.request().redirectedFrom()).toBeNull();
+  await guest.sees(`key:${guestKey} at / with no credential`);
+
+  await guest.signOut();
   await visit(guest, '/', 'Sign in to open it');
   await guest.click('Use a passkey');
   await guest.sees(`key:${guestKey} at / with no credential`);
@@ -134,7 +124,7 @@ test('signing out of the console closes the agent', async () => {
 test('a program needs a token, and the role caller is enough', async () => {
   await owner.click('New token');
   await owner.page.getByLabel('Role', { exact: true }).selectOption('caller');
-  const token = await createSecret(owner);
+  const token = await owner.createSecret();
 
   expect(await callAsProgram()).toMatch(/^401 /);
   expect(await callAsProgram(token)).toMatch(/^200 token:\d+ at \/ with no credential$/);
@@ -156,7 +146,7 @@ test('with a price, another project pays by a key, and both see the call', async
   await guest.type('Most satoshis a call', '1000');
   await guest.type('Only these agents', `${projects[0]}/whoami`);
   await guest.inspect('key-for-agents');
-  expect(await callAsProgram(await createSecret(guest))).toBe(`200 project:${projects[1]} at / with no credential`);
+  expect(await callAsProgram(await guest.createSecret())).toBe(`200 project:${projects[1]} at / with no credential`);
 
   await guest.click('Billing');
   await expect(guest.page.locator('td[data-title="For this project"]')).toHaveText('-1,000 sat');

@@ -1,6 +1,7 @@
 import { type Browser, expect, type Locator, type Page, test } from '@playwright/test';
 import axe from 'axe-core';
 import { execFile } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 
 const WIDE = { width: 1280, height: 800 };
@@ -9,6 +10,12 @@ const NARROW = { width: 360, height: 740 };
 /** The provider's command line. */
 export async function mandala(...words: string[]): Promise<string> {
   return (await promisify(execFile)('../../mandala', words)).stdout.trim();
+}
+
+export interface SavedFile {
+  name: string;
+  mimeType: string;
+  buffer: Buffer;
 }
 
 /** A person with a browser of their own, whose device makes passkeys. */
@@ -84,6 +91,66 @@ export class Visitor {
     await expect(again.or(done).first()).toBeVisible();
     if (await again.isVisible()) await this.click('Use a passkey');
     await expect(done).toBeVisible();
+  }
+
+  /** Clicks, and returns the file that this downloads. */
+  async download(name: string): Promise<SavedFile> {
+    const begun = this.page.waitForEvent('download');
+    await this.click(name);
+    const download = await begun;
+    return { name: download.suggestedFilename(), mimeType: 'text/plain', buffer: readFileSync(await download.path()) };
+  }
+
+  /** Counts as a click. */
+  async choose(file: SavedFile): Promise<void> {
+    await (await this.scope()).locator('input[type=file]').setInputFiles(file);
+    this.clicks++;
+  }
+
+  /** Ends signed in, with a passkey, before the first project. Returns the key file. */
+  async signUp(): Promise<SavedFile> {
+    await this.page.goto('/sign-up');
+    const file = await this.download('Make and download my key');
+    await this.sees('Keep your key');
+    await this.choose(file);
+    await this.sees('Your passkey signs you in');
+    return file;
+  }
+
+  /** Returns its ID. */
+  async createFirstProject(): Promise<string> {
+    await this.click('Create project');
+    await this.page.waitForURL('**/projects/*');
+    return new URL(this.page.url()).pathname.split('/').pop() ?? '';
+  }
+
+  /** Creates the token or key of the open dialog, and returns it. */
+  async createSecret(): Promise<string> {
+    await this.confirm('Create', this.page.getByText('It is not shown again'));
+    const secret = await this.page.locator('dialog .copyable code').innerText();
+    await this.click('Done');
+    return secret;
+  }
+
+  async signOut(): Promise<void> {
+    await this.page.goto('/account');
+    await this.sees('this one');
+    await this.click('Sign out');
+    await this.sees('See prices');
+  }
+
+  /** Has the next such request refused, as it is five minutes after a sign-in. */
+  async needConfirmation(url: string): Promise<void> {
+    const tooOld = { status: 403, json: { type: '/v2/problems/sign-in-too-old', detail: 'Sign in again' } };
+    await this.page.route(url, (route) => route.fulfill(tooOld), { times: 1 });
+  }
+
+  /** The status that the API answers to this token. */
+  statusOf(token: string, path = '/v2/session'): Promise<number> {
+    return this.page.evaluate(async ({ token, path }) => (await fetch(path, { headers: { authorization: `Bearer ${token}` } })).status, {
+      token,
+      path,
+    });
   }
 
   /** Checks the current screen with axe, wide and light, then narrow and dark. */
