@@ -1,76 +1,20 @@
 import { useSignal } from '@preact/signals';
 import type { Members as MembersOf } from '../api/client';
-import { dateTime, day, printable, shellWord, shortKey } from '../format';
+import { dateTime, day, printable, shortKey } from '../format';
 import { useOperation, useProject } from '../project/context';
 import { session } from '../session/session';
-import { CopyButton } from '../ui/Copy';
 import { DialogButton, OneTimeValue } from '../ui/Dialog';
 import { Field } from '../ui/Form';
 import { Empty, Loaded, Panel } from '../ui/Panel';
 import { Status } from '../ui/Status';
 import { Table } from '../ui/Table';
-
-const CALLER = ['caller', 'Caller: only calls the agents of this project'] as const;
-const VIEWER = ['viewer', 'Viewer: opens agents, and reads all but values of variables'] as const;
-const ADMIN = ['admin', 'Admin: all but owners and deleting the project'] as const;
-
-function Members() {
-  const { call, word, needs } = useProject();
-  const [key, role] = [useSignal(''), useSignal('admin')];
-  const member = { identityKey: key.value.trim().toLowerCase(), role: role.value as MembersOf<'member.put'>['member']['role'] };
-  const add = (
-    <DialogButton
-      label="Add member"
-      title="Add a member, or change a role"
-      submit="Save"
-      forbidden={needs('admin')}
-      command={`mandala project admin add ${word} ${shellWord(member.identityKey || 'KEY')} --role ${role}`}
-      work={() => call('member.put', { member })}
-    >
-      <Field label="Identity key" value={key} required hint="They find it under Account, or with mandala whoami." />
-      <Field label="Role" value={role} choices={[VIEWER, ADMIN, ['owner', 'Owner: everything']]} />
-    </DialogButton>
-  );
-  const remove = ({ identityKey = '' }) => (
-    <DialogButton
-      dangerous
-      label="Remove"
-      title={`Remove ${shortKey(identityKey)}`}
-      forbidden={needs('admin')}
-      command={`mandala project admin remove ${word} ${identityKey}`}
-      work={() => call('member.remove', { identityKey })}
-    >
-      <p>This key loses its access at once. The last owner cannot be removed.</p>
-    </DialogButton>
-  );
-  return (
-    <Panel title="Members" actions={add}>
-      <Loaded query={useOperation('member.list', {}, 15_000)} rows={1}>
-        {(members) => (
-          <Table
-            rows={members}
-            id={({ identityKey }) => identityKey}
-            columns={[
-              {
-                title: 'Key',
-                cell: ({ identityKey = '' }) => [
-                  <code>{shortKey(identityKey)}</code>,
-                  <CopyButton text={identityKey} what="key" />,
-                  identityKey === session.value?.identityKey && 'you',
-                ],
-              },
-              { title: 'Role', cell: (member) => member.role },
-              { title: 'Actions', kind: 'actions', cell: remove },
-            ]}
-          />
-        )}
-      </Loaded>
-    </Panel>
-  );
-}
+import { AdoptButton, EndsWithToken } from './Dependents';
+import { maker } from './maker';
+import { Members } from './Members';
+import { ADMIN, CALLER, DEPLOYER, VIEWER } from './roles';
 
 function Tokens() {
-  const { call, command } = useProject();
+  const { call, command, needs } = useProject();
   const [name, role, days] = [useSignal(''), useSignal('deployer'), useSignal('90')];
   async function create(idempotencyKey: string) {
     const members = {
@@ -85,11 +29,12 @@ function Tokens() {
       label="New token"
       title="New token"
       submit="Create"
+      forbidden={needs('admin')}
       command={command(`token create --role ${role} --expires ${days}d`)}
       work={create}
     >
       <Field label="Name" value={name} placeholder="ci" />
-      <Field label="Role" value={role} choices={[CALLER, VIEWER, ['deployer', 'Deployer: pushes, and changes agents'], ADMIN]} />
+      <Field label="Role" value={role} choices={[CALLER, VIEWER, DEPLOYER, ADMIN]} />
       <Field label="Valid for" value={days} choices={['7', '30', '90', '365'].map((count) => [count, `${count} days`])} />
     </DialogButton>
   );
@@ -101,7 +46,8 @@ function Tokens() {
       command={command(`token revoke ${id}`)}
       work={() => call('token.revoke', { id })}
     >
-      <p>It stops working at once.</p>
+      <p>It stops working at once, with the API keys that it made.</p>
+      <EndsWithToken id={id} />
     </DialogButton>
   );
   return (
@@ -115,12 +61,20 @@ function Tokens() {
               columns={[
                 { title: 'Name', cell: ({ name, id }) => printable(name || `token ${id}`) },
                 { title: 'Role', cell: (token) => token.role },
-                { title: 'Created by', cell: ({ createdBy }) => shortKey(createdBy) },
+                { title: 'Created by', cell: (token) => maker(token, session.value?.identityKey) },
                 { title: 'Expires', cell: ({ expiresAt }) => day(expiresAt) },
                 {
                   title: 'Actions',
                   kind: 'actions',
-                  cell: (token) => (token.state === 'active' ? revoke(token) : <span class="muted">{token.state}</span>),
+                  cell: (token) =>
+                    token.state === 'active' ? (
+                      <div class="actions">
+                        <AdoptButton kind="token" credential={token} />
+                        {revoke(token)}
+                      </div>
+                    ) : (
+                      <span class="muted">{token.state}</span>
+                    ),
                 },
               ]}
             />
@@ -168,13 +122,15 @@ function AuditLog() {
 }
 
 export function AccessPage() {
-  const forbidden = useProject().needs('admin');
+  const { needsRole, path } = useProject();
+  const forbidden = needsRole('admin');
   return (
     <>
       <Members />
       {forbidden ? <Panel title="Tokens and audit log" about={`Seeing them ${forbidden}.`} /> : [<Tokens />, <AuditLog />]}
       <p class="muted">
-        Your passkeys and signed-in browsers are under <a href="/account">Account</a>.
+        API keys are under <a href={`${path}/models`}>Models</a>. Your passkeys and signed-in browsers are under{' '}
+        <a href="/account">Account</a>.
       </p>
     </>
   );

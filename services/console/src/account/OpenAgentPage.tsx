@@ -3,6 +3,7 @@ import { useAction } from '../api/action';
 import { allPages, ApiError, request } from '../api/client';
 import type { Schema } from '../api/schema';
 import { shortKey, webAddress } from '../format';
+import { loadInvitations } from '../project/Invitations';
 import { session } from '../session/session';
 import { useTitle } from '../shell/page';
 import { Command, Copyable } from '../ui/Copy';
@@ -14,7 +15,8 @@ import { SignInPage } from './SignIn';
 class NotAMember extends Error {}
 
 async function isMember(project: string): Promise<boolean> {
-  return (await allPages<Schema<'Project'>>('/projects')).some(({ id }) => id === project);
+  const lists = await Promise.all([allPages<Schema<'Project'>>('/projects'), loadInvitations()]);
+  return lists.flat().some(({ id }) => id === project);
 }
 
 async function passThrough({ project, agent, host, state }: OpenRequest): Promise<void> {

@@ -63,7 +63,7 @@ export async function allPages<T>(path: string): Promise<T[]> {
   do {
     const page: { items: T[]; nextCursor?: string | null } = await request(
       'GET',
-      cursor ? `${path}?cursor=${encodeURIComponent(cursor)}` : path,
+      cursor ? `${path}${path.includes('?') ? '&' : '?'}cursor=${encodeURIComponent(cursor)}` : path,
     );
     items.push(...page.items);
     cursor = page.nextCursor;

@@ -1,13 +1,16 @@
 import { useSignal } from '@preact/signals';
+import { AdoptButton } from '../access/Dependents';
+import { maker } from '../access/maker';
 import { dateTime, millisatoshis, number, printable, satoshis, shellWord, shortKey } from '../format';
 import { useOperation, useProject } from '../project/context';
+import { session } from '../session/session';
 import { DialogButton, OneTimeValue } from '../ui/Dialog';
 import { Field, numberIn } from '../ui/Form';
 import { Empty, Loaded, Panel } from '../ui/Panel';
 import { Table } from '../ui/Table';
 
 export function ApiKeys() {
-  const { call, command, needs } = useProject();
+  const { call, command, needs, needsRole } = useProject();
   const [name, budget] = [useSignal(''), useSignal('')];
   const [paysFor, maxPrice, agents] = [useSignal('models'), useSignal(''), useSignal('')];
   const paysAgents = paysFor.value === 'agents';
@@ -66,7 +69,7 @@ export function ApiKeys() {
       dangerous
       label="Revoke"
       title={`Revoke ${key}`}
-      forbidden={needs('admin')}
+      forbidden={needsRole('admin')}
       command={command(`key revoke ${id}`)}
       work={() => call('key.revoke', { id })}
     >
@@ -93,6 +96,7 @@ export function ApiKeys() {
                   cell: ({ maxPriceSatoshis: most, agents }) =>
                     most ? `${shortKey(agents ?? 'any agent')}, up to ${satoshis(most)} a call` : 'models',
                 },
+                { title: 'Created by', cell: (key) => maker(key, session.value?.identityKey) },
                 { title: 'Last call', cell: ({ lastCallAt }) => (lastCallAt ? dateTime(lastCallAt) : 'never') },
                 { title: 'Calls', kind: 'number', cell: ({ calls }) => number(calls) },
                 { title: 'Spent this month', kind: 'number', cell: ({ spentMsat }) => millisatoshis(spentMsat) },
@@ -106,7 +110,14 @@ export function ApiKeys() {
                   title: 'Actions',
                   kind: 'actions',
                   cell: (key) =>
-                    key.state === 'revoked' || key.state === 'expired' ? <span class="muted">{key.state}</span> : revoke(key),
+                    key.state === 'revoked' || key.state === 'expired' ? (
+                      <span class="muted">{key.state}</span>
+                    ) : (
+                      <div class="actions">
+                        <AdoptButton kind="key" credential={key} />
+                        {revoke(key)}
+                      </div>
+                    ),
                 },
               ]}
             />

@@ -16,6 +16,7 @@ import { Notice } from '../ui/Status';
 import { Tabs } from '../ui/Tabs';
 import { AgentsPage } from './AgentsPage';
 import { lacksFunds, ProjectContext, useOperation, useProject } from './context';
+import { InvitationNotice } from './Invitations';
 import { SettingsPage } from './SettingsPage';
 
 const TABS = [
@@ -104,6 +105,7 @@ export function ProjectPages({ id, path }: { id: string; path: string[] }) {
     <Loaded query={query} rows={4}>
       {(project) => (
         <ProjectContext.Provider value={project}>
+          <InvitationNotice project={project} />
           {section === 'agents' && agent ? <AgentPages key={agent} name={agent} tab={rest[0] ?? ''} /> : <Section path={path} />}
         </ProjectContext.Provider>
       )}

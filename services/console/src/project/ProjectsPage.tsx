@@ -11,6 +11,7 @@ import { Field } from '../ui/Form';
 import { Empty, Loaded } from '../ui/Panel';
 import { Status } from '../ui/Status';
 import { lacksFunds } from './context';
+import { Invitations } from './Invitations';
 
 export const useProjects = (everyMs?: number): Query<Schema<'Project'>[]> =>
   useQuery('projects', () => allPages<Schema<'Project'>>('/projects'), everyMs);
@@ -81,6 +82,7 @@ export function ProjectsPage() {
           )
         }
       </Loaded>
+      <Invitations />
     </>
   );
 }

@@ -1,5 +1,6 @@
 import { useSignal } from '@preact/signals';
 import { useLocation } from 'preact-iso';
+import { LeaveProject } from '../access/Members';
 import { RemovedData } from '../agent/RemovedData';
 import { useAction } from '../api/action';
 import { request, type Result } from '../api/client';
@@ -92,9 +93,10 @@ export function SettingsPage() {
       <RemovedData />
       <Panel
         title="Leave"
-        about="Move the balance to another project, or delete this one with all its agents and data."
+        about="Give up your role, move the balance to another project, or delete this one with all its agents and data."
         actions={
           <>
+            <LeaveProject />
             <Transfer />
             <DialogButton
               dangerous

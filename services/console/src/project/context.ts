@@ -7,26 +7,28 @@ import type { Schema } from '../api/schema';
 import { shellWord } from '../format';
 
 const ROLES = ['viewer', 'deployer', 'admin', 'owner'] as const;
+type Role = (typeof ROLES)[number];
 
 export const ProjectContext = createContext<Schema<'Project'> | undefined>(undefined);
 
 export function useProject() {
   const project = useContext(ProjectContext);
   if (!project) throw new Error('This view belongs inside a project.');
-  const word = shellWord(project.name);
+  // Until the invitation is accepted, its name would mean another project of that name, or none.
+  const word = project.invitedBy ? project.id : shellWord(project.name);
+  const needsRole = (role: Role) => (ROLES.indexOf(project.role ?? 'viewer') < ROLES.indexOf(role) ? `needs role ${role}` : undefined);
   return {
     ...project,
     path: `/projects/${project.id}`,
-    /** Its name as an argument. */
+    /** What names it in a command. */
     word,
     call: <Name extends OperationName>(name: Name, members: Members<Name>, idempotencyKey?: string) =>
       operation(project.id, name, members, idempotencyKey),
     command: (text: string) => `mandala ${text} -p ${word}`,
     /** Why a control is disabled; undefined if it is not. */
-    needs(role: (typeof ROLES)[number]) {
-      if (ROLES.indexOf(project.role ?? 'viewer') < ROLES.indexOf(role)) return `needs role ${role}`;
-      return project.state === 'BLOCKED' ? 'needs the block lifted' : undefined;
-    },
+    needs: (role: Role) => needsRole(role) ?? (project.state === 'BLOCKED' ? 'needs the block lifted' : undefined),
+    /** The same for what takes access away, which a block does not stop. */
+    needsRole,
   };
 }
 
