@@ -157,7 +157,11 @@ class TenantContractIT {
         new AgentPush(target, CONSOLE)
             .push(project.name(), name, folder.resolve(name), PushFlags.NONE, TIMEOUT);
       }
-      assertThat(project.pushes().webhook("till")).isEqualTo(project.pushes().webhook("till"));
+      var webhook = project.pushes().webhook("till");
+      assertThat(project.pushes().webhook("till")).isEqualTo(webhook);
+      assertThat(project.pushes().rotateWebhook("till"))
+          .isNotEqualTo(webhook)
+          .isEqualTo(project.pushes().webhook("till"));
       agent(project);
       ConsoleOperations.call(project, new AgentWaiter(project, CONSOLE), TIMEOUT);
       access(project);

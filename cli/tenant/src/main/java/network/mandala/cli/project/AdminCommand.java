@@ -106,6 +106,8 @@ final class AdminCommand {
       }
       EndingCredentials.announce(operations, name, checked, console, confirmation);
       operations.removeMember(checked);
+      console.progress(
+          "the key may have read secrets: replace those of your agents, and a Git webhook's with 'mandala agent webhook NAME --rotate'");
       console.answer(
           () -> "%s has no role in project %s".formatted(checked, name),
           Map.of("removed", checked));
