@@ -59,7 +59,8 @@ record Gitea(TestProject project, String url) {
     metadata: {name: from-gitea}
     spec:
       podSelector: {matchLabels: {mandala.network/agent: gitea}}
-      policyTypes: [Egress]
+      policyTypes: [Ingress, Egress]
+      ingress: [{from: [{podSelector: {matchLabels: {mandala.network/component: build}}}]}]
       egress: [{to: [{namespaceSelector: {}, podSelector: {matchLabels: {app.kubernetes.io/component: bridge}}}]}]
     """)
         .inNamespace(project.namespace())
