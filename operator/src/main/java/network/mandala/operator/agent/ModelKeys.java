@@ -120,14 +120,20 @@ final class ModelKeys {
                     (project, ofProject) ->
                         ofProject.stream()
                             .filter(
-                                secret ->
-                                    !agents
-                                        .getOrDefault(project, Set.of())
-                                        .contains(Labels.label(secret, Labels.AGENT)))
+                                secret -> isRevoked(secret, agents.getOrDefault(project, Map.of())))
                             .forEach(this::delete)));
   }
 
-  private Optional<Map<String, Set<String>>> loadAgentsWithKeys(Set<String> projectIds) {
+  /**
+   * After a restore with a later ledger, the agent's valid key may be another than the Secret's.
+   */
+  static boolean isRevoked(Secret secret, Map<String, Long> validKeyByAgent) {
+    var valid = validKeyByAgent.get(Labels.label(secret, Labels.AGENT));
+    var id = Labels.annotation(secret, KEY_ID);
+    return valid == null || !(id.isEmpty() || id.equals(valid.toString()));
+  }
+
+  private Optional<Map<String, Map<String, Long>>> loadAgentsWithKeys(Set<String> projectIds) {
     try {
       return ledgerClient.apiKeys().map(keys -> keys.agentsWithKeys(projectIds));
     } catch (LedgerUnavailable e) {

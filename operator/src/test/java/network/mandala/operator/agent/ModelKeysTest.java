@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.util.List;
 import java.util.Map;
+import network.mandala.operator.reconcile.Labels;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -35,6 +36,26 @@ class ModelKeysTest {
     ModelKeys.markPods(key, List.of(marked));
 
     assertThat(marked.equals(deployment(spec))).isEqualTo(!replaced);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "7, hello, 7, false",
+    "7, hello, 8, true",
+    "7, other, 7, true",
+    "'', hello, 8, false"
+  })
+  void aSecretCountsAsRevokedUnlessItHoldsItsAgentsValidKey(
+      String keyId, String agent, long validId, boolean revoked) {
+    var secret =
+        new SecretBuilder()
+            .withNewMetadata()
+            .addToLabels(Labels.AGENT, "hello")
+            .addToAnnotations("mandala.network/model-key", keyId)
+            .endMetadata()
+            .build();
+
+    assertThat(ModelKeys.isRevoked(secret, Map.of(agent, validId))).isEqualTo(revoked);
   }
 
   private static Deployment deployment(String spec) {

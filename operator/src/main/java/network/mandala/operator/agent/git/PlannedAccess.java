@@ -89,8 +89,15 @@ record PlannedAccess(JsonNode given, boolean isPreview) {
     if (accessOf(plan) == Access.PRIVATE) {
       overruled.addAll(List.of("frontend", "domains"));
     }
-    return PlannedFields.OF_PARENT.apply(
-        PlannedFields.OF_REPOSITORY.without(child, overruled), plan);
+    var rest = PlannedFields.OF_REPOSITORY.without(child, overruled);
+    var inherited = PlannedFields.OF_PARENT.apply(rest.deepCopy(), plan);
+    var spec = inherited.path("spec");
+    // The API server would refuse it as private, and it would then stay as open as it is.
+    boolean needsUrl = spec.has("frontend") || !spec.path("domains").isEmpty();
+    return needsUrl && plan.has("access") && accessOf(plan) == Access.PRIVATE
+        ? PlannedFields.OF_PARENT.apply(
+            rest, plan.deepCopy().set("access", Json.PLAIN.valueToTree(Access.MEMBERS)))
+        : inherited;
   }
 
   /** The files of a pull request open nothing that its parent has closed. */

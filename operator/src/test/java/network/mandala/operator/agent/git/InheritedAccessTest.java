@@ -107,6 +107,8 @@ class InheritedAccessTest {
           {'access': 'members'}     | false   | {}                   | {}                   | members
           {'visibility': 'Private'} | false   | {}                   | {}                   | private
           {'access': 'members'}     | true    | {'access': 'public'} | {}                   | members
+          {'access': 'private'}     | false   | {'frontend': {}}     | {}                   | members
+          {'access': 'private'}     | false   | {}                   | {'domains': ['a.b']} | members
           {'access': 'members'}     | false   | {'access': 'public'} | {}                   |
           {'access': 'members'}     | false   | {}                   | {'access': 'public'} |
           {'access': 'members'}     | false   | {'ports': []}        | {}                   |

@@ -158,7 +158,7 @@ public final class JdbiApiKeys implements ApiKeys {
   }
 
   @Override
-  public Map<String, Set<String>> agentsWithKeys(Set<String> projectIds) {
+  public Map<String, Map<String, Long>> agentsWithKeys(Set<String> projectIds) {
     if (projectIds.isEmpty()) {
       return Map.of();
     }
@@ -166,13 +166,20 @@ public final class JdbiApiKeys implements ApiKeys {
         handle ->
             handle
                 .createQuery(
-                    "select project_id, agent from api_key where project_id in (<projects>) and agent != '' and revoked_at is null")
+                    "select id, project_id, agent from api_key where project_id in (<projects>) and agent != '' and revoked_at is null")
                 .bindList("projects", projectIds)
-                .map((row, _) -> Map.entry(row.getString("project_id"), row.getString("agent")))
+                .map(
+                    (row, _) ->
+                        Map.entry(
+                            row.getString("project_id"),
+                            Map.entry(row.getString("agent"), row.getLong("id"))))
                 .collect(
                     Collectors.groupingBy(
                         Map.Entry::getKey,
-                        Collectors.mapping(Map.Entry::getValue, Collectors.toSet()))));
+                        Collectors.toMap(
+                            key -> key.getValue().getKey(),
+                            key -> key.getValue().getValue(),
+                            Math::max))));
   }
 
   @Override

@@ -155,12 +155,12 @@ class ApiKeysIT {
   @Test
   void oneQueryTellsWhichAgentsStillHaveAKey() {
     keys.createForAgent(project, "shop", KeyLimits.NONE);
-    keys.createForAgent(project, "shop", KeyLimits.NONE);
+    long newest = keys.createForAgent(project, "shop", KeyLimits.NONE).key().id();
     keys.revoke(keys.createForAgent(project, "blog", KeyLimits.NONE).key().id());
     keys.create(project, "laptop", KeyLimits.NONE, null);
 
     assertThat(keys.agentsWithKeys(Set.of(project, "unknown")))
-        .isEqualTo(Map.of(project, Set.of("shop")));
+        .isEqualTo(Map.of(project, Map.of("shop", newest)));
     assertThat(keys.agentsWithKeys(Set.of())).isEmpty();
   }
 
