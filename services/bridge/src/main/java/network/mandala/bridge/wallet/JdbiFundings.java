@@ -13,6 +13,7 @@ import network.mandala.bridge.chain.WalletKeys;
 import network.mandala.identity.PublicKey;
 import network.mandala.identity.bsv.PaymentKeys;
 import network.mandala.ledger.database.LedgerDatabase;
+import network.mandala.ledger.grant.JdbiGrantedBalance;
 import network.mandala.ledger.journal.Entry;
 import network.mandala.ledger.journal.JdbiTopUps;
 import network.mandala.ledger.project.UnknownProject;
@@ -53,6 +54,14 @@ final class JdbiFundings {
 
   /** Pays it if there is money; empty if there is not, or another replica was first. */
   Optional<Spend> pay(Network network, long id, long feePerKilobyte) {
+    // A long history is read here, and not while the wallet is locked.
+    database
+        .read(
+            tx ->
+                tx.select("select project_id from bridge_funding where id = ?", id)
+                    .mapTo(String.class)
+                    .findOne())
+        .ifPresent(project -> JdbiGrantedBalance.loadAndStore(database, project));
     return database.inTransaction(
         tx -> {
           JdbiUtxos.lock(tx, network);

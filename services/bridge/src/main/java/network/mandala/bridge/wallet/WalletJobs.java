@@ -6,6 +6,7 @@ import network.mandala.bridge.chain.WalletKeys;
 import network.mandala.bridge.metric.MoneyMetrics;
 import network.mandala.bridge.payment.Verifier;
 import network.mandala.bridge.payment.Verifiers;
+import network.mandala.ledger.archive.DamagedArchive;
 import network.mandala.ledger.database.LedgerDatabase;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -80,6 +81,9 @@ public final class WalletJobs {
                 spend -> log.info("A project's key is funded with {}", spend.transaction().id()));
       } catch (JdbiFundings.TooPoor e) {
         fundings.waits(id, e.getMessage());
+      } catch (DamagedArchive e) {
+        log.warn("Funding {} waits: {}", id, e.getMessage());
+        fundings.waits(id, "the project's history cannot be read: ask the provider");
       }
     }
   }

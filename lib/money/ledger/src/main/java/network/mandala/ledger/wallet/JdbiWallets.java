@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import network.mandala.accounting.money.Satoshis;
 import network.mandala.ledger.database.LedgerDatabase;
+import network.mandala.ledger.grant.JdbiGrantedBalance;
 
 /** {@link Wallets} in MySQL. */
 public final class JdbiWallets implements Wallets {
@@ -85,6 +86,10 @@ public final class JdbiWallets implements Wallets {
 
   @Override
   public Requested withdraw(WithdrawalRequest request) {
+    if (request.projectId() != null) {
+      // A long history is read here, and not while the wallet is locked.
+      JdbiGrantedBalance.loadAndStore(database, request.projectId());
+    }
     return database.inTransaction(tx -> JdbiWithdrawals.request(tx, request));
   }
 
