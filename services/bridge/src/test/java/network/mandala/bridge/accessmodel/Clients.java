@@ -101,7 +101,11 @@ final class Clients implements AutoCloseable {
       case ADOPT -> onCredential(step, "adopt");
       case SIGN_IN -> keep(step, Kind.SIGN_IN, request(step, "POST /sessions", Map.of()), "/token");
       case OPEN_AGENT -> openAgent(step, id);
-      case SIGN_OUT -> request(step, "DELETE /session", null);
+      case CONFIRM_SIGN_IN -> confirmSignIn(step);
+      case SIGN_OUT ->
+          step.signsOutAsTheConsole()
+              ? request(step, "POST /sign-out", Map.of("token", secretOf(step.via())))
+              : request(step, "DELETE /session", null);
       case BLOCK ->
           then(
               signed(PROVIDER, "PUT " + provider + "/block", Map.of("reason", "abuse"), once(step)),
@@ -235,6 +239,15 @@ final class Clients implements AutoCloseable {
     var credential = issued.get(step.object());
     var noun = credential.kind() == Kind.TOKEN ? "token." : "key.";
     return operation(step, noun + verb, Map.of("id", credential.id()));
+  }
+
+  /** It stays the same sign-in, with its cookies, and gets a new token. */
+  private Answer confirmSignIn(Step step) {
+    var answer =
+        signed(step.person(), "POST /sessions", Map.of("renews", secretOf(step.via())), once(step));
+    var token = answer.body().path("token").asText();
+    return then(
+        answer, () -> issued.put(step.via(), new Issued(Kind.SIGN_IN, 0, token, null, null)));
   }
 
   private Answer openAgent(Step step, String id) {

@@ -12,12 +12,15 @@ final class Exploration {
   /** Shrinking fails many times, and waits each time. */
   private static final Duration TIMEOUT_WHILE_SHRINKING = Duration.ofSeconds(1);
 
+  private static final String REPEAT =
+      "Repeat it with: SEED=%d STEPS=1 ./mandala test --only RandomAccessModelIT";
+
   private Exploration() {}
 
   /** The report of a failure, with its seed and the shortest sequence. */
   static Optional<String> firstFailure(ModelBridge bridge, long firstSeed, long steps) {
     for (long seed = firstSeed; (seed - firstSeed) * Sequences.LENGTH < steps; seed++) {
-      var mismatch = Replay.run(bridge, Sequences.draw(seed), TIMEOUT);
+      var mismatch = run(bridge, seed);
       if (mismatch.isPresent()) {
         return Optional.of(report(bridge, seed, mismatch.get()));
       }
@@ -25,7 +28,15 @@ final class Exploration {
     return Optional.empty();
   }
 
-  static String report(ModelBridge bridge, long seed, Replay.Mismatch found) {
+  private static Optional<Replay.Mismatch> run(ModelBridge bridge, long seed) {
+    try {
+      return Replay.run(bridge, Sequences.draw(seed), TIMEOUT);
+    } catch (RuntimeException | AssertionError e) {
+      throw new AssertionError("A step failed. " + REPEAT.formatted(seed), e);
+    }
+  }
+
+  private static String report(ModelBridge bridge, long seed, Replay.Mismatch found) {
     var shortest =
         Sequences.shrink(
             found.steps(),
@@ -36,13 +47,13 @@ final class Exploration {
         This does not hold: %s.
         %s
         %s
-        Repeat it with: SEED=%d STEPS=1 ./mandala test --group access-model
+        %s
         """
         .formatted(
             shown.rule(),
             shown.steps().stream().map(step -> "  " + step).collect(Collectors.joining("\n")),
             shown.detail(),
-            seed);
+            REPEAT.formatted(seed));
   }
 
   private static Optional<Replay.Mismatch> replay(

@@ -103,6 +103,7 @@ final class Model {
       case REMOVE_WITH_KUBECTL ->
           !project.deleted && project.roles.getOrDefault(step.object(), OWNER) != OWNER;
       case GRANT -> !project.deleted;
+      case CONFIRM_SIGN_IN -> !credentials.get(step.via()).hasEnded();
       default -> true;
     };
   }
@@ -148,7 +149,7 @@ final class Model {
       case SIGN_IN -> when(true, () -> issue(step, Kind.SIGN_IN, person));
       case OPEN_AGENT ->
           when(personMay(step, VIEWER) && !project.blocked, () -> issue(step, Kind.COOKIE, person));
-      case SIGN_OUT -> when(!via.hasEnded(), () -> via.ended = true);
+      case SIGN_OUT -> when(step.signsOutAsTheConsole() || !via.hasEnded(), () -> via.ended = true);
       case BLOCK -> when(!project.deleted, () -> project.blocked = true);
       case UNBLOCK -> when(!project.deleted, () -> project.blocked = false);
       case GRANT -> when(true, () -> project.grantedSatoshis += step.number());
@@ -158,7 +159,7 @@ final class Model {
       case REFUND -> refund(step, project, project.paidSatoshis);
       case REFUND_WITH_GRANTS -> refund(step, project, project.balanceSatoshis());
       case WAIT_TWO_HOURS -> when(true, () -> end(one -> one.shortLived));
-      case RESTART -> Prediction.ALLOWED;
+      case CONFIRM_SIGN_IN, RESTART -> Prediction.ALLOWED;
     };
   }
 

@@ -24,9 +24,12 @@ class RandomAccessModelIT {
   void accessAndMoneyFollowTheModel(@TempDir Path folder) throws IOException {
     long seed = variable("SEED", ThreadLocalRandom.current().nextInt(1_000_000_000));
 
+    long steps = variable("STEPS", 5000);
+    System.out.printf("SEED=%d STEPS=%d%n", seed, steps);
+
     try (var bridge = new ModelBridge(api, mysql, folder)) {
-      assertThat(Exploration.firstFailure(bridge, seed, variable("STEPS", 5000))).isEmpty();
-      assertThat(bridge.audit().findings()).isEmpty();
+      assertThat(Exploration.firstFailure(bridge, seed, steps)).isEmpty();
+      assertThat(bridge.audit().findings()).as("SEED=%d", seed).isEmpty();
     }
   }
 

@@ -73,7 +73,7 @@ final class Sequences {
       case CREATE_BY_NAME, CREATE_WITH_IDEMPOTENCY_KEY ->
           open.size() < MAX_PROJECTS ? alone(serial, action, 0) : null;
       case SIGN_IN, WAIT_TWO_HOURS, RESTART -> project == null ? null : alone(serial, action, 0);
-      case SIGN_OUT -> {
+      case CONFIRM_SIGN_IN, SIGN_OUT -> {
         int signIn = credential(one -> one.kind == Kind.SIGN_IN);
         yield signIn == 0 ? null : alone(serial, action, signIn);
       }
@@ -82,7 +82,8 @@ final class Sequences {
   }
 
   private Step alone(int serial, Action action, int via) {
-    return new Step(serial, action, anyone(), via, 0, 0, null, random.nextInt(10), false);
+    int person = via == 0 ? anyone() : model.credentials.get(via).person;
+    return new Step(serial, action, person, via, 0, 0, null, random.nextInt(10), false);
   }
 
   private Step inProject(int serial, Action action, Model.Project project) {

@@ -41,7 +41,8 @@ record Step(
     REVOKE(60),
     ADOPT(25),
     SIGN_IN(20),
-    OPEN_AGENT(25),
+    CONFIRM_SIGN_IN(15),
+    OPEN_AGENT(40),
     SIGN_OUT(18),
     BLOCK(12),
     UNBLOCK(30),
@@ -72,6 +73,11 @@ record Step(
 
   String projectName() {
     return number % 2 == 0 ? "shop" : "blog";
+  }
+
+  /** Whether a sign-out takes the console's route, which also answers for an ended sign-in. */
+  boolean signsOutAsTheConsole() {
+    return number % 2 == 0;
   }
 
   /** Whether a refund comes back. */
@@ -106,7 +112,7 @@ record Step(
                   .formatted(who, project, role, isShortLived() ? "an hour" : "a month");
           case ISSUE_KEY -> "%s issues an API key of #%d".formatted(who, project);
           case REVOKE, ADOPT -> "%s: %s #%d in #%d".formatted(who, word(), object, project);
-          case SIGN_IN, SIGN_OUT -> who + ": " + word();
+          case SIGN_IN, CONFIRM_SIGN_IN, SIGN_OUT -> who + ": " + word();
           case OPEN_AGENT -> "%s opens an agent of #%d".formatted(who, project);
           case BLOCK, UNBLOCK -> "the provider: %s #%d".formatted(word(), project);
           case GRANT, PAY -> "%s: %s, #%d".formatted(word(), amount, project);
