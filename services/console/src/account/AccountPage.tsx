@@ -86,7 +86,10 @@ function Browsers() {
       </DialogButton>
     );
   return (
-    <Panel title="Signed-in browsers" about="A sign-in ends after an idle hour, or twelve hours after you last confirmed it.">
+    <Panel
+      title="Signed-in browsers"
+      about="A sign-in ends after an idle hour without open connections, or twelve hours after you last confirmed it."
+    >
       <Loaded query={useQuery('sessions', () => allPages<Schema<'Browser'>>('/sessions'), 30_000)} rows={1}>
         {(browsers) => (
           <Table
