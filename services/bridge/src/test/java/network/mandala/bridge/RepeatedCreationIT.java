@@ -126,6 +126,21 @@ class RepeatedCreationIT {
     assertThat(mysql.ledger().accounts().balance(id)).isEqualTo(Satoshis.of(500));
   }
 
+  @Test
+  void aProjectOnAnotherNetworkReachesNoAccountAndStillRemovesMembers() {
+    mysql
+        .ledger()
+        .projects()
+        .register(new LedgerProject(id, id, id, id, Network.MAIN, List.of(), Contacts.NONE));
+    var member = "{'identityKey': '" + bridge.person("cf").key() + "'}";
+
+    assertThat(founder.refused("key.create", "{}", 409)).contains("another network");
+    founder.call("member.put", "{'member': " + member + "}");
+    assertThat(founder.call("member.credentials", member).path("keys")).isEmpty();
+    founder.call("member.remove", member);
+    assertThat(project().get().getSpec().admins()).hasSize(1);
+  }
+
   private Answer create(String network) {
     return founder.send(
         "POST", "/v2/projects", "{'network': '" + network + "'}", Map.of("idempotency-key", key));

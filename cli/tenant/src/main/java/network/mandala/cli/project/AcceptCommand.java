@@ -1,8 +1,11 @@
 package network.mandala.cli.project;
 
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.stream.Collectors;
 import network.mandala.cli.connection.TargetOption;
+import network.mandala.crds.project.Project;
 import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -24,16 +27,24 @@ final class AcceptCommand implements Runnable {
   @Override
   public void run() {
     try (var at = place.open()) {
-      var operations = at.project(id).projects();
-      operations.accept();
-      var name = Objects.requireNonNullElse(operations.get().getSpec().displayName(), id);
+      at.project(id).projects().accept();
       var console = output.console();
-      if (at.api().listProjects().stream()
-          .filter(other -> !other.getMetadata().getName().equals(id))
-          .anyMatch(other -> name.equals(other.getSpec().displayName()))) {
-        console.progress("another of your projects has the same name, so give each by its ID");
+      if (sharesItsName(at.api().listProjects())) {
+        console.progress(
+            "another of your projects has the same name: give each by its ID, or leave this one");
       }
       console.answer(() -> "you are a member of project " + id, Map.of("accepted", id));
     }
+  }
+
+  private boolean sharesItsName(List<Project> projects) {
+    var names =
+        projects.stream()
+            .collect(
+                Collectors.partitioningBy(
+                    one -> one.getMetadata().getName().equals(id),
+                    Collectors.mapping(one -> one.getSpec().displayName(), Collectors.toSet())));
+    return names.get(false).contains(id)
+        || !Collections.disjoint(names.get(true), names.get(false));
   }
 }

@@ -7,9 +7,12 @@ import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.view.DependentCredentials;
 import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
 
 /** Says which tokens and API keys end with a member's role, before that role is taken away. */
 final class EndingCredentials {
+  private static final String UNKNOWN = "cannot tell which tokens and API keys end: ";
+
   private EndingCredentials() {}
 
   /** Access can be taken away even where this cannot be read, as with an older bridge. */
@@ -25,8 +28,12 @@ final class EndingCredentials {
     } catch (TenantError e) {
       // A viewer may not ask, and has made none.
       if (e.code() != ErrorCode.FORBIDDEN) {
-        console.progress("cannot tell which tokens and API keys end: " + e.getMessage());
+        console.progress(UNKNOWN + e.getMessage());
       }
+      return;
+    } catch (Failure e) {
+      // A provider's kubeconfig removes members also where it cannot open the ledger.
+      console.progress(UNKNOWN + e.getMessage());
       return;
     }
     if (!ending.equals(DependentCredentials.NONE)) {

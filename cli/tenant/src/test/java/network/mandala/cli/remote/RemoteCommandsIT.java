@@ -29,12 +29,15 @@ import network.mandala.cli.Main;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.agent.AgentStatus;
+import network.mandala.crds.project.Admin;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectStatus;
+import network.mandala.crds.project.Role;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.domain.DomainProof;
 import network.mandala.domain.testing.TestNameServer;
 import network.mandala.identity.bsv.WalletKey;
+import network.mandala.kubernetes.FieldManager;
 import network.mandala.ledger.project.Contacts;
 import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.testing.MySqlServer;
@@ -143,6 +146,29 @@ class RemoteCommandsIT {
         .contains("several projects", theirs, own);
     json(run(guest, "project", "leave", theirs));
     assertThat(run(guest, "project", "leave", "shop").err()).contains("you are the only owner");
+  }
+
+  @Test
+  void aProjectThatTheProviderNamedLikeMineIsAcceptedAndLeftByItsId() throws IOException {
+    var guest = keyFile("79");
+    var owner = new Admin(WalletKey.parse("7a".repeat(32)).publicKey().hex(), Role.OWNER);
+    var invited =
+        new Admin(
+            WalletKey.parse("79".repeat(32)).publicKey().hex(), Role.ADMIN, owner.identityKey());
+    FieldManager.CLI.apply(
+        api.client(), Project.class, null, "mill", Map.of("admins", List.of(owner, invited)));
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> !json(run(guest, "project", "invitations")).isEmpty());
+    var own = create(guest, "mill");
+
+    var accepted = run(guest, "project", "accept", "mill");
+    json(run(guest, "project", "leave", "mill"));
+
+    assertThat(accepted.exitCode()).isZero();
+    assertThat(accepted.err()).contains("has the same name");
+    assertThat(json(run(guest, "project", "get", "mill")).at("/metadata/name").asText())
+        .isEqualTo(own);
   }
 
   @Test

@@ -3,6 +3,7 @@ package network.mandala.bridge.tenant;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import network.mandala.accounting.money.Network;
 import network.mandala.accounting.price.PriceListJson;
 import network.mandala.bridge.model.GatewayModels;
 import network.mandala.bridge.project.ProjectAccess;
@@ -38,7 +39,8 @@ public record BridgeInstallation(
   public Optional<LedgerProject> account(String name) {
     var id = accountId(project);
     var account = ledger.projects().byId(id);
-    var conflict = account.flatMap(found -> ledger.projects().findConflict(id, found.network()));
+    var network = Network.valueOf(project.getSpec().network().name());
+    var conflict = account.flatMap(_ -> ledger.projects().findConflict(id, network));
     if (conflict.isPresent()) {
       throw new TenantError(
           ErrorCode.CONFLICT, conflict.get().describe(id) + ": create a new project");

@@ -47,7 +47,7 @@ public record TokenVerifier(
               .verify(clock.instant())
               .orElseThrow(() -> refused("is unknown here"));
       return new TokenCaller(
-          "kubectl:%.58s".formatted(user.replaceAll("[^!-~]", "?")),
+          "kubectl:" + shortened(user.replaceAll("[^!-~]", "?")),
           token.project(),
           TenantRole.ADMIN,
           false);
@@ -64,6 +64,13 @@ public record TokenVerifier(
     ProjectAccess.requireNotBlocked(project);
     return new TokenCaller(
         new Parent.Token(stored.id()).text(), token.project(), stored.role(), true);
+  }
+
+  /** To 58 characters. The names of a project's service accounts differ only at their ends. */
+  private static String shortened(String user) {
+    return user.length() <= 58
+        ? user
+        : user.substring(0, 22) + "..." + user.substring(user.length() - 33);
   }
 
   /** Empty if the token has ended. */

@@ -34,8 +34,14 @@ public final class AdminResource {
     var role = fields.choice("role", ROLES).orElse(Role.ADMIN);
     fields.failIfAnythingIsWrong();
     var key = key(call);
-    operations(call, project).putMember(new Admin(key, role));
-    return Reply.ok(new Admin(key, role));
+    var operations = operations(call, project);
+    var wanted = new Admin(key, role);
+    operations.putMember(wanted);
+    return Reply.ok(
+        operations.members().stream()
+            .filter(member -> member.identityKey().equals(key))
+            .findFirst()
+            .orElse(wanted));
   }
 
   public Reply delete(Call call, Project project) {

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import network.mandala.crds.project.Admin;
 import network.mandala.crds.project.Balance;
 import network.mandala.crds.project.Network;
@@ -129,9 +130,11 @@ public final class TenantClient implements TenantApi {
     if (HexId.isValid(project) || !(leaves || endpoint.name().equals("member.accept"))) {
       return id(project);
     }
-    boolean isInvitation =
-        listInvitations().stream().anyMatch(one -> one.getMetadata().getName().equals(project));
-    if (isInvitation) {
+    // The ID of a project that the provider has named may also be the name of another one.
+    var known =
+        Stream.concat(
+            listInvitations().stream(), leaves ? listProjects().stream() : Stream.empty());
+    if (known.anyMatch(one -> one.getMetadata().getName().equals(project))) {
       return project;
     }
     TenantError.require(

@@ -29,7 +29,8 @@ final class AdminChange {
       throw new TenantError(ErrorCode.INVALID, "A project can have at most " + MOST + " admins");
     }
     var invitedBy = before.isPresent() ? before.get().invitedBy() : by;
-    return keepingAnOwner(with(others, new Admin(key, role, invitedBy)), by);
+    var changed = with(others, new Admin(key, role, invitedBy));
+    return isOwner(admins, key) ? keepingAnOwner(changed, by) : changed;
   }
 
   /** Sets a key's role for someone who may change the Project itself. It needs no acceptance. */
@@ -51,7 +52,7 @@ final class AdminChange {
     if (isOwner(admins, key) && !isOwner(admins, by) && hasOwner(others)) {
       throw new TenantError(ErrorCode.FORBIDDEN, "Only an owner can remove an owner");
     }
-    return keepingAnOwner(others, by);
+    return isOwner(admins, key) ? keepingAnOwner(others, by) : others;
   }
 
   static List<Admin> accepted(List<Admin> admins, String key) {

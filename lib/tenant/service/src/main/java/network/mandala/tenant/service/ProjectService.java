@@ -77,9 +77,9 @@ record ProjectService(Scope scope) implements Projects {
           ErrorCode.INVALID,
           "an identity key has 66 lowercase hexadecimal digits: see 'mandala project admin list'");
     }
-    return scope.installation().account(scope.project()).isEmpty()
-        ? DependentCredentials.NONE
-        : scope.credentials().tree().dependingOn(member);
+    return scope.hasAccount()
+        ? scope.credentials().tree().dependingOn(member)
+        : DependentCredentials.NONE;
   }
 
   @Override

@@ -113,11 +113,23 @@ record Scope(
     return new ProjectCredentials(installation.ledger(), account().projectId(), clock);
   }
 
-  /** Revokes the tokens and API keys whose parents have ended. A new project has none. */
+  /** False for a new project, and for one that is refused the account of a deleted one. */
+  boolean hasAccount() {
+    try {
+      return installation.account(project).isPresent();
+    } catch (TenantError e) {
+      if (e.code() != ErrorCode.CONFLICT) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  /** Revokes the tokens and API keys whose parents have ended. */
   void revokeOrphans() {
     if (!isBridged()) {
       credentials().revokeKeysOfRevokedTokens();
-    } else if (installation.account(project).isPresent()) {
+    } else if (hasAccount()) {
       credentials().revokeOrphans(() -> original().getSpec().admins());
     }
   }

@@ -39,6 +39,16 @@ class AdminChangeTest {
   }
 
   @Test
+  void membersAreRemovedAlsoWhereTheOnlyOwnerIsInvited() {
+    var invited = new Admin("02dd", Role.OWNER, "02aa");
+
+    assertThat(AdminChange.removed(List.of(invited, ADMIN), "02bb", "02bb"))
+        .containsExactly(invited);
+    assertThat(AdminChange.put(List.of(invited, ADMIN), "02bb", Role.VIEWER, "02bb"))
+        .containsExactly(invited, new Admin("02bb", Role.VIEWER));
+  }
+
+  @Test
   void theProvidersMemberNeedNotAccept() {
     var invited = new Admin("02bb", Role.ADMIN, "02aa");
 
