@@ -120,8 +120,8 @@ class CredentialParentsIT {
         var maker = makers.get(i % 2);
         threads.execute(
             () -> {
-              while (maker.get().status() == 200 && made.incrementAndGet() < 500) {
-                Thread.yield();
+              while (made.get() < 500 && maker.get().status() == 200) {
+                made.incrementAndGet();
               }
             });
       }

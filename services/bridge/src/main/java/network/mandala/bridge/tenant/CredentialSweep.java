@@ -30,7 +30,7 @@ public final class CredentialSweep {
 
   /** Takes the projects whose members have changed. One that fails waits for {@link #sweepAll}. */
   public void sweepChanged() {
-    for (var name : due) {
+    for (var name : List.copyOf(due)) {
       due.remove(name);
       projects.findNamed(name).ifPresent(this::revokeOrphans);
     }
