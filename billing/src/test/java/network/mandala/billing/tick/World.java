@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import network.mandala.accounting.money.Network;
 import network.mandala.billing.config.BillingConfig;
+import network.mandala.ledger.project.AccountConflict;
 import network.mandala.ledger.project.Contacts;
 import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.project.Projects;
@@ -218,6 +219,16 @@ final class World {
       @Override
       public void register(LedgerProject project) {
         projects.add(project);
+      }
+
+      @Override
+      public Optional<AccountConflict> findConflict(String projectId, Network network) {
+        throw new AssertionError("billing opens no account");
+      }
+
+      @Override
+      public void reopen(String projectId) {
+        throw new AssertionError("billing opens no account");
       }
 
       @Override

@@ -81,12 +81,13 @@ class EndpointTest {
   }
 
   @Test
-  void namesAreUniqueAndViewersOnlyRead() {
+  void namesAreUniqueAndViewersChangeOnlyTheirOwnMembership() {
     assertThat(Catalog.endpoints()).extracting(Endpoint::name).doesNotHaveDuplicates();
     assertThat(Catalog.endpoints())
         .map(Endpoint::operation)
         .filteredOn(operation -> operation.role() == TenantRole.VIEWER)
-        .isNotEmpty()
-        .allMatch(operation -> operation.effect() == Effect.READS);
+        .filteredOn(operation -> operation.effect() != Effect.READS)
+        .extracting(Operation::name)
+        .containsExactly("member.accept", "member.leave");
   }
 }
