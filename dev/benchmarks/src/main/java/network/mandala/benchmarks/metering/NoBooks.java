@@ -13,6 +13,7 @@ import network.mandala.ledger.debit.DebitWindow;
 import network.mandala.ledger.debit.Debits;
 import network.mandala.ledger.debit.MissingTotals;
 import network.mandala.ledger.debit.MissingWindow;
+import network.mandala.ledger.project.AccountConflict;
 import network.mandala.ledger.project.Contacts;
 import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.project.Projects;
@@ -95,6 +96,14 @@ final class NoBooks implements Debits, Projects {
   public void register(LedgerProject project) {
     throw new UnsupportedOperationException();
   }
+
+  @Override
+  public Optional<AccountConflict> findConflict(String projectId, Network network) {
+    return Optional.empty();
+  }
+
+  @Override
+  public void reopen(String projectId) {}
 
   @Override
   public void close(String projectId, Instant when) {
