@@ -385,8 +385,10 @@ class AgentsOnTheApiServerIT {
       second.awaitIdle("Agent");
     }
 
-    assertThat(writes.seen().stream().filter(w -> w.contains("still") || w.contains("scaled")))
-        .isEmpty();
+    // Other classes leave projects with these names on the shared API server.
+    assertThat(writes.seen())
+        .filteredOn(w -> w.contains("/" + tenant.namespace() + "/"))
+        .noneMatch(w -> w.contains("still") || w.contains("scaled"));
     var after = tenant.versions("still");
     after.putAll(tenant.versions("scaled"));
     assertThat(after).isEqualTo(before);
