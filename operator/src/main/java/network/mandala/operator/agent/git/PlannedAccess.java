@@ -94,7 +94,9 @@ record PlannedAccess(JsonNode given, boolean isPreview) {
     var spec = inherited.path("spec");
     // The API server would refuse it as private, and it would then stay as open as it is.
     boolean needsUrl = spec.has("frontend") || !spec.path("domains").isEmpty();
-    return needsUrl && plan.has("access") && accessOf(plan) == Access.PRIVATE
+    boolean hasUrl =
+        !child.path("spec").isEmpty() && accessOf(child.path("spec")) != Access.PRIVATE;
+    return needsUrl && hasUrl && plan.has("access") && accessOf(plan) == Access.PRIVATE
         ? PlannedFields.OF_PARENT.apply(
             rest, plan.deepCopy().set("access", Json.PLAIN.valueToTree(Access.MEMBERS)))
         : inherited;

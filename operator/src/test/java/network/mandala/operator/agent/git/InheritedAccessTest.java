@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.util.List;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.http.Json;
@@ -128,6 +129,19 @@ class InheritedAccessTest {
     assertThat(closed.map(agent -> agent.path("spec")).orElse(null))
         .isEqualTo(result == null ? null : expected);
     assertThat(closed.flatMap(access::closeService)).isEmpty();
+  }
+
+  @Test
+  void aPrivateServiceGetsNoUrlByAddingAFrontend() throws IOException {
+    var plan = json("{'source': {'image': 'a'}, 'access': 'private'}");
+    var created = PlannedAccess.inherit(json("{'metadata': {}}"), plan);
+    var withFrontend = plan.deepCopy();
+    withFrontend.putObject("frontend");
+
+    for (var service : List.of(created, json("{'metadata': {}}"))) {
+      assertThat(PlannedAccess.inherit(service, withFrontend).at("/spec/access").asText())
+          .isEqualTo("private");
+    }
   }
 
   private static ObjectNode accessOf(ObjectNode agent) throws IOException {
