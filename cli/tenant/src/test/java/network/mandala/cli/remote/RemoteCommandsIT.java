@@ -163,9 +163,10 @@ class RemoteCommandsIT {
     var own = create(guest, "mill");
 
     var accepted = run(guest, "project", "accept", "mill");
-    json(run(guest, "project", "leave", "mill"));
+    var left = run(guest, "project", "leave", "mill");
 
     assertThat(accepted.exitCode()).isZero();
+    assertThat(left.err()).doesNotContain("cannot tell");
     assertThat(accepted.err()).contains("has the same name");
     assertThat(json(run(guest, "project", "get", "mill")).at("/metadata/name").asText())
         .isEqualTo(own);

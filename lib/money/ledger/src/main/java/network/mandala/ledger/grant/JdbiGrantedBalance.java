@@ -69,7 +69,7 @@ public final class JdbiGrantedBalance {
     }
     computed.store(database);
     return Optional.of(
-        "its stored granted balance differs from its entries: it gave %d sat, and they give %d sat. It is corrected now: check the project's transfers and refunds"
+        "its stored granted balance differs from its entries: it gave %d sat, and they give %d sat. This audit replaces it if the ledger can be written: check the project's transfers and refunds"
             .formatted(continued.satoshis(), computed.satoshis()));
   }
 

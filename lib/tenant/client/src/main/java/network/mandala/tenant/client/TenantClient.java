@@ -45,7 +45,7 @@ public final class TenantClient implements TenantApi {
 
   @Override
   public Object call(String project, Endpoint endpoint, Object[] arguments) {
-    var id = idFor(endpoint, project);
+    var id = idFor(endpoint, project, arguments);
     var path = endpoint.path(id);
     var request = endpoint.writeRequest(arguments);
     try {
@@ -125,8 +125,12 @@ public final class TenantClient implements TenantApi {
   }
 
   /** An invitation is known only by its ID, because its name is somebody else's choice. */
-  private String idFor(Endpoint endpoint, String project) {
-    boolean leaves = endpoint.name().equals("member.leave");
+  private String idFor(Endpoint endpoint, String project, Object[] arguments) {
+    // What a leaving member is told must be about the project that they then leave.
+    boolean leaves =
+        endpoint.name().equals("member.leave")
+            || (endpoint.name().equals("member.credentials")
+                && bridge.identityKey().equals(arguments[0]));
     if (HexId.isValid(project) || !(leaves || endpoint.name().equals("member.accept"))) {
       return id(project);
     }
