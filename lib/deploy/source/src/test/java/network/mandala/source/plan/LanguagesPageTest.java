@@ -283,7 +283,7 @@ class LanguagesPageTest {
         <!-- Generated: mvn -pl lib/deploy/source test -Dtest=LanguagesPageTest -Ddocs.write -->
 
         Each example lists the files that decide. `mandala agent plan FOLDER` shows the full plan.
-        See [builds](../tenants/builds.md#detection) for precedence.
+        See [builds](builds.md#detection) for precedence.
 
         """
         + GROUPS.stream().map(LanguagesPageTest::section).collect(Collectors.joining("\n"))
