@@ -25,7 +25,7 @@ class ComposePageTest {
       <!-- Generated: mvn -pl lib/deploy/source test -Dtest=ComposePageTest -Ddocs.write -->
 
       This page has every key of the Compose specification, and what the official database images read.
-      [Deploy a whole application](../tenants/applications.md#compose) explains the decisions.
+      [Application plans](applications.md#compose-services) explains the decisions.
 
       Each key works, changes nothing, or stops the first push and names a way forward. You can also [accept](plan-file.md) a problem, and an
       application that has served is only warned. A key that is not here stops a push, as it stops Compose, unless it begins with `x-`.
