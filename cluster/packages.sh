@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs the Debian packages that the cluster needs and this machine lacks. Does nothing when all are there.
-# Usage: packages.sh [PROGRAM...]      more programs, each from the package of its name
+# Usage: packages.sh [PROGRAM[=PACKAGE]...]      more programs, each from the package of its name unless another is given
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=lib.sh
@@ -33,7 +33,7 @@ while read -r proof package; do
     *) command -v "$proof" >/dev/null ;;
   esac || missing+=("$package")
 done <<<"$NEEDED"
-for package; do command -v "$package" >/dev/null || missing+=("$package"); done
+for wanted; do command -v "${wanted%=*}" >/dev/null || missing+=("${wanted#*=}"); done
 [ "${#missing[@]}" -gt 0 ] || exit 0
 
 command -v apt-get >/dev/null || die "these packages are missing and only Debian's apt-get can install them for you: ${missing[*]}"

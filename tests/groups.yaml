@@ -336,6 +336,7 @@ groups:
     about: Spores as processes, on one machine and on several
     minutes: 3
     sources: [standalone/mesh-host, lib/traffic/proxy, lib/network/p2p-client, services/p2p]
+    prepare: [cluster/packages.sh bwrap=bubblewrap]
     classes: ["mesh.*"]
 
   - name: commands
@@ -394,7 +395,7 @@ groups:
   - name: stock-kernel
     about: Policies, charges, limits, a volume, Dockerfiles and mesh on an emulated Debian 13 with cgroup v2 and AppArmor
     minutes: 30
-    sources: [tests/stock-kernel, cluster/apparmor, cluster/cgroups.sh, cluster/node.sh, cluster/workers.sh, cluster/network-policies.sh, cluster/build-profile.sh, standalone/mesh-host/src/main/java/network/mandala/mesh/agent]
+    sources: [tests/stock-kernel, cluster/apparmor, cluster/cgroups.sh, cluster/node.sh, cluster/workers.sh, cluster/network-policies.sh, cluster/build-profile.sh, standalone/mesh-host/src/main/java/network/mandala/mesh/agent, standalone/mesh-host/src/main/java/network/mandala/mesh/sandbox]
     prepare: [tests/stock-kernel/debian-root.sh]
     script: tests/stock-kernel/test.sh
     cluster: installed

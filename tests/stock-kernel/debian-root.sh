@@ -6,7 +6,7 @@ for part in lib settings debian; do
   # shellcheck source=/dev/null
   . "$HERE/$part.sh"
 done
-PACKAGES=linux-image-cloud-amd64,systemd-sysv,udev,dbus,dbus-user-session,apparmor,openssh-server,iptables,ipset,conntrack,iproute2,procps,curl,busybox
+PACKAGES=linux-image-cloud-amd64,systemd-sysv,udev,dbus,dbus-user-session,apparmor,openssh-server,iptables,ipset,conntrack,iproute2,procps,curl,busybox,bubblewrap
 root=$CACHE/stock-kernel/debian-$(sha256sum <<<"$PACKAGES" | cut -c1-12)
 
 install_debian() {

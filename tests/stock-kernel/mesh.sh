@@ -1,15 +1,15 @@
-# Checks the limits of a mesh that a user without root starts as the manual says. Sourced by test.sh, not run.
+# Checks the limits and the isolation of a mesh that a user without root starts as the manual says. Sourced by test.sh, not run.
 # shellcheck shell=bash
 
-# The spore burns CPU. Once the file "grow" exists, a child of it asks for twice its memory.
+# The spore burns CPU. Once the file "grow" exists in its folder, a child of it asks for twice its memory.
 publish_spore() (
   mkdir -p "$STATE/mesh" && cd "$STATE/mesh" || exit
   cat >program <<'K'
 #!/bin/sh
 touch health
+cat ~developer/mesh/run/machine-key.json >key 2>&1
 busybox httpd -f -p "$HOST:$PORT" &
-until [ -e ~developer/mesh/grow ]; do :; done
-rm ~developer/mesh/grow
+until [ -e grow ]; do :; done
 dd if=/dev/zero of=/dev/null bs=128M count=1
 wait
 K
@@ -23,7 +23,7 @@ K
 start_mesh() {
   as_user developer "cd mesh; MANDALA_P2P=/opt/cli/p2p systemd-run --user --scope -p Delegate=yes --unit mesh /opt/jdk/bin/java @/opt/cli/arguments mesh run \
     -listen 127.0.0.1:4001 -trust $(jq -r .publicKey "$STATE/mesh/built.json") -trust-peer $(cat "$STATE/mesh/peer") \
-    -app limited -digest $(jq -r .digest "$STATE/mesh/built.json") -instances 1 -nodes 1 -edge 127.0.0.1:8080 -startup 2m </dev/null >log 2>&1 & echo \$! >pid" && mesh_answers
+    -app limited -digest $(jq -r .digest "$STATE/mesh/built.json") -instances 1 -nodes 1 -edge 127.0.0.1:8080 -startup 2m -isolation require </dev/null >log 2>&1 & echo \$! >pid" && mesh_answers
 }
 
 mesh_log() { as_user developer cat mesh/log; }
@@ -42,7 +42,8 @@ test_mesh() {
   require "the system's systemd reloads" reload_systemd
   require "the user's systemd reloads" as_user developer systemctl --user daemon-reload
   check "the spore's CPU limit holds" is_throttled_to 200 "$(spore_cgroup)"
-  as_user developer touch mesh/grow
+  check "it cannot read the mesh's key" says 'No such file' as_user developer curl -fsS --max-time 60 127.0.0.1:8080/limited/key
+  as_user developer 'cd mesh/run/node-1/instances/*/app && touch grow'
   check "its memory limit kills it, although the machine has swap" within 90 says 'signal 9' mesh_log
   check "the mesh says why it ended" says 'out of memory' mesh_log
   check "the mesh starts it again" mesh_answers

@@ -11,14 +11,20 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import network.mandala.mesh.agent.Launcher;
 import network.mandala.mesh.agent.Limits;
+import network.mandala.mesh.files.FileStore;
+import network.mandala.mesh.log.Log;
 import network.mandala.mesh.message.InvalidMessage;
 import network.mandala.mesh.message.Message;
 import network.mandala.mesh.message.Messages;
+import network.mandala.mesh.sandbox.Isolation;
 import network.mandala.terminal.Failure;
 
-/** The Plan and Budget that {@code -app} and {@code -digest} ask for, as a file of messages. */
-record PlanRequest(RunSettings settings, RunFolder folder) {
+/**
+ * The Plan, Budget and files that {@code -app} asks for, as they are saved in the mesh's folder.
+ */
+record PlanRequest(RunSettings settings, RunFolder folder, Log log) {
   private static final Duration TO_BE_READ = Duration.ofSeconds(60);
   private static final Duration PAUSE = Duration.ofMillis(50);
 
@@ -26,12 +32,13 @@ record PlanRequest(RunSettings settings, RunFolder folder) {
   void verify() {
     if (!settings.request().isEmpty()) {
       var budget = (Message.Budget) settings.request().getLast();
-      new Limits(budget.cpuMilli(), budget.memoryMb())
-          .grant(settings.repository().verify(plan().digest()));
+      var manifest = settings.repository().verify(plan().digest());
+      new Limits(budget.cpuMilli(), budget.memoryMb()).grant(manifest);
+      Launcher.checkFiles(settings.files(), manifest);
     }
   }
 
-  /** Replaces the app's Plan and Budget, and keeps whatever else its file says. */
+  /** Replaces the app's Plan, Budget and files, and keeps the other messages of its file. */
   void write() throws IOException {
     if (settings.request().isEmpty()) {
       return;
@@ -43,7 +50,18 @@ record PlanRequest(RunSettings settings, RunFolder folder) {
       }
     }
     var lines = messages.stream().map(it -> it.json() + "\n").collect(Collectors.joining());
-    RunFolder.replace(file(), lines.getBytes(StandardCharsets.UTF_8));
+    var earlierFiles = store().backUp(plan().appName());
+    if (earlierFiles.length > 0 && settings.files().paths().isEmpty()) {
+      log.warn("%s: removing its files, because this command has no -file", plan().appName());
+    }
+    // The files come first, so that the new bundle never starts with the old ones.
+    store().save(plan().appName(), settings.files());
+    try {
+      RunFolder.replace(file(), lines.getBytes(StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      store().restore(plan().appName(), earlierFiles);
+      throw e;
+    }
   }
 
   private List<Message> earlierMessages() throws IOException {
@@ -66,6 +84,10 @@ record PlanRequest(RunSettings settings, RunFolder folder) {
               .formatted(folder.path()));
     }
     verify();
+    if (settings.isolation() == Isolation.REQUIRE || !settings.files().paths().isEmpty()) {
+      requireCapableMesh();
+    }
+    var earlierFiles = store().backUp(plan().appName());
     // A copy keeps the time, so that a Plan that comes back does not outrank later ones.
     var earlier = file().resolveSibling(".earlier-" + ProcessHandle.current().pid());
     try {
@@ -81,7 +103,7 @@ record PlanRequest(RunSettings settings, RunFolder folder) {
       try {
         return await(issuedAt.toInstant());
       } catch (Failure e) {
-        withdraw(issuedAt, earlier);
+        withdraw(issuedAt, earlier, earlierFiles);
         throw new Failure(
             "the Plan for %s is withdrawn: %s".formatted(plan().appName(), e.getMessage()), e);
       }
@@ -90,8 +112,27 @@ record PlanRequest(RunSettings settings, RunFolder folder) {
     }
   }
 
+  /** A mesh that is still starting has no status yet. */
+  private void requireCapableMesh() throws IOException, InterruptedException {
+    long deadline = System.nanoTime() + TO_BE_READ.toNanos();
+    while (!Files.exists(folder.status()) && System.nanoTime() - deadline < 0) {
+      Thread.sleep(PAUSE);
+    }
+    var isolated = StatusFile.load(folder.status()).path("isolated");
+    if (isolated.isMissingNode()) {
+      throw new Failure(
+          "the mesh in %s runs an older version, without -file and -isolation: restart it"
+              .formatted(folder.path()));
+    }
+    if (settings.isolation() == Isolation.REQUIRE && !isolated.asBoolean()) {
+      throw new Failure(
+          "the mesh in %s does not isolate spores: restart it with -isolation require"
+              .formatted(folder.path()));
+    }
+  }
+
   /** Leaves the file alone if somebody has saved it since. */
-  private void withdraw(FileTime issuedAt, Path earlier) throws IOException {
+  private void withdraw(FileTime issuedAt, Path earlier, byte[] earlierFiles) throws IOException {
     if (!Files.exists(file()) || !Files.getLastModifiedTime(file()).equals(issuedAt)) {
       return;
     }
@@ -100,6 +141,7 @@ record PlanRequest(RunSettings settings, RunFolder folder) {
     } else {
       Files.delete(file());
     }
+    store().restore(plan().appName(), earlierFiles);
   }
 
   private String await(Instant issuedAt) throws IOException, InterruptedException {
@@ -134,6 +176,10 @@ record PlanRequest(RunSettings settings, RunFolder folder) {
 
   private Message.Plan plan() {
     return (Message.Plan) settings.request().getFirst();
+  }
+
+  private FileStore store() {
+    return new FileStore(folder.files());
   }
 
   private Path file() {

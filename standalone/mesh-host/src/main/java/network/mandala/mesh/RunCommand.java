@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import network.mandala.http.Json;
 import network.mandala.mesh.log.Log;
 import network.mandala.mesh.message.Messages;
+import network.mandala.mesh.sandbox.Isolation;
 import network.mandala.terminal.Failure;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -39,6 +40,7 @@ final class RunCommand implements Callable<Integer> {
           "-edge",
           "-warmup",
           "-startup",
+          "-cooldown",
           "-no-limits",
           "-trust",
           "-listen",
@@ -80,7 +82,10 @@ final class RunCommand implements Callable<Integer> {
                 option ->
                     log.warn(
                         "%s has no effect: the mesh in %s runs already", option, folder.path()));
-        out.println(new PlanRequest(settings, folder).handOver());
+        if (settings.isolation() == Isolation.OFF) {
+          log.warn("-isolation off has no effect: the mesh in %s runs already", folder.path());
+        }
+        out.println(new PlanRequest(settings, folder, log).handOver());
       }
       return ExitCode.OK;
     } catch (IOException | UncheckedIOException e) {

@@ -49,6 +49,10 @@ record RunFolder(Path path) {
     return path.resolve("machine-key.json");
   }
 
+  Path files() {
+    return path.resolve("files");
+  }
+
   Path machines() {
     return path.resolve("machines");
   }

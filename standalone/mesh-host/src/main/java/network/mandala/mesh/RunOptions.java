@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import network.mandala.identity.InvalidKey;
@@ -14,7 +15,9 @@ import network.mandala.mesh.agent.Repository;
 import network.mandala.mesh.fabric.GossipFabric;
 import network.mandala.mesh.message.Message;
 import network.mandala.mesh.message.Messages;
+import network.mandala.mesh.sandbox.Isolation;
 import network.mandala.p2p.PeerId;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of {@code mesh run}. They are text, so that all wrong ones are named at once. */
@@ -46,8 +49,16 @@ final class RunOptions {
       names = {"--instances", "-instances"},
       paramLabel = "COUNT",
       defaultValue = "2",
-      description = "Instances in the whole mesh (default ${DEFAULT-VALUE}).")
+      description = "Fewest instances in the whole mesh (default ${DEFAULT-VALUE}).")
   private String instances;
+
+  @Option(
+      names = {"--max-instances", "-max-instances"},
+      paramLabel = "COUNT",
+      description = "Most instances under load (default: -instances times -nodes).")
+  private String maxInstances;
+
+  @Mixin private FileOptions fileOptions;
 
   @Option(
       names = {"--nodes", "-nodes"},
@@ -77,6 +88,22 @@ final class RunOptions {
       defaultValue = "6s",
       description = "How long a program may take to become healthy (default ${DEFAULT-VALUE}).")
   private String startup;
+
+  @Option(
+      names = {"--cooldown", "-cooldown"},
+      paramLabel = "DURATION",
+      defaultValue = "5m",
+      description =
+          "How long added instances stay after the load has fallen (default ${DEFAULT-VALUE}).")
+  private String cooldown;
+
+  @Option(
+      names = {"--isolation", "-isolation"},
+      paramLabel = "MODE",
+      defaultValue = "auto",
+      description =
+          "auto (the default) isolates spores if bubblewrap works, require fails if it does not, and off runs plain processes.")
+  private String isolation;
 
   @Option(
       names = {"--cpu-milli", "-cpu-milli"},
@@ -139,18 +166,41 @@ final class RunOptions {
     in.require(
         listen != null || (peers.isEmpty() && trustedPeers.isEmpty()),
         "-peer and -trust-peer need -listen IP:PORT");
+    var files = fileOptions.load(in);
+    in.require(
+        !request.isEmpty() || (files.paths().isEmpty() && maxInstances == null),
+        "-file and -max-instances need -app and -digest");
     return new RunSettings(
         request,
+        files,
         new Repository(repository, signers(in)),
         edgeAddress,
         new Agents.Settings(
-            folder, agentCount, in.duration("-warmup", warmup), in.duration("-startup", startup)),
+            folder,
+            agentCount,
+            in.duration("-warmup", warmup),
+            in.duration("-startup", startup),
+            in.duration("-cooldown", cooldown)),
         !hasNoLimits,
+        isolation(in),
         listen == null ? null : network(in, edgeAddress));
+  }
+
+  private Isolation isolation(OptionReader in) {
+    try {
+      return Isolation.valueOf(isolation.toUpperCase(Locale.ROOT));
+    } catch (IllegalArgumentException _) {
+      in.require(false, "-isolation must be auto, require or off");
+      return Isolation.REQUIRE;
+    }
   }
 
   private List<Message> request(OptionReader in, int agentCount) {
     int count = in.number("-instances", instances, 0, Agents.MAX_INSTANCES);
+    int max =
+        maxInstances == null
+            ? count * agentCount
+            : in.number("-max-instances", maxInstances, count, Messages.MAX_INSTANCES);
     int cpu = in.number("-cpu-milli", cpuMilli, 1, Messages.MAX_CPU_MILLI);
     int memory = in.number("-memory-mb", memoryMb, 1, Messages.MAX_MEMORY_MB);
     if (app == null && digest == null) {
@@ -163,8 +213,7 @@ final class RunOptions {
         digest != null && Messages.DIGEST.matcher(digest).matches(),
         "-digest must be " + Messages.DIGEST_IN_WORDS + ", as mesh publish prints them");
     return List.of(
-        new Message.Plan(app, digest, count, count * agentCount, 0),
-        new Message.Budget(app, count * agentCount, cpu, memory));
+        new Message.Plan(app, digest, count, max, 0), new Message.Budget(app, max, cpu, memory));
   }
 
   private Set<SporePublicKey> signers(OptionReader in) {

@@ -5,7 +5,9 @@ import java.util.List;
 import network.mandala.mesh.agent.Agents;
 import network.mandala.mesh.agent.Repository;
 import network.mandala.mesh.fabric.GossipFabric;
+import network.mandala.mesh.files.AppFiles;
 import network.mandala.mesh.message.Message;
+import network.mandala.mesh.sandbox.Isolation;
 
 /**
  * The options of {@code mesh run}, checked.
@@ -15,8 +17,10 @@ import network.mandala.mesh.message.Message;
  */
 record RunSettings(
     List<Message> request,
+    AppFiles files,
     Repository repository,
     InetSocketAddress edge,
     Agents.Settings agents,
     boolean setsLimits,
+    Isolation isolation,
     GossipFabric.Settings network) {}

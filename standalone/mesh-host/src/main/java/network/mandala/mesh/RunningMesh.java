@@ -3,6 +3,7 @@ package network.mandala.mesh;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,11 +20,13 @@ import network.mandala.mesh.edge.Edge;
 import network.mandala.mesh.edge.Routes;
 import network.mandala.mesh.fabric.Fabric;
 import network.mandala.mesh.fabric.GossipFabric;
+import network.mandala.mesh.files.FileStore;
 import network.mandala.mesh.log.Log;
 import network.mandala.mesh.message.Desired;
 import network.mandala.mesh.message.Issued;
 import network.mandala.mesh.message.Message;
 import network.mandala.mesh.message.MessageFolder;
+import network.mandala.mesh.sandbox.Sandbox;
 import network.mandala.terminal.Failure;
 
 /** Joins edge, agents and fabric, and reconciles them in one loop. */
@@ -35,6 +38,7 @@ final class RunningMesh {
   private final RunFolder folder;
   private final Log log;
   private final MessageFolder messages;
+  private final FileStore files;
   private final Routes routes = new Routes();
   private final Semaphore wakeUps = new Semaphore(0);
   private Set<String> withoutBudget = Set.of();
@@ -45,6 +49,7 @@ final class RunningMesh {
     this.folder = folder;
     this.log = log;
     this.messages = new MessageFolder(folder.messages(), log, log.clock());
+    this.files = new FileStore(folder.files());
   }
 
   /** From any thread. */
@@ -56,18 +61,20 @@ final class RunningMesh {
   /** Returns when it was asked to stop and all its processes have ended. */
   void run() throws IOException, InterruptedException {
     Files.deleteIfExists(folder.status());
-    var request = new PlanRequest(settings, folder);
+    var request = new PlanRequest(settings, folder, log);
     request.verify();
-    // Version 2 needs the mesh alone in its cgroup, so that comes before the fabric's process.
+    // Version 2 needs the mesh alone in its cgroup, so that comes before any other process.
     try (var edge = listen();
         var cgroups =
             settings.setsLimits() ? Cgroups.open(folder.cgroupName(), log) : Cgroups.NONE;
         var fabric = join(edge)) {
+      var sandbox = settings.isolation().open(hiddenFromSpores(), log);
+      sandbox.check(settings.files());
       request.write();
-      var launcher = new Launcher(settings.repository(), fabric::fetch, cgroups);
+      var launcher = new Launcher(settings.repository(), files, fabric, cgroups, sandbox, log);
       var agents = new Agents(settings.agents(), launcher, log, wakeUps::release);
       try {
-        loop(edge, fabric, agents);
+        loop(edge, fabric, agents, sandbox);
         log.info("Stopping");
         fabric.leave();
       } finally {
@@ -77,6 +84,16 @@ final class RunningMesh {
       }
     }
     log.info("Stopped");
+  }
+
+  /** Each of these may be a link to another place. The last is where mesh build keeps its key. */
+  private List<Path> hiddenFromSpores() {
+    return List.of(
+        folder.path(),
+        folder.keyFile(),
+        folder.files(),
+        settings.repository().folder(),
+        Path.of("out/private.key"));
   }
 
   private Edge listen() throws IOException {
@@ -93,16 +110,16 @@ final class RunningMesh {
   private Fabric join(Edge edge) {
     return settings.network() == null
         ? Fabric.ALONE
-        : GossipFabric.join(settings.network(), edge.port(), settings.repository(), log);
+        : GossipFabric.join(settings.network(), edge.port(), settings.repository(), files, log);
   }
 
-  private void loop(Edge edge, Fabric fabric, Agents agents)
+  private void loop(Edge edge, Fabric fabric, Agents agents, Sandbox sandbox)
       throws IOException, InterruptedException {
     var ip = settings.edge().getAddress();
     var host = ip.isAnyLocalAddress() ? "localhost" : ip.getHostAddress();
     var url = "http://%s:%d".formatted(host.contains(":") ? "[" + host + "]" : host, edge.port());
     log.info("Apps answer at %s/APP/, as the Plans in %s say", url, folder.messages());
-    var status = new StatusFile(folder.status(), url, log);
+    var status = new StatusFile(folder.status(), url, sandbox, log);
     long reportedAt = System.nanoTime();
     while (!isStopping) {
       reconcile(fabric, agents, status);
@@ -117,13 +134,15 @@ final class RunningMesh {
   }
 
   private void reconcile(Fabric fabric, Agents agents, StatusFile status) throws IOException {
-    var own = messages.load();
+    var own = files.attach(messages.load());
     var desired = Desired.of(Stream.concat(own.stream(), fabric.messages().stream()).toList());
     desired.withoutBudget().stream()
         .filter(app -> !withoutBudget.contains(app))
         .forEach(app -> log.warn("%s: its Plan waits for a Budget", app));
     withoutBudget = desired.withoutBudget();
-    var apps = agents.reconcile(desired, fabric::share);
+    var apps = agents.reconcile(desired, fabric);
+    files.retain(agents.filesInUse());
+    fabric.prefetchFiles(agents.filesInUse());
     var backends = backends(apps, own, fabric);
     routes.replace(backends, fabric.addresses());
     agents.retireUnwanted();
@@ -136,10 +155,10 @@ final class RunningMesh {
     apps.forEach(app -> app.serving().forEach(instance -> backends.add(instance.backend())));
     for (var issued : own) {
       if (issued.message() instanceof Message.Endpoint endpoint) {
-        backends.add(Backend.indirect(endpoint));
+        backends.add(Backend.indirect(endpoint, 1));
       }
     }
-    fabric.endpoints().forEach(endpoint -> backends.add(Backend.indirect(endpoint)));
+    backends.addAll(fabric.backends());
     return backends;
   }
 }

@@ -11,19 +11,22 @@ import network.mandala.http.Json;
 import network.mandala.mesh.agent.AppStatus;
 import network.mandala.mesh.edge.Backend;
 import network.mandala.mesh.log.Log;
+import network.mandala.mesh.sandbox.Sandbox;
 import network.mandala.terminal.Failure;
 
 /** What runs where, as JSON, for as long as the mesh runs. Not thread-safe. */
 final class StatusFile {
   private final Path file;
   private final String edgeUrl;
+  private final Sandbox sandbox;
   private final Log log;
   private JsonNode written;
   private boolean hasWarned;
 
-  StatusFile(Path file, String edgeUrl, Log log) {
+  StatusFile(Path file, String edgeUrl, Sandbox sandbox, Log log) {
     this.file = file;
     this.edgeUrl = edgeUrl;
+    this.sandbox = sandbox;
     this.log = log;
   }
 
@@ -38,7 +41,7 @@ final class StatusFile {
 
   /** A full disk does not stop the mesh. */
   void writeIfChanged(List<AppStatus> apps, List<Backend> backends) {
-    var json = Json.object().put("edge", edgeUrl);
+    var json = Json.object().put("edge", edgeUrl).put("isolated", sandbox.isolates());
     var byName = json.putObject("apps");
     for (var app : apps) {
       var instances =

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -18,6 +20,11 @@ import network.mandala.p2p.testing.Hosts;
 
 /** One {@code mesh run}. */
 record MeshProcess(Process process, Path outputFile, Path folder) {
+  /**
+   * This script leaves a process that uses CPU until the file "rest" exists, two minutes at most.
+   */
+  static final String BURN = "timeout 120 sh -c 'until [ -e rest ]; do :; done' >/dev/null 2>&1 &";
+
   private static final HttpClient HTTP =
       HttpClient.newBuilder()
           .version(HttpClient.Version.HTTP_1_1)
@@ -70,6 +77,32 @@ record MeshProcess(Process process, Path outputFile, Path folder) {
     return HTTP.send(
         (headers.length == 0 ? request : request.headers(headers)).build(),
         HttpResponse.BodyHandlers.ofString());
+  }
+
+  /** Returns the output of a script that an instance of the probe runs. */
+  String shell(String app, String script) throws IOException, InterruptedException {
+    var answer = get("/" + app + "/sh?script=" + URLEncoder.encode(script, StandardCharsets.UTF_8));
+    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+    return answer.body().strip();
+  }
+
+  /** Lets the probe start a child, and returns the ID that the child has outside the sandbox. */
+  long startChild() throws IOException, InterruptedException {
+    get("/probe/child");
+    return pids("probe").stream()
+        .flatMap(pid -> ProcessHandle.of(pid).orElseThrow().children())
+        .findFirst()
+        .orElseThrow()
+        .pid();
+  }
+
+  /** Returns the working folders of an app's instances, as this machine reaches them. */
+  List<Path> workingFolders(String app) throws IOException {
+    return pids(app).stream().map(pid -> Path.of("/proc/" + pid + "/cwd")).toList();
+  }
+
+  int firstPort() throws IOException {
+    return URI.create(status().at("/endpoints/0/url").asText()).getPort();
   }
 
   /** Neither the client nor the edge repeats it, so a lost one shows. */

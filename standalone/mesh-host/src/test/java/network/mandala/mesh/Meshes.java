@@ -8,6 +8,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import network.mandala.cli.Main;
@@ -18,6 +19,8 @@ import network.mandala.identity.spore.SporeKey;
 final class Meshes implements AutoCloseable {
   private final Path folder;
   private final List<MeshProcess> started = new ArrayList<>();
+  private final Map<String, String> environment =
+      new HashMap<>(Map.of("SECRET_OF_THE_MESH", "hidden", "LC_ALL", "C.UTF-8"));
 
   Meshes(Path folder) {
     this.folder = folder;
@@ -74,6 +77,11 @@ final class Meshes implements AutoCloseable {
         .replace("Digest: ", "");
   }
 
+  /** Meshes that start from now on look for programs only there. */
+  void setPath(Path programs) {
+    environment.put("PATH", programs.toString());
+  }
+
   String signer() throws IOException {
     return SporeKey.parse(Files.readAllBytes(folder.resolve("out/private.key")))
         .publicKey()
@@ -108,7 +116,7 @@ final class Meshes implements AutoCloseable {
             .directory(folder.toFile())
             .redirectErrorStream(true)
             .redirectOutput(output.toFile());
-    builder.environment().putAll(Map.of("SECRET_OF_THE_MESH", "hidden", "LC_ALL", "C.UTF-8"));
+    builder.environment().putAll(environment);
     var mesh = new MeshProcess(builder.start(), output, folder.resolve(dir));
     started.add(mesh);
     return mesh;

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OneMachineIT {
   @TempDir private static Path programs;
@@ -98,14 +100,14 @@ class OneMachineIT {
   void aKilledOrUnhealthyProcessReturnsAndItsChildrenEnd() throws Exception {
     var mesh = start(meshes.publish(probe, "one"), 1);
     long first = mesh.pids("probe").getFirst();
-    long child = Long.parseLong(mesh.get("/probe/child").body());
+    long child = mesh.startChild();
 
     ProcessHandle.of(first).orElseThrow().destroyForcibly();
 
     MeshProcess.awaitEnd(List.of(first, child));
     eventually().until(() -> mesh.pids("probe"), pids -> pids.size() == 1 && !pids.contains(first));
     long second = mesh.pids("probe").getFirst();
-    assertThat(mesh.get("/probe/hello").body()).isEqualTo("one " + second);
+    assertThat(mesh.get("/probe/hello").body()).isEqualTo("one " + mesh.firstPort());
 
     mesh.get("/probe/sicken");
 
@@ -121,8 +123,8 @@ class OneMachineIT {
     var mesh = start(meshes.publish(probe, "one"), 2);
     var old = mesh.pids("probe");
     var planned = Files.getLastModifiedTime(folder.resolve("run/messages/probe.json")).toMillis();
-    var release = folder.resolve("release");
-    var slow = new FutureTask<>(() -> mesh.post("/probe/wait?file=" + release));
+    var working = mesh.workingFolders("probe");
+    var slow = new FutureTask<>(() -> mesh.post("/probe/wait?file=release"));
 
     var visitors = new Visitors(mesh, mesh, mesh);
     try (visitors) {
@@ -134,19 +136,49 @@ class OneMachineIT {
       eventually().until(() -> mesh.status().at("/apps/probe/plannedAtMs").asLong() == planned);
 
       Thread.startVirtualThread(slow);
-      eventually().until(() -> Files.exists(folder.resolve("release.waiting")));
+      var waiting =
+          eventually()
+              .until(
+                  () ->
+                      working.stream()
+                          .filter(it -> Files.exists(it.resolve("release.waiting")))
+                          .toList(),
+                  it -> !it.isEmpty());
       var plan = folder.resolve("run/messages/update.json");
       Files.writeString(
           plan,
           "{\"app\": \"probe\", \"digest\": \"%s\", \"min\": 2, \"max\": 4, \"port\": 0}"
               .formatted(two));
       eventually().until(() -> visitors.answers().contains("200 two"));
-      Files.createFile(release);
+      Files.createFile(waiting.getFirst().resolve("release"));
       MeshProcess.awaitEnd(old);
     }
 
     assertThat(slow.get().body()).isEqualTo("one");
     assertThat(visitors.answers()).containsExactlyInAnyOrder("200 one", "200 two");
+  }
+
+  @Test
+  void loadAddsInstancesUpToTheBudgetAndTheyGoAgain() throws Exception {
+    Files.writeString(
+        Files.createDirectories(folder.resolve("run/messages")).resolve("probe.json"),
+        """
+        {"appName":"probe","digest":"%s","min":1,"max":9,"port":0}
+        {"appName":"probe","maxInstances":3,"cpu_milli":10,"memory_mb":64}
+        """
+            .formatted(meshes.publish(probe, "one")));
+    var mesh = meshes.start("run", "-cooldown 2s").awaitInstances("probe", 1);
+    var working = mesh.workingFolders("probe").getFirst();
+
+    mesh.shell("probe", MeshProcess.BURN);
+
+    var added = mesh.awaitInstances("probe", 3).pids("probe").subList(1, 3);
+    Files.createFile(working.resolve("rest"));
+    mesh.awaitInstances("probe", 1);
+    MeshProcess.awaitEnd(added);
+    assertThat(mesh.output())
+        .contains("to 3 instances")
+        .doesNotContainPattern("to [4-9] instances");
   }
 
   @Test
@@ -214,18 +246,23 @@ class OneMachineIT {
     MeshProcess.awaitEnd(pids);
   }
 
-  @Test
-  void noProcessOutlivesTheMeshWhetherItIsKilledOrStopped() throws Exception {
-    var killed = start(meshes.publish(probe, "one"), 2);
+  @ParameterizedTest
+  @ValueSource(strings = {"-isolation require", "-isolation off"})
+  void noProcessOutlivesTheMeshWhetherItIsKilledOrStopped(String isolation) throws Exception {
+    var killed =
+        meshes
+            .start("run", isolation + " -app probe -digest " + meshes.publish(probe, "one"))
+            .awaitInstances("probe", 2);
     var pids = new ArrayList<>(killed.pids("probe"));
-    pids.add(Long.parseLong(killed.get("/probe/child").body()));
+    pids.add(killed.startChild());
 
     killed.process().destroyForcibly().waitFor();
 
     MeshProcess.awaitEnd(pids);
-    var resumed = meshes.start("run", "").awaitOutput("Apps answer").awaitInstances("probe", 2);
+    var resumed =
+        meshes.start("run", isolation).awaitOutput("Apps answer").awaitInstances("probe", 2);
     pids = new ArrayList<>(resumed.pids("probe"));
-    pids.add(Long.parseLong(resumed.get("/probe/child").body()));
+    pids.add(resumed.startChild());
 
     resumed.process().destroy();
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Pattern;
 import network.mandala.p2p.P2pProgram;
 import org.junit.jupiter.api.AfterEach;
@@ -64,8 +66,9 @@ class SeveralMachinesIT {
     try (visitors) {
       b = start("b", "a", "-repo empty" + dialing(a)).awaitInstances("probe", 1);
       a.awaitInstances("probe", 1).awaitEndpoints(2);
+      int port = b.firstPort();
       long onB = b.pids("probe").getFirst();
-      eventually().until(() -> a.get("/probe/hello").body().equals("one " + onB));
+      eventually().until(() -> a.get("/probe/hello").body().equals("one " + port));
 
       meshes.run("a", "-app probe -digest " + two).awaitExit(0);
 
@@ -77,6 +80,64 @@ class SeveralMachinesIT {
 
     b.awaitOutput("is silent").awaitInstances("probe", 2).awaitEndpoints(2);
     assertThat(b.get("/probe/hello").body()).startsWith("two ");
+  }
+
+  @Test
+  void loadOnOneMachineAddsInstancesOnBothAndTheyGoAgain() throws Exception {
+    var digest = meshes.publish(probe, "one");
+    var a =
+        start("a", "b", "-cooldown 2s -cpu-milli 10 -max-instances 4 -app probe -digest " + digest);
+    var b = start("b", "a", "-cooldown 2s" + dialing(a)).awaitInstances("probe", 1);
+    a.awaitInstances("probe", 1).awaitEndpoints(2);
+    var working = new ArrayList<>(a.workingFolders("probe"));
+    working.addAll(b.workingFolders("probe"));
+
+    a.shell("probe", MeshProcess.BURN);
+
+    a.awaitInstances("probe", 2);
+    b.awaitInstances("probe", 2);
+    for (var each : working) {
+      Files.createFile(each.resolve("rest"));
+    }
+    a.awaitInstances("probe", 1);
+    b.awaitInstances("probe", 1);
+  }
+
+  @Test
+  void filesReachOnlyTrustedMachinesAndOutlastTheirAuthor() throws Exception {
+    Files.writeString(folder.resolve("token"), "the secret");
+    var a =
+        start(
+            "a", "b", "-file /run/token=token -app probe -digest " + meshes.publish(probe, "one"));
+    var stranger = start("stranger", "a", dialing(a));
+    stranger.awaitOutput("no machine that trusts this one has its files").process().destroy();
+    assertThat(folder.resolve("stranger/files")).doesNotExist();
+    var b = start("b", "a", dialing(a)).awaitInstances("probe", 1);
+
+    for (var mesh : List.of(a, b)) {
+      mesh.process().destroy();
+      mesh.awaitExit(0);
+    }
+
+    var alone = start("b", "a", "").awaitInstances("probe", 2);
+    assertThat(alone.shell("probe", "cat /run/token")).isEqualTo("the secret");
+  }
+
+  @Test
+  void aMachineWithoutInstancesCopiesTheFilesAndDeletesThemWithThePlan() throws Exception {
+    Files.writeString(folder.resolve("token"), "the secret");
+    var a =
+        start(
+            "a",
+            "b",
+            "-instances 0 -file /run/token=token -app probe -digest "
+                + meshes.publish(probe, "one"));
+    var copies = start("b", "a", dialing(a)).folder().resolve("files/copies");
+    eventually().untilAsserted(() -> assertThat(copies).isNotEmptyDirectory());
+
+    Files.delete(folder.resolve("a/messages/probe.json"));
+
+    eventually().untilAsserted(() -> assertThat(copies).isEmptyDirectory());
   }
 
   @Test

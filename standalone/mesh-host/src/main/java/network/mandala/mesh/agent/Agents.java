@@ -8,8 +8,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.mandala.mesh.log.Log;
@@ -32,8 +33,10 @@ public final class Agents {
   /**
    * @param warmup how long new instances are healthy before they take over
    * @param startup how long a program may take to become healthy
+   * @param cooldown how long an instance that was added under load stays after it was last needed
    */
-  public record Settings(Path runFolder, int count, Duration warmup, Duration startup) {}
+  public record Settings(
+      Path runFolder, int count, Duration warmup, Duration startup, Duration cooldown) {}
 
   /**
    * Deletes the instances' folders of a mesh that was killed.
@@ -41,19 +44,21 @@ public final class Agents {
    * @param onChange called from any thread when {@link #reconcile} has work
    */
   public Agents(Settings settings, Launcher launcher, Log log, Runnable onChange)
-      throws IOException {
+      throws IOException, InterruptedException {
     this.settings = settings;
-    this.context = new Instance.Context(launcher, settings.startup(), log, onChange);
+    this.context =
+        new Instance.Context(
+            launcher, settings.startup(), Autoscaler.interval(settings.cooldown()), log, onChange);
     this.nodeIds = IntStream.rangeClosed(1, settings.count()).mapToObj(i -> "node-" + i).toList();
     for (var nodeId : nodeIds) {
       var instances = Slot.instancesOf(settings.runFolder(), nodeId);
-      Launcher.deleteTree(instances);
+      launcher.deleteTree(instances);
       Files.createDirectories(instances);
     }
   }
 
   /** Starts what is missing. The edge must get the result before {@link #retireUnwanted}. */
-  public List<AppStatus> reconcile(Desired desired, Function<Desired.App, Share> shares) {
+  public List<AppStatus> reconcile(Desired desired, OtherMachines others) {
     for (var name : List.copyOf(apps.keySet())) {
       if (!desired.apps().containsKey(name)) {
         context.log().info("%s: stopping, because it no longer has a Plan and a Budget", name);
@@ -67,14 +72,20 @@ public final class Agents {
             (name, wanted) -> {
               var app =
                   apps.computeIfAbsent(
-                      name, _ -> new App(wanted, settings.warmup(), context.log()));
-              var share = shares.apply(wanted);
+                      name,
+                      _ -> new App(wanted, settings.warmup(), settings.cooldown(), context.log()));
+              var share = others.share(name, app.scale(wanted, others));
               var capped =
                   new Share(Math.min(share.instances(), MAX_INSTANCES), share.othersServe());
               statuses.add(
                   app.reconcile(wanted, capped, revision -> start(app, name, revision), leaving));
             });
     return statuses;
+  }
+
+  /** Returns the digests of the files with which an instance may still have to start. */
+  public Set<String> filesInUse() {
+    return apps.values().stream().flatMap(App::filesInUse).collect(Collectors.toSet());
   }
 
   public void retireUnwanted() {

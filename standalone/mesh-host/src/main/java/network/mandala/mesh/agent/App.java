@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import network.mandala.mesh.log.Log;
 import network.mandala.mesh.message.Desired;
 import network.mandala.runtime.Backoff;
@@ -24,22 +25,53 @@ final class App {
   private final List<Instance> instances = new ArrayList<>();
   private final Map<Revision, Failures> failures = new HashMap<>();
   private final Map<String, AppStatus.Serving> serving = new HashMap<>();
+  private final Autoscaler autoscaler;
+  private int instancesInMesh;
   private Desired.App desired;
   private Revision active;
 
   /** Of one revision, in a row. */
   private record Failures(int count, long retryAtNanos, String last) {}
 
-  App(Desired.App desired, Duration warmup, Log log) {
+  App(Desired.App desired, Duration warmup, Duration cooldown, Log log) {
     this.name = desired.plan().appName();
     this.desired = desired;
     this.active = Revision.of(desired);
     this.warmup = warmup;
     this.log = log;
+    this.autoscaler = new Autoscaler(cooldown, System.nanoTime());
+    this.instancesInMesh = desired.instances();
   }
 
   List<Instance> instances() {
     return List.copyOf(instances);
+  }
+
+  Stream<String> filesInUse() {
+    return Stream.of(active.filesDigest(), desired.filesDigest());
+  }
+
+  /** Returns how many instances the whole mesh runs from now on. */
+  int scale(Desired.App now, OtherMachines others) {
+    int count =
+        others
+            .findLoads(name)
+            .map(loads -> autoscaler.update(now, load(), loads, System.nanoTime()))
+            .orElse(now.instances());
+    if (count != instancesInMesh) {
+      log.info("%s: scaling from %d to %d instances", name, instancesInMesh, count);
+      instancesInMesh = count;
+    }
+    return count;
+  }
+
+  private Load load() {
+    var readings =
+        instances.stream()
+            .filter(it -> it.revision().equals(active))
+            .flatMapToInt(it -> it.findCpuPercent().stream())
+            .summaryStatistics();
+    return new Load((int) readings.getCount(), (int) readings.getSum(), autoscaler.wanted());
   }
 
   /**
@@ -56,7 +88,9 @@ final class App {
     var seen = instances.stream().map(App::observe).toList();
     var rollout = Rollout.decide(active, wanted, share, seen, warmup);
     if (!rollout.active().equals(active)) {
-      log.info("%s: switching from %s to %s", name, active.shortDigest(), wanted.shortDigest());
+      var files = active.filesDigest().equals(wanted.filesDigest()) ? "" : ", with changed files";
+      log.info(
+          "%s: switching from %s to %s%s", name, active.shortDigest(), wanted.shortDigest(), files);
       active = rollout.active();
     }
     instances.stream()
@@ -124,7 +158,7 @@ final class App {
       state = AppStatus.State.FAILED;
       problem = failures.get(wanted).last();
     }
-    return new AppStatus(name, wanted.digest(), desired.plannedAt(), state, problem, now);
+    return new AppStatus(name, wanted.digest(), desired.plannedAt(), state, problem, now, load());
   }
 
   private AppStatus.Serving serve(Instance instance, Instance.Healthy healthy) {

@@ -17,7 +17,8 @@ public record AppStatus(
     Instant plannedAt,
     State state,
     String problem,
-    List<Serving> serving) {
+    List<Serving> serving,
+    Load load) {
   /** Of the Plan in force. */
   public enum State {
     STARTING,

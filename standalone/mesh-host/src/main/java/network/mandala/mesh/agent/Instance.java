@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import network.mandala.mesh.edge.Backend;
@@ -26,6 +27,7 @@ final class Instance {
   private final Semaphore wakeUps = new Semaphore(0);
   private final Thread thread = Thread.ofVirtual().name("instance").unstarted(this::run);
   private volatile Healthy healthy;
+  private volatile OptionalInt cpuPercent = OptionalInt.empty();
   private volatile String failure;
   private volatile boolean isRetired;
 
@@ -35,7 +37,8 @@ final class Instance {
    * @param startup how long a program may take to become healthy
    * @param onChange called when an instance has become healthy or has failed
    */
-  record Context(Launcher launcher, Duration startup, Log log, Runnable onChange) {}
+  record Context(
+      Launcher launcher, Duration startup, Duration cpuInterval, Log log, Runnable onChange) {}
 
   /** Since when, by {@link System#nanoTime}, and where a program answers. */
   record Healthy(long sinceNanos, Backend backend, long pid) {
@@ -67,6 +70,11 @@ final class Instance {
   /** Stays after a failure. */
   Optional<Healthy> findHealthy() {
     return Optional.ofNullable(healthy);
+  }
+
+  /** The reading is a percentage of its CPU limit, and leaves out the program's start. */
+  OptionalInt findCpuPercent() {
+    return cpuPercent;
   }
 
   Optional<String> findFailure() {
@@ -108,7 +116,7 @@ final class Instance {
     var backend = Backend.direct(new Message.Endpoint(slot.app(), url, slot.nodeId()));
     try {
       process.onExit(wakeUps::release);
-      watch(process, backend);
+      watch(process, backend, launched.limits());
       long deadline = System.nanoTime() + DRAIN.toNanos();
       while (backend.isBusy() && process.isAlive() && System.nanoTime() - deadline < 0) {
         Thread.sleep(BRIEFLY);
@@ -126,9 +134,11 @@ final class Instance {
   }
 
   /** Returns when it is retired. */
-  private void watch(SporeProcess process, Backend backend) throws InterruptedException {
+  private void watch(SporeProcess process, Backend backend, Limits limits)
+      throws InterruptedException {
     long deadline = System.nanoTime() + context.startup().toNanos();
     int failedChecks = 0;
+    CpuMeter meter = null;
     while (!isRetired) {
       if (!process.isAlive()) {
         throw new Failure(process.exitInWords());
@@ -138,6 +148,7 @@ final class Instance {
         if (healthy == null) {
           healthy = new Healthy(System.nanoTime(), backend, process.pid());
           context.onChange().run();
+          meter = new CpuMeter(process.root(), limits.cpuMilli(), context.cpuInterval());
         }
       } else if (healthy == null && System.nanoTime() - deadline > 0) {
         throw new Failure(
@@ -145,6 +156,9 @@ final class Instance {
                 .formatted(context.startup().toMillis()));
       } else if (healthy != null && ++failedChecks == FAILED_CHECKS) {
         throw new Failure("it failed " + FAILED_CHECKS + " health checks in a row");
+      }
+      if (meter != null) {
+        cpuPercent = meter.update();
       }
       var pause = healthy == null ? BRIEFLY : CHECK_INTERVAL;
       var _ = wakeUps.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS);

@@ -10,21 +10,27 @@ public final class Backend {
 
   private final Message.Endpoint endpoint;
   private final boolean isDirect;
+  private final int weight;
   private final AtomicInteger requests = new AtomicInteger();
 
-  private Backend(Message.Endpoint endpoint, boolean isDirect) {
+  private Backend(Message.Endpoint endpoint, boolean isDirect, int weight) {
     this.endpoint = endpoint;
     this.isDirect = isDirect;
+    this.weight = weight;
   }
 
   /** A process of this mesh. */
   public static Backend direct(Message.Endpoint endpoint) {
-    return new Backend(endpoint, true);
+    return new Backend(endpoint, true, 1);
   }
 
-  /** Anything else, which may be an edge that passes requests on again. */
-  public static Backend indirect(Message.Endpoint endpoint) {
-    return new Backend(endpoint, false);
+  /**
+   * Anything else, which may be an edge that passes requests on again.
+   *
+   * @param weight how many instances serve behind it
+   */
+  public static Backend indirect(Message.Endpoint endpoint, int weight) {
+    return new Backend(endpoint, false, weight);
   }
 
   public Message.Endpoint endpoint() {
@@ -38,6 +44,10 @@ public final class Backend {
 
   public boolean isBusy() {
     return requests.get() > 0;
+  }
+
+  int weight() {
+    return weight;
   }
 
   boolean isDirect() {

@@ -2,12 +2,15 @@ package network.mandala.mesh.edge;
 
 import java.net.InetAddress;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import network.mandala.proxy.Endpoint;
 import network.mandala.proxy.Route;
 
@@ -17,6 +20,10 @@ import network.mandala.proxy.Route;
  */
 public final class Routes {
   private final Map<String, Route> routes = new HashMap<>();
+
+  /** Requests from other edges take their own turns among the instances of this machine. */
+  private final Map<String, Route> directRoutes = new HashMap<>();
+
   private Map<String, Map<Endpoint, Backend>> backends = Map.of();
   private Set<InetAddress> otherEdges = Set.of();
 
@@ -30,14 +37,28 @@ public final class Routes {
           .computeIfAbsent(backend.endpoint().appName(), _ -> new LinkedHashMap<>())
           .putIfAbsent(backend.address(), backend);
     }
-    routes.keySet().retainAll(byApp.keySet());
-    byApp.forEach(
-        (app, its) ->
-            routes
-                .computeIfAbsent(app, _ -> new Route("", app, List.of(), System::nanoTime))
-                .replace(List.copyOf(its.keySet())));
     backends = byApp;
+    fill(routes, _ -> true);
+    fill(directRoutes, Backend::isDirect);
     otherEdges = Set.copyOf(edges);
+  }
+
+  /**
+   * A backend gets one turn for each instance behind it, so that all instances are equally busy.
+   */
+  private void fill(Map<String, Route> table, Predicate<Backend> belongs) {
+    table.keySet().retainAll(backends.keySet());
+    backends.forEach(
+        (app, its) -> {
+          var turns =
+              its.values().stream()
+                  .filter(belongs)
+                  .flatMap(it -> Collections.nCopies(it.weight(), it.address()).stream())
+                  .toList();
+          table
+              .computeIfAbsent(app, _ -> new Route("", app, List.of(), System::nanoTime))
+              .replace(turns);
+        });
   }
 
   synchronized boolean isOtherEdge(InetAddress client) {
@@ -58,24 +79,22 @@ public final class Routes {
     if (!routes.containsKey(app)) {
       return Optional.empty();
     }
-    var its = backends.get(app);
-    var open =
-        routes.get(app).roundRobin().stream()
-            .filter(it -> !tried.contains(it))
-            .map(its::get)
-            .toList();
     var chosen =
-        open.stream()
-            .filter(backend -> hops == 0 || backend.isDirect())
-            .findFirst()
-            .or(() -> hops == 1 ? open.stream().findFirst() : Optional.empty());
+        next(hops == 0 ? routes.get(app) : directRoutes.get(app), tried)
+            .or(() -> hops == 1 ? next(routes.get(app), tried) : Optional.empty())
+            .map(backends.get(app)::get);
     chosen.ifPresent(Backend::acquire);
     return chosen;
   }
 
+  private static Optional<Endpoint> next(Route route, Collection<Endpoint> tried) {
+    return route.roundRobin().stream().filter(it -> !tried.contains(it)).findFirst();
+  }
+
   /** An unreachable backend comes last for a while. */
   synchronized void rest(Backend backend) {
-    Optional.ofNullable(routes.get(backend.endpoint().appName()))
-        .ifPresent(route -> route.rest(backend.address()));
+    Stream.of(routes, directRoutes)
+        .flatMap(table -> Stream.ofNullable(table.get(backend.endpoint().appName())))
+        .forEach(route -> route.rest(backend.address()));
   }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import network.mandala.http.Json;
+import network.mandala.mesh.agent.Load;
 import network.mandala.mesh.message.InvalidMessage;
 import network.mandala.mesh.message.Issued;
 import network.mandala.mesh.message.Message;
@@ -21,16 +22,18 @@ import network.mandala.mesh.message.Messages;
  * @param messages the Plans and Budgets that it has issued
  * @param endpoints its edge, for each app that it serves
  * @param instances how many serve, for each app of which it takes a share
+ * @param loads for the same apps; a version that cannot scale sends none
  */
 record Announcement(
     Instant sentAt,
     InetAddress address,
     List<Issued> messages,
     List<Message.Endpoint> endpoints,
-    Map<String, Integer> instances) {
+    Map<String, Integer> instances,
+    Map<String, Load> loads) {
 
   Announcement at(Instant time) {
-    return new Announcement(time, address, messages, endpoints, instances);
+    return new Announcement(time, address, messages, endpoints, instances, loads);
   }
 
   byte[] bytes() {
@@ -39,14 +42,19 @@ record Announcement(
             .put("sentAtMs", sentAt.toEpochMilli())
             .put("address", address.getHostAddress());
     var issued = json.putArray("messages");
-    messages.forEach(
-        it ->
-            issued
-                .addObject()
-                .put("issuedAtMs", it.at().toEpochMilli())
-                .set("message", it.message().json()));
+    for (var it : messages) {
+      var entry = issued.addObject().put("issuedAtMs", it.at().toEpochMilli());
+      entry.set("message", it.message().json());
+      if (!it.filesDigest().isEmpty()) {
+        entry.put("files", it.filesDigest());
+      }
+    }
     json.putArray("endpoints").addAll(endpoints.stream().map(Message::json).toList());
     instances.forEach(json.putObject("instances")::put);
+    var byApp = json.putObject("loads");
+    loads.forEach(
+        (app, load) ->
+            byApp.putArray(app).add(load.measured()).add(load.cpuPercent()).add(load.wanted()));
     return Json.bytes(json);
   }
 
@@ -62,12 +70,15 @@ record Announcement(
         require(app.getValue().isInt(), "instances must be whole numbers");
         instances.put(app.getKey(), app.getValue().intValue());
       }
+      var loads = new TreeMap<String, Load>();
+      json.path("loads").forEachEntry((app, load) -> loads.put(app, load(load)));
       return new Announcement(
           sentAt,
           InetAddress.ofLiteral(json.path("address").asText()),
           json.path("messages").valueStream().map(Announcement::issued).toList(),
           json.path("endpoints").valueStream().map(Announcement::endpoint).toList(),
-          instances);
+          instances,
+          loads);
     } catch (IOException _) {
       throw new InvalidMessage("it is not JSON");
     } catch (IllegalArgumentException _) {
@@ -78,7 +89,19 @@ record Announcement(
   private static Issued issued(JsonNode json) {
     var message = Messages.parse(json.path("message"));
     require(!(message instanceof Message.Endpoint), "messages must be Plans and Budgets");
-    return new Issued(message, time(json.path("issuedAtMs")));
+    var files = json.path("files").asText();
+    require(files.isEmpty() || Messages.DIGEST.matcher(files).matches(), "files must be a digest");
+    return new Issued(message, time(json.path("issuedAtMs")), files);
+  }
+
+  /** A load has no member names, so that the largest announcement fits into one gossip message. */
+  private static Load load(JsonNode json) {
+    require(
+        json.isArray()
+            && json.size() >= 3
+            && json.valueStream().allMatch(it -> it.isInt() && it.intValue() >= 0),
+        "a load must be three whole numbers");
+    return new Load(json.get(0).intValue(), json.get(1).intValue(), json.get(2).intValue());
   }
 
   private static Message.Endpoint endpoint(JsonNode json) {

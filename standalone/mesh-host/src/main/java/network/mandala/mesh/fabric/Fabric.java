@@ -4,13 +4,12 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.Set;
 import network.mandala.mesh.agent.AppStatus;
-import network.mandala.mesh.agent.Share;
-import network.mandala.mesh.message.Desired;
+import network.mandala.mesh.agent.OtherMachines;
+import network.mandala.mesh.edge.Backend;
 import network.mandala.mesh.message.Issued;
-import network.mandala.mesh.message.Message;
 
 /** The other machines of a mesh. The default methods are those of a mesh that has none. */
-public interface Fabric extends AutoCloseable {
+public interface Fabric extends OtherMachines, AutoCloseable {
   Fabric ALONE = new Fabric() {};
 
   /** Their Plans and Budgets. */
@@ -18,7 +17,7 @@ public interface Fabric extends AutoCloseable {
     return List.of();
   }
 
-  default List<Message.Endpoint> endpoints() {
+  default List<Backend> backends() {
     return List.of();
   }
 
@@ -26,18 +25,16 @@ public interface Fabric extends AutoCloseable {
     return Set.of();
   }
 
-  default Share share(Desired.App app) {
-    return new Share(app.instances(), true);
-  }
+  /**
+   * Copies files in the background, so that this machine can take over an app that it does not run.
+   */
+  default void prefetchFiles(Set<String> digests) {}
 
   /** Tells them, if anything has changed or it is time. */
   default void announce(List<Issued> ownMessages, List<AppStatus> apps) {}
 
   /** Tells them that nothing serves here any longer. */
   default void leave() throws InterruptedException {}
-
-  /** Puts a bundle into the repository, if one of them has it. Thread-safe. */
-  default void fetch(String digest) {}
 
   @Override
   default void close() {}

@@ -10,7 +10,9 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import network.mandala.mesh.agent.Load;
 import network.mandala.mesh.log.Log;
 import network.mandala.mesh.message.InvalidMessage;
 import network.mandala.mesh.message.Issued;
@@ -100,6 +102,14 @@ final class Machines {
       }
     }
     return alive;
+  }
+
+  /** The result is absent if a machine takes a share of the app without announcing its load. */
+  Optional<List<Load>> findLoads(String app) {
+    var sharing = alive().values().stream().filter(it -> it.instances().containsKey(app)).toList();
+    return sharing.stream().allMatch(it -> it.loads().containsKey(app))
+        ? Optional.of(sharing.stream().map(it -> it.loads().get(app)).toList())
+        : Optional.empty();
   }
 
   synchronized List<Issued> messages() {

@@ -22,11 +22,17 @@ import network.mandala.mesh.message.Message.Plan;
 public record Desired(SortedMap<String, App> apps, SortedSet<String> withoutBudget) {
   /**
    * @param plannedAt when the Plan was issued
+   * @param filesDigest empty if the app has no files
    */
-  public record App(Plan plan, Budget budget, Instant plannedAt) {
-    /** In the whole mesh. */
+  public record App(Plan plan, Budget budget, Instant plannedAt, String filesDigest) {
+    /** The fewest that run in the whole mesh. */
     public int instances() {
       return Math.min(plan.min(), budget.maxInstances());
+    }
+
+    /** The most that run under load. A minimum of 0 stops the app. */
+    public int maxInstances() {
+      return plan.min() == 0 ? 0 : Math.min(plan.max(), budget.maxInstances());
     }
   }
 
@@ -38,7 +44,8 @@ public record Desired(SortedMap<String, App> apps, SortedSet<String> withoutBudg
         (name, plan) -> {
           if (budgets.containsKey(name)) {
             var budget = (Budget) budgets.get(name).message();
-            desired.apps.put(name, new App((Plan) plan.message(), budget, plan.at()));
+            desired.apps.put(
+                name, new App((Plan) plan.message(), budget, plan.at(), plan.filesDigest()));
           } else {
             desired.withoutBudget.add(name);
           }
@@ -55,7 +62,10 @@ public record Desired(SortedMap<String, App> apps, SortedSet<String> withoutBudg
 
   private static Map<String, Issued> latest(
       Collection<Issued> messages, Class<? extends Message> kind) {
-    var order = Comparator.comparing(Issued::at).thenComparing(it -> it.message().toString());
+    var order =
+        Comparator.comparing(Issued::at)
+            .thenComparing(it -> it.message().toString())
+            .thenComparing(Issued::filesDigest);
     var latest = new HashMap<String, Issued>();
     for (var issued : messages) {
       if (kind.isInstance(issued.message())) {

@@ -14,6 +14,7 @@ public sealed interface Message {
    * Which bundle an app runs.
    *
    * @param min how many instances run in the whole mesh, if the budget allows them
+   * @param max how many may run under load
    * @param port the first one that instances try; 0 takes any
    */
   record Plan(String appName, String digest, int min, int max, int port) implements Message {

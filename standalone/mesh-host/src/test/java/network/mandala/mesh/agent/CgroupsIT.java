@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
+import network.mandala.mesh.files.AppFiles;
 import network.mandala.mesh.log.Log;
+import network.mandala.mesh.sandbox.Isolation;
+import network.mandala.mesh.sandbox.Sandbox;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,7 +29,10 @@ class CgroupsIT {
             .filter(line -> line.matches("\\d+:cpu[,:].*"))
             .toList();
     var printed = new ArrayList<String>();
-    Files.createSymbolicLink(folder.resolve("sh"), Path.of("/bin/sh"));
+    var app = Files.createDirectory(folder.resolve("app"));
+    var program = Files.copy(Path.of("/bin/sh"), app.resolve("sh"));
+    var output = folder.resolve("output");
+    var sandbox = Isolation.REQUIRE.open(List.of(), new Log(printed::add, Clock.systemUTC()));
     Path group;
 
     try (var cgroups =
@@ -41,21 +47,28 @@ class CgroupsIT {
         return;
       }
       group = entries.getFirst().getParent();
+      var spec =
+          new Sandbox.Spec(folder, program, AppFiles.NONE, true, 8080, List.of(group), output);
+      var script = "echo 2000 >$0; cat $0; while :; do :; done";
       var launch =
           new SporeProcess.Launch(
-              folder,
-              List.of("sh", "-c", "while :; do :; done"),
+              app,
+              sandbox.prepare(spec).wrapper(),
+              List.of("sh", "-c", script, group + "/cpu.cfs_quota_us"),
               Map.of(),
               entries,
-              folder.resolve("output"));
-      var process = SporeProcess.start(launch, new ReentrantLock());
+              output);
+      var process = SporeProcess.start(launch, sandbox, new ReentrantLock());
       try {
+        eventually().until(() -> Files.readAllLines(output).contains("1000"));
         eventually()
             .until(
                 () ->
                     Files.readAllLines(group.resolve("cpu.stat")).stream()
                         .anyMatch(line -> line.matches("nr_throttled [1-9]\\d*")));
-        assertThat(group.resolve("cgroup.procs")).hasContent(String.valueOf(process.pid()));
+        assertThat(process.pid()).isNotEqualTo(process.root().pid());
+        assertThat(Files.readAllLines(group.resolve("cgroup.procs")))
+            .contains(String.valueOf(process.pid()));
       } finally {
         process.stop(Duration.ofSeconds(60));
         cgroups.remove("busy");

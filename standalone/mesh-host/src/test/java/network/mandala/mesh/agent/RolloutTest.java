@@ -64,6 +64,6 @@ class RolloutTest {
   }
 
   private static Revision revision(String digest) {
-    return new Revision(digest, 0, 1000, 512);
+    return new Revision(digest, 0, 1000, 512, "");
   }
 }

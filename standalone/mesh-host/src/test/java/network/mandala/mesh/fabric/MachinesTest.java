@@ -12,14 +12,17 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import network.mandala.fuzz.Mutations;
+import network.mandala.mesh.agent.Load;
 import network.mandala.mesh.log.Log;
 import network.mandala.mesh.message.InvalidMessage;
 import network.mandala.mesh.message.Issued;
 import network.mandala.mesh.message.Message;
+import network.mandala.mesh.message.Messages;
 import network.mandala.p2p.PeerId;
 import network.mandala.p2p.Verdict;
 import org.junit.jupiter.api.Test;
@@ -44,9 +47,11 @@ class MachinesTest {
     return new Announcement(
         at,
         InetAddress.ofLiteral("192.0.2.1"),
-        List.of(new Issued(new Message.Plan("billing", digit.repeat(64), 2, 4, 0), at)),
+        List.of(
+            new Issued(new Message.Plan("billing", digit.repeat(64), 2, 4, 0), at, "f".repeat(64))),
         List.of(new Message.Endpoint("billing", URI.create("http://192.0.2.1:8080/billing"), "a")),
-        Map.of("billing", 1));
+        Map.of("billing", 1),
+        Map.of("billing", new Load(1, 95, 3)));
   }
 
   @Test
@@ -99,6 +104,56 @@ class MachinesTest {
 
     assertThat(machines.messages()).isEmpty();
     assertThat(String.join("\n", printed)).contains("Set both clocks", "in the future");
+  }
+
+  @Test
+  void aMachineOfAnOlderVersionCountsAndKeepsItsAppsFromScaling() throws IOException {
+    var machines = trusting(FRIEND);
+    var older =
+        """
+        {"sentAtMs":1767225600000,"address":"192.0.2.1","messages":[{"issuedAtMs":1767225600000,
+        "message":{"appName":"billing","digest":"%s","min":2,"max":4,"port":0}}],
+        "endpoints":[],"instances":{"billing":1}}
+        """;
+
+    machines.receive(FRIEND, older.replace("%s", "a".repeat(64)).getBytes(UTF_8));
+
+    assertThat(trusting(FRIEND).messages())
+        .containsExactly(new Issued(new Message.Plan("billing", "a".repeat(64), 2, 4, 0), START));
+    assertThat(machines.findLoads("billing")).isEmpty();
+    assertThat(machines.findLoads("other")).contains(List.of());
+    machines.receive(FRIEND, announcement(1, "a").bytes());
+    assertThat(machines.findLoads("billing")).contains(List.of(new Load(1, 95, 3)));
+  }
+
+  @Test
+  void theLargestAnnouncementFitsIntoOneGossipMessage() {
+    var ip = "2001:db8" + ":ffff".repeat(6);
+    var digest = "a".repeat(64);
+    int most = Messages.MAX_INSTANCES;
+    var all =
+        new Announcement(
+            START,
+            InetAddress.ofLiteral(ip),
+            new ArrayList<>(),
+            new ArrayList<>(),
+            new HashMap<>(),
+            new HashMap<>());
+    for (int i = 0; i < Messages.MAX_APPS; i++) {
+      var app = "%063d".formatted(i);
+      var budget = new Message.Budget(app, most, Messages.MAX_CPU_MILLI, Messages.MAX_MEMORY_MB);
+      all.messages()
+          .add(new Issued(new Message.Plan(app, digest, most, most, 65535), START, digest));
+      all.messages().add(new Issued(budget, START));
+      all.endpoints()
+          .add(
+              new Message.Endpoint(
+                  app, URI.create("http://[" + ip + "]:65535/" + app), FRIEND.text()));
+      all.instances().put(app, 100);
+      all.loads().put(app, new Load(100, 999_900, most));
+    }
+
+    assertThat(all.bytes().length).isLessThan(63 * 1024);
   }
 
   static List<String> inputs() {

@@ -1,0 +1,39 @@
+package network.mandala.mesh.sandbox;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import network.mandala.mesh.log.Log;
+import network.mandala.terminal.Failure;
+
+/** The values of {@code -isolation}. */
+public enum Isolation {
+  AUTO,
+  REQUIRE,
+  OFF;
+
+  /**
+   * Decides once whether spores are isolated, and says so. If bubblewrap breaks later, instances
+   * fail rather than start without it.
+   *
+   * @param hidden what no spore may see, even inside a folder of the system
+   */
+  public Sandbox open(List<Path> hidden, Log log) throws InterruptedException {
+    var reason = "-isolation is off";
+    if (this != OFF) {
+      try {
+        var sandbox = Bubblewrap.open(hidden);
+        log.info("Isolating spores with bubblewrap");
+        return sandbox;
+      } catch (IOException e) {
+        reason = Failure.words(e);
+      }
+    }
+    if (this == REQUIRE) {
+      throw new Failure("spores cannot be isolated (-isolation require): " + reason);
+    }
+    log.warn(
+        "Spores are not isolated, so they can read your files and the mesh's keys: %s", reason);
+    return new NoSandbox();
+  }
+}
