@@ -120,7 +120,7 @@ class AccessTransportIT {
 
     until(() -> heard.contains("end") && rig.openRequests() == 0);
     assertThat(heard).containsExactly("hello project:other", "x".repeat(200_000), "end");
-    assertThat(rig.bridge.earned).hasValue(10);
+    until(() -> rig.bridge.earned.get() == 10);
     client.close().await();
   }
 

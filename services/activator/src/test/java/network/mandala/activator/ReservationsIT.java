@@ -15,6 +15,8 @@ import network.mandala.access.AccessApi;
 import network.mandala.access.AccessApi.Reserve;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Many calls at 1 satoshi from a balance of 1,000. The clock stands still unless it is moved. */
 class ReservationsIT {
@@ -67,6 +69,31 @@ class ReservationsIT {
     }
 
     assertSettled(10);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Transfer-Encoding:chunked", "Content-Length:4"})
+  void aSlowAnswerHasItsReceiptAtOnceAndIsChargedAtItsEndOrBeforeItsHoldExpires(String framing)
+      throws Exception {
+    call(9);
+    until(() -> rig.arrived.size() == 9);
+    rig.arrived.clear();
+    var header = framing.split(":", 2);
+    rig.program = request -> request.response().putHeader(header[0], header[1]).writeHead();
+
+    try (var slow = rig.connect();
+        var endless = rig.connect()) {
+      assertThat(slow.send("GET /", KEY).head().header(AccessApi.RECEIPT)).hasSize(1);
+      endless.send("GET /", KEY).head();
+      rig.now = rig.now.plusSeconds(60);
+      until(() -> rig.bridge.balance.get() == 989 && rig.bridge.earned.get() >= 9);
+      assertThat(rig.bridge.earned).hasValue(9);
+
+      rig.nextArrived().response().end("done");
+      until(() -> rig.bridge.earned.get() == 10);
+      rig.now = rig.now.plusSeconds(30);
+      assertSettled(11);
+    }
   }
 
   @Test

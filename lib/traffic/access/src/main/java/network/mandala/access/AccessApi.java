@@ -137,7 +137,7 @@ public final class AccessApi {
    * totals, so it is repeatable.
    *
    * @param succeeded they got the first receipts, and are charged
-   * @param running their money stays held, and all the rest returns
+   * @param running they may still be charged: their money stays held, and all the rest returns
    */
   public record Charge(String callId, int succeeded, int running, int failed) {}
 

@@ -179,6 +179,12 @@ public final class ClientCall {
         });
   }
 
+  void flushHead() {
+    if (!request.response().headWritten() && !hasLeft()) {
+      request.response().writeHead();
+    }
+  }
+
   public Future<Void> end(Buffer last) {
     if (closing) {
       channel.attr(CLOSING).set(true);

@@ -187,6 +187,9 @@ public final class Forwarding implements AutoCloseable {
     if (!empty && (call.isTransparent() || !client.headers().contains("content-length"))) {
       // The first event of a stream may be far off.
       client.writeHead();
+    } else if (!empty && committed) {
+      // Its head has the receipt. A body that came with it is written first, which saves a packet.
+      vertx.runOnContext(_ -> call.flushHead());
     }
     call.left().onSuccess(_ -> answer.discard());
     return answer.copyTo(client::write).compose(_ -> end(client)).onFailure(_ -> call.abort());

@@ -109,7 +109,7 @@ final class PaidCalls {
                                   AnswerHeaders.forOneCaller(fields), call.head()));
                         }))
         .andThen(_ -> forwarded.close())
-        .andThen(_ -> settlements.end(admitted.reservation()));
+        .andThen(_ -> settlements.end(admitted.reservation(), id));
   }
 
   /** The headers to add. An answer that cannot be charged is withheld. */
@@ -122,7 +122,8 @@ final class PaidCalls {
     var reservation = admitted.reservation();
     if (reservation != null && capture) {
       reservations.countSuccess(terms);
-      return Future.succeededFuture(Map.of(AccessApi.RECEIPT, settlements.succeed(reservation)));
+      return Future.succeededFuture(
+          Map.of(AccessApi.RECEIPT, settlements.succeed(reservation, id)));
     }
     if (reservation != null) {
       return settlements.fail(reservation).map(Map.of());

@@ -1,9 +1,10 @@
 package network.mandala.activator.access;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import network.mandala.access.AccessApi;
 import network.mandala.access.AccessApi.Call;
@@ -15,22 +16,23 @@ import network.mandala.access.AccessApi.Held;
  * then {@link #succeed}s or {@link #fail}s, and {@link #end}s when its answer is sent. No I/O.
  */
 final class Reservation {
-  /** A lone call is charged when its answer is sent, or has taken this long. */
-  private static final Duration TO_SEND = Duration.ofSeconds(10);
-
   private final Call call;
   private final String caller;
   private final int size;
   private final Instant usableUntil;
   private final Instant expiresAt;
   private final Deque<String> receipts;
+
+  /** The answers that have a receipt and are still being sent, by the ID of their call. */
+  private final Map<String, Sending> sending = new HashMap<>();
+
   private int running;
-  private int unanswered;
   private int succeeded;
   private int failed;
   private boolean closed;
-  private Instant sendingUntil = Instant.MIN;
   private Charge acknowledged;
+
+  private record Sending(int receiptIndex, Instant chargeAt) {}
 
   Reservation(Call call, Held held, Instant askedAt) {
     this.call = call;
@@ -61,16 +63,18 @@ final class Reservation {
 
   void begin() {
     running++;
-    unanswered++;
   }
 
   /** Returns the receipt. Empty if the call can no longer be charged. */
-  Optional<String> succeed(Instant now) {
+  Optional<String> succeed(String callId, Instant now) {
     running--;
-    sendingUntil = now.plus(TO_SEND);
-    var receipt = Optional.ofNullable(hasExpired(now) ? null : receipts.poll());
-    succeeded += receipt.isPresent() ? 1 : 0;
-    return receipt;
+    if (hasExpired(now) || receipts.isEmpty()) {
+      return Optional.empty();
+    }
+    // A stream may never end. The other half of the hold's time is for an outage of the bridge.
+    var chargeAt = now.plusSeconds(now.until(expiresAt).toSeconds() / 2);
+    sending.put(callId, new Sending(succeeded++, chargeAt));
+    return Optional.of(receipts.remove());
   }
 
   /** The call's money pays for another one, or returns. */
@@ -80,34 +84,35 @@ final class Reservation {
   }
 
   /** Returns whether nothing is left to wait for. */
-  boolean end(Instant now) {
-    return --unanswered == 0 && spare(now) == 0;
+  boolean end(String callId, Instant now) {
+    sending.remove(callId);
+    return running == 0 && sending.isEmpty() && spare(now) == 0;
   }
 
   boolean isOver(Instant now) {
     return closed || !now.isBefore(usableUntil);
   }
 
-  boolean isDue(Instant now) {
-    return isOver(now) && (isShared() || unanswered == 0 || now.isAfter(sendingUntil));
-  }
-
   boolean hasExpired(Instant now) {
     return !now.isBefore(expiresAt);
   }
 
-  /** Gives up the calls that still run. */
+  /** Gives up the calls that have no status yet, and waits for no answer's end. */
   void abandon() {
+    sending.clear();
     receipts.clear();
   }
 
   /** Lets no more calls begin, and returns what the ledger does not know yet. */
-  Optional<Charge> close() {
+  Optional<Charge> close(Instant now) {
     closed = true;
     while (receipts.size() > running) {
       receipts.removeLast();
     }
-    return Optional.of(new Charge(call.id(), succeeded, receipts.size(), failed))
+    sending.values().removeIf(answer -> now.isAfter(answer.chargeAt()));
+    // The ledger charges receipts in their order, so those after an unfinished answer wait too.
+    int sent = sending.values().stream().mapToInt(Sending::receiptIndex).min().orElse(succeeded);
+    return Optional.of(new Charge(call.id(), sent, succeeded - sent + receipts.size(), failed))
         .filter(
             report ->
                 !report.equals(acknowledged) && (report.running() == 0 || report.running() < size));

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Tells the bridge what has become of each reservation, until it has heard or the hold has expired.
- * A call is charged only after its agent has answered.
+ * A call is charged only after its answer was sent, unless that takes minutes.
  */
 final class Settlements {
   private static final Logger log = LoggerFactory.getLogger(Settlements.class);
@@ -46,9 +46,9 @@ final class Settlements {
    *
    * @throws Refusal if it is too late for that
    */
-  String succeed(Reservation reservation) {
+  String succeed(Reservation reservation, String callId) {
     return reservation
-        .succeed(clock.instant())
+        .succeed(callId, clock.instant())
         .orElseThrow(
             () ->
                 Refusal.of(
@@ -62,8 +62,8 @@ final class Settlements {
   }
 
   /** Does nothing for a call without a reservation. */
-  void end(Reservation reservation) {
-    if (reservation != null && reservation.end(clock.instant())) {
+  void end(Reservation reservation, String callId) {
+    if (reservation != null && reservation.end(callId, clock.instant())) {
       report(reservation);
     }
   }
@@ -81,13 +81,13 @@ final class Settlements {
 
   private void reportDue() {
     var now = clock.instant();
-    open.keySet().stream().filter(one -> one.isDue(now)).toList().forEach(this::report);
+    open.keySet().stream().filter(one -> one.isOver(now)).toList().forEach(this::report);
   }
 
   /** Closes the reservation. Never fails. */
   Future<?> report(Reservation reservation) {
     var latest = open.get(reservation);
-    var report = reservation.close().orElse(null);
+    var report = reservation.close(clock.instant()).orElse(null);
     if (latest == null || !latest.isComplete() || report == null) {
       return latest == null ? Future.succeededFuture() : latest;
     }

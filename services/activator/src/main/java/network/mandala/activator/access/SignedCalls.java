@@ -106,7 +106,7 @@ final class SignedCalls {
                           return ask(call, agent, grant, ofAnswer)
                               .compose(
                                   answer -> signAndSend(call, priced, headers, answer, reservation))
-                              .andThen(_ -> settlements.end(reservation));
+                              .andThen(_ -> settlements.end(reservation, priced.id()));
                         }))
         .andThen(_ -> ofAnswer.close());
   }
@@ -220,16 +220,16 @@ final class SignedCalls {
             ? bridge.settle(AccessApi.SETTLE_SIGNED, message)
             : bridge
                 .settle(AccessApi.SIGN, message)
-                .andThen(reply -> count(reservation, reply.result()));
+                .andThen(reply -> count(reservation, priced.id(), reply.result()));
     return signed.map(PaidCalls::receipt).compose(signature -> send(call, answer, signature));
   }
 
   /** The caller pays for an answer that has a receipt, also if the bridge has rewritten it. */
-  private void count(Reservation reservation, Settled signed) {
+  private void count(Reservation reservation, String callId, Settled signed) {
     if (signed != null
         && (signed.refusal() == null ? signed.headers() : signed.refusal().headers())
             .containsKey(AccessApi.RECEIPT)) {
-      settlements.succeed(reservation);
+      settlements.succeed(reservation, callId);
     } else {
       reservation.fail();
     }
