@@ -43,7 +43,9 @@ record CallVerification(long calls, long paidSatoshis, long earnedSatoshis) {
   }
 
   String text() {
-    return "%d receipt(s) of calls are valid: %d sat paid, %d sat of them earned by agents"
+    return """
+        %d receipt(s) of calls are valid: their prices add up to %d sat, of which %d sat are for agents
+        A receipt is signed before its charge. 'mandala call list' shows which calls were charged."""
         .formatted(calls, paidSatoshis, earnedSatoshis);
   }
 

@@ -28,6 +28,7 @@ class CallVerificationTest {
                 receipt("a", KEY).json(), receipt("b", KEY).header(), receipt("a", KEY).header());
 
     assertThat(verify(text)).isEqualTo(new CallVerification(2, 20, 18));
+    assertThat(verify(text).text()).contains("prices add up to 20 sat").doesNotContain("paid");
   }
 
   @Test
