@@ -26,6 +26,26 @@ final class JdbiJournalReader {
   /** Most entries that one transaction reads. */
   private static final int MAX_ENTRIES = 10_000;
 
+  /** The key of a capture or a release has its hold's ID, or a negative number of a paid call. */
+  private static final String MOVEMENTS =
+      """
+      select e.project_id, e.id, e.kind, e.balance_after, e.at, calls.held, calls.newest,
+        e.tenant_funds + e.holds * case
+          when e.holds = 0 or e.idempotency_key like 'capture:-%' then true
+          when e.kind = 'HOLD' then e.idempotency_key like 'hold:call:%'
+          else exists (select 1 from hold h where h.payee_id is not null
+            and h.id = cast(substring_index(substring(e.idempotency_key, 9), ':', 1) as signed))
+        end as moved
+      from alert_cursor c
+        join lateral (select coalesce(sum(amount), 0) as held,
+            (select id from entry force index (by_project) where project_id = c.project_id
+              order by project_id desc, id desc limit 1) as newest
+          from hold where project_id = c.project_id and state = 'OPEN' and payee_id is not null) calls
+        join entry e on e.project_id = c.project_id and e.id > c.entry_id
+      where c.project_id in (<ids>)
+      order by e.project_id, e.id limit :most
+      """;
+
   private final LedgerDatabase database;
   private final int mostEntries;
 
@@ -165,28 +185,36 @@ final class JdbiJournalReader {
   private LinkedHashMap<String, List<BalanceChange>> movements(
       Handle tx, Map<String, Cursor> cursors) {
     var movements = new LinkedHashMap<String, List<BalanceChange>>();
-    tx.createQuery(
-            """
-            select e.project_id, e.id, e.kind, e.balance_after, e.at
-            from alert_cursor c
-              join entry e on e.project_id = c.project_id and e.id > c.entry_id
-            where c.project_id in (<ids>)
-            order by e.project_id, e.id limit :most
-            """)
+    tx.createQuery(MOVEMENTS)
         .bindList("ids", cursors.keySet())
         .bind("most", mostEntries)
         .map(
-            (row, _) ->
-                movements
-                    .computeIfAbsent(row.getString("project_id"), _ -> new ArrayList<>())
-                    .add(
-                        new BalanceChange(
-                            row.getLong("id"),
-                            EntryKind.valueOf(row.getString("kind")),
-                            new Satoshis(row.getLong("balance_after")),
-                            time(row, "at").toInstant(ZoneOffset.UTC))))
+            (row, _) -> {
+              var id = row.getString("project_id");
+              var read = movements.computeIfAbsent(id, _ -> new ArrayList<>());
+              var before =
+                  read.isEmpty() ? cursors.get(id).balance() : read.getLast().balanceAfter();
+              return read.add(movement(row, before));
+            })
         .list();
     return movements;
+  }
+
+  /**
+   * Money that is held for calls counts as balance. The newest entry takes it from the open holds,
+   * because a running sum misses entries that were archived, or read by an earlier release.
+   */
+  private static BalanceChange movement(ResultSet row, Satoshis before) throws SQLException {
+    long spendable = row.getLong("balance_after");
+    long balance =
+        row.getLong("id") == row.getLong("newest")
+            ? spendable + row.getLong("held")
+            : Math.max(spendable, before.value() + row.getLong("moved"));
+    return new BalanceChange(
+        row.getLong("id"),
+        EntryKind.valueOf(row.getString("kind")),
+        new Satoshis(balance),
+        time(row, "at").toInstant(ZoneOffset.UTC));
   }
 
   private static void store(Handle tx, String projectId, Alert alert) {

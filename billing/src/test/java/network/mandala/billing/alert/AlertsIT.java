@@ -10,6 +10,7 @@ import jakarta.mail.internet.MimeMessage;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,12 +26,16 @@ import java.util.stream.IntStream;
 import network.mandala.accounting.money.Network;
 import network.mandala.accounting.money.Satoshis;
 import network.mandala.identity.PrivateKey;
+import network.mandala.ledger.Fixtures;
+import network.mandala.ledger.call.NewCall;
 import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.project.Webhook;
 import network.mandala.ledger.testing.MySqlServer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** From an entry of the journal to a mail, with a real MySQL and a real mail server. */
 class AlertsIT {
@@ -114,6 +119,32 @@ class AlertsIT {
     deliveries().deliverAll();
 
     assertThat(sent).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void reservationsCrossNoThresholdAndTheCallThatDoesIsTold(boolean readWhileHeld)
+      throws Exception {
+    register(List.of(990L), List.of("ops@tenant.io"));
+    fund(1000);
+    // It calls its own agent, and the provider takes the whole price.
+    var seller = mysql.ledger().projects().byId(projectId).orElseThrow().name();
+    var calls = mysql.ledger().callPayments(Fixtures.NODE_KEY, 10_000);
+    var until = Instant.now().plus(Duration.ofDays(1));
+
+    for (int used : new int[] {0, 4, 4, 4}) {
+      var id = UUID.randomUUID().toString().replace("-", "");
+      calls.hold(new NewCall(id, projectId, null, seller, "chat", "/", new Satoshis(1), until), 50);
+      calls.charge(id, used, 20);
+      if (readWhileHeld) {
+        round().readJournal();
+      }
+      calls.release(id);
+    }
+    round().readJournal();
+    deliveries().deliverAll();
+
+    assertThat(sent).map(delivery -> delivery.notice().balance()).containsExactly(989L);
   }
 
   @Test
