@@ -360,6 +360,32 @@ class PaidCallsIT {
   }
 
   @Test
+  void aPaymentThatTheBridgeRefusesForNowIsStored() throws Exception {
+    rig.agents.clear();
+
+    rig.ask("GET /", SIGNED, "x-bsv-auth-identity-key: 03cd", "x-bsv-payment: refused");
+
+    assertThat(rig.storedPayments).hasSize(1);
+  }
+
+  @Test
+  void refusedPaymentsLeaveHalfOfTheStoreForAnOutage() throws Exception {
+    var large = "x".repeat(60_000);
+    for (int i = 10; i < 27; i++) {
+      rig.storedPayments.put("n" + i, "99999999" + i + " 03cd refused" + large);
+    }
+    rig.agents.clear();
+    rig.proxy();
+    until(() -> rig.storedPayments.size() == 8);
+
+    rig.ask("GET /", SIGNED, "x-bsv-auth-identity-key: 03cd", "x-bsv-payment: refused" + large);
+    assertThat(rig.storedPayments).hasSize(8).containsKeys("n10", "n17");
+    rig.bridge.failing.add(AccessApi.CREDIT);
+    rig.ask("GET /", SIGNED, "x-bsv-auth-identity-key: 03cd", "x-bsv-payment: " + large);
+    assertThat(rig.storedPayments).hasSize(9);
+  }
+
+  @Test
   void aPaymentIsStoredOnceAndOneNetworkLeavesRoomForOthers() throws Exception {
     rig.bridge.failing.addAll(List.of(AccessApi.HOLD_SIGNED, AccessApi.CREDIT));
     var payer = "x-bsv-auth-identity-key: 03cd";

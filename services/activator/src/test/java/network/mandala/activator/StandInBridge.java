@@ -146,9 +146,12 @@ final class StandInBridge {
         yield new Settled(headers, null);
       }
       case AccessApi.CREDIT -> {
-        boolean expired = read(body, AccessApi.Credit.class).payment().equals("expired");
+        var payment = read(body, AccessApi.Credit.class).payment();
+        boolean done = !payment.startsWith("refused");
         // Only an earlier bridge lets a payment expire, and its reply has this one field.
-        yield expired ? Map.of("added", false) : new AccessApi.Credited(true, true);
+        yield payment.equals("expired")
+            ? Map.of("added", false)
+            : Map.of("added", done, "done", done);
       }
       default -> throw new IllegalArgumentException(path);
     };

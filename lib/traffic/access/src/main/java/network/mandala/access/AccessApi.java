@@ -194,10 +194,10 @@ public final class AccessApi {
 
   /**
    * @param added false: the payment is known, pending or not valid
-   * @param done whether the ledger has the payment, or it is none, so that no copy is needed. An
-   *     earlier bridge leaves it out.
+   * @param done whether the ledger has the payment, or it can never count, so that no copy is
+   *     needed. An earlier bridge leaves it null.
    */
-  public record Credited(boolean added, boolean done) {}
+  public record Credited(boolean added, Boolean done) {}
 
   /**
    * Settles the call, if anything was held, and signs the answer, which may be the proxy's own

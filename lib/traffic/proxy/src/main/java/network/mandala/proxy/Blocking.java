@@ -1,9 +1,9 @@
 package network.mandala.proxy;
 
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 
 /** Keeps work that may block off the event loop. */
@@ -12,18 +12,16 @@ public final class Blocking {
 
   /** Runs it on a virtual thread, and completes on the caller's event loop. */
   public static <T> Future<T> call(Callable<T> work) {
-    var context = Vertx.currentContext();
-    var done = Promise.<T>promise();
+    var done = new CompletableFuture<T>();
     Thread.startVirtualThread(
         () -> {
           try {
-            var result = work.call();
-            context.runOnContext(_ -> done.complete(result));
+            done.complete(work.call());
           } catch (Throwable e) {
-            context.runOnContext(_ -> done.fail(e));
+            done.completeExceptionally(e);
           }
         });
-    return done.future();
+    return Future.fromCompletionStage(done, Vertx.currentContext());
   }
 
   public static Future<Void> run(Runnable work) {

@@ -60,7 +60,7 @@ final class AccessExchange {
     paid = new PaidCalls(bridge, limits, shared, reservations, settlements);
     var stored = new StoredPayments(vertx, bridge, payments, clock);
     signed = new SignedCalls(bridge, limits, shared, reservations, settlements, stored);
-    refusedPayments = new RefusedPayments(vertx, bridge, stored, clock);
+    refusedPayments = new RefusedPayments(vertx, stored, clock);
   }
 
   /** Charges what was answered and returns what is reserved. Any thread may call it. */

@@ -6,6 +6,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import network.mandala.access.AccessApi.Answer;
+import network.mandala.access.AccessApi.Credit;
 import network.mandala.access.AccessRequest;
 import network.mandala.proxy.ClientCall;
 import network.mandala.proxy.HttpHead;
@@ -66,6 +67,11 @@ final class IncomingCall {
 
   List<HttpHead.Field> fields() {
     return fields;
+  }
+
+  /** Its members are empty where the request lacks their headers. */
+  Credit payment() {
+    return new Credit(head.header("x-bsv-auth-identity-key"), head.header("x-bsv-payment"));
   }
 
   int headerBytes() {

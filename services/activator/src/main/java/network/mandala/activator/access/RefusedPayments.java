@@ -20,37 +20,31 @@ final class RefusedPayments {
 
   private final Vertx vertx;
   private final Clock clock;
-  private final Bridge bridge;
   private final StoredPayments stored;
   private final ConnectionShares memory = new ConnectionShares(BLOCKS);
 
   /** Its own, and by client alone: the limits of a project may be why the request was refused. */
   private final CheckLimits limits;
 
-  RefusedPayments(Vertx vertx, Bridge bridge, StoredPayments stored, Clock clock) {
+  RefusedPayments(Vertx vertx, StoredPayments stored, Clock clock) {
     this.vertx = vertx;
     this.clock = clock;
-    this.bridge = bridge;
     this.stored = stored;
     limits = new CheckLimits(clock);
   }
 
   /** Never fails. It completes after the first try, and any others follow in the background. */
   Future<Void> credit(IncomingCall call) {
-    var message =
-        new Credit(
-            call.head().header("x-bsv-auth-identity-key"), call.head().header("x-bsv-payment"));
+    var message = call.payment();
     if (message.identityKey().isEmpty() || message.payment().isEmpty()) {
       return Future.succeededFuture();
     }
     var network = call.clientNetwork();
     var buffered = new Buffered(() -> memory.take(network));
-    Future<?> credited =
+    Future<Void> tried =
         buffered.reserve(call.headerBytes())
-            ? limits.anonymous(
-                network, network, () -> stored.keepUnless(bridge.credit(message), call))
+            ? limits.anonymous(network, network, () -> stored.credit(message, network))
             : Future.succeededFuture();
-    var tried = credited.<Void>mapEmpty();
     var end = clock.instant().plus(LONGEST_OUTAGE);
     tried
         .recover(failure -> retry(message, network, failure, end))
@@ -59,14 +53,14 @@ final class RefusedPayments {
   }
 
   private Future<Void> retry(Credit message, String network, Throwable failure, Instant end) {
-    boolean unanswered =
-        failure instanceof Refusal refusal && refusal.outcome() == Outcome.UNCHECKED;
-    if (!unanswered || clock.instant().isAfter(end)) {
+    boolean overLimit =
+        failure instanceof Refusal refusal && refusal.outcome() != Outcome.UNCHECKED;
+    if (overLimit || clock.instant().isAfter(end)) {
       return Future.failedFuture(failure);
     }
     return vertx
         .timer(BETWEEN_TRIES.toMillis())
-        .compose(_ -> stored.keepUnless(bridge.credit(message), message, network).<Void>mapEmpty())
+        .compose(_ -> stored.credit(message, network))
         .recover(next -> retry(message, network, next, end));
   }
 }

@@ -166,7 +166,7 @@ final class SignedCalls {
         session(call, priced.target()),
         () ->
             stored
-                .keepUnless(bridge.hold(message), call)
+                .keepUnless(bridge.hold(message), call.payment(), call.clientNetwork())
                 .onFailure(_ -> bridge.releaseInBackground(priced.id())),
         // Its 402 names the price to a caller whom it has verified, and whose payment follows.
         held -> held.refusal() == null || held.refusal().status() == 402 ? null : held.refusal());

@@ -7,11 +7,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import network.mandala.access.AccessApi.Credit;
+import network.mandala.access.AccessApi.Credited;
+import network.mandala.proxy.Blocking;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +27,10 @@ final class StoredPayments {
   private static final int MAX_BYTES_OF_A_NETWORK = 64 << 10;
 
   private static final int MAX_BYTES = 1 << 20;
+
+  /** Payments that the bridge has refused leave the other half for those of an outage. */
+  private static final int MAX_REFUSED_BYTES = MAX_BYTES / 2;
+
   private static final int MIN_COUNTED_BYTES = 2 << 10;
 
   /** The epoch second at which it is given up, the identity key and the payment. */
@@ -38,10 +42,11 @@ final class StoredPayments {
   private final PaymentStore store;
   private final Clock clock;
 
-  /** What this replica has stored, by name. */
+  /** What the store has, by name. Only the replica that wrote an entry knows its network. */
   private final Map<String, Written> written = new HashMap<>();
 
   private Instant nextWarning = Instant.MIN;
+  private int refusedBytesOfSweep;
 
   private record Written(String network, int bytes, Future<Void> done) {}
 
@@ -55,44 +60,41 @@ final class StoredPayments {
     }
   }
 
-  /**
-   * Stores the request's payment, if it has one, when this answer of the bridge is late or fails.
-   */
-  <T> Future<T> keepUnless(Future<T> answered, IncomingCall call) {
-    var payment = call.head().header("x-bsv-payment");
-    if (payment.isEmpty()) {
-      return answered;
-    }
-    return keepUnless(
-        answered,
-        new Credit(call.head().header("x-bsv-auth-identity-key"), payment),
-        call.clientNetwork());
+  /** Hands a payment to the bridge, and stores it unless the bridge is done with it at once. */
+  Future<Void> credit(Credit message, String network) {
+    return keepUnless(bridge.credit(message), message, network)
+        .compose(
+            reply ->
+                Boolean.FALSE.equals(reply.done())
+                    ? keep(message, network, MAX_REFUSED_BYTES)
+                    : Future.succeededFuture());
   }
 
+  /** Stores the payment, if there is one, when this answer of the bridge is late or fails. */
   <T> Future<T> keepUnless(Future<T> answered, Credit message, String network) {
-    if (!bridge.exists()) {
+    if (!bridge.exists() || message.payment().isEmpty()) {
       return answered;
     }
-    var credit = message.identityKey() + " " + message.payment();
-    long timer = vertx.setTimer(FOR_THE_BRIDGE.toMillis(), _ -> keep(credit, network));
+    long timer = vertx.setTimer(FOR_THE_BRIDGE.toMillis(), _ -> keep(message, network, MAX_BYTES));
     return answered
         .andThen(_ -> vertx.cancelTimer(timer))
-        .recover(_ -> keep(credit, network).transform(_ -> answered));
+        .recover(_ -> keep(message, network, MAX_BYTES).transform(_ -> answered));
   }
 
-  private Future<Void> keep(String credit, String network) {
+  private Future<Void> keep(Credit message, String network, int maxBytes) {
+    var credit = message.identityKey() + " " + message.payment();
     var name = Secrets.hash(credit);
     written.values().removeIf(one -> one.done().failed());
     if (written.containsKey(name)) {
       return written.get(name).done();
     }
     var text = clock.instant().plus(KEPT).getEpochSecond() + " " + credit;
-    int bytes = Math.max(text.length(), MIN_COUNTED_BYTES);
+    int bytes = bytes(text);
     var ofNetwork = written.values().stream().filter(one -> one.network().equals(network));
     if (!STORED.matcher(text).matches()
         || bytes + ofNetwork.mapToInt(Written::bytes).sum() > MAX_BYTES_OF_A_NETWORK
-        || bytes + written.values().stream().mapToInt(Written::bytes).sum() > MAX_BYTES) {
-      warn("A payment is malformed or finds no room in the store, and is kept only in memory");
+        || bytes + written.values().stream().mapToInt(Written::bytes).sum() > maxBytes) {
+      warn("A payment is malformed or finds no room in the store");
       return Future.succeededFuture();
     }
     // The failure's text may quote the payment.
@@ -111,18 +113,24 @@ final class StoredPayments {
   }
 
   private void sweep() {
-    offLoop(store::load)
+    Blocking.call(store::load)
+        .timeout(FOR_THE_STORE.toMillis(), TimeUnit.MILLISECONDS)
         .onFailure(failure -> warn("The stored payments cannot be read: " + failure))
-        .compose(
-            stored -> {
-              written.keySet().retainAll(stored.keySet());
-              Future<Void> all = Future.succeededFuture();
-              for (var entry : stored.entrySet()) {
-                all = all.transform(_ -> handOver(entry.getKey(), entry.getValue()));
-              }
-              return all;
-            })
+        .compose(this::handOverAll)
         .onComplete(_ -> vertx.setTimer(BETWEEN_SWEEPS.toMillis(), _ -> sweep()));
+  }
+
+  /** An entry's text begins with its time, so the oldest refused ones keep their place. */
+  private Future<Void> handOverAll(Map<String, String> stored) {
+    written.keySet().retainAll(stored.keySet());
+    refusedBytesOfSweep = 0;
+    Future<Void> all = Future.succeededFuture();
+    for (var entry : stored.entrySet().stream().sorted(Map.Entry.comparingByValue()).toList()) {
+      written.putIfAbsent(
+          entry.getKey(), new Written("", bytes(entry.getValue()), Future.succeededFuture()));
+      all = all.transform(_ -> handOver(entry.getKey(), entry.getValue()));
+    }
+    return all;
   }
 
   private Future<Void> handOver(String name, String text) {
@@ -133,30 +141,36 @@ final class StoredPayments {
     boolean lastTry = clock.instant().getEpochSecond() > Long.parseLong(stored.group(1));
     return bridge
         .credit(new Credit(stored.group(2), stored.group(3)))
+        .otherwise(new Credited(false, null))
         .compose(
-            reply ->
-                reply.added() || reply.done()
-                    ? Future.succeededFuture(
-                        reply.added() ? "credited" : "known already or malformed")
-                    : Future.failedFuture("The bridge has not recorded the payment"))
-        .recover(
-            failure -> lastTry ? Future.succeededFuture("given up") : Future.failedFuture(failure))
-        .onSuccess(result -> log.info("The stored payment {} is {}", name, result))
-        .compose(_ -> put(name, null));
+            reply -> {
+              if (reply.added() || Boolean.TRUE.equals(reply.done())) {
+                return remove(name, reply.added() ? "credited" : "known already or invalid");
+              }
+              if (lastTry) {
+                return remove(name, "given up");
+              }
+              if (reply.done() != null) {
+                refusedBytesOfSweep += bytes(text);
+                if (refusedBytesOfSweep > MAX_REFUSED_BYTES) {
+                  return remove(name, "refused, and there is no room for more refused ones");
+                }
+              }
+              return Future.succeededFuture();
+            });
+  }
+
+  private Future<Void> remove(String name, String result) {
+    log.info("The stored payment {} is {}", name, result);
+    return put(name, null).onSuccess(_ -> written.remove(name));
   }
 
   private Future<Void> put(String name, String payment) {
-    return offLoop(
-        () -> {
-          store.put(name, payment);
-          return null;
-        });
+    return Blocking.run(() -> store.put(name, payment))
+        .timeout(FOR_THE_STORE.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  private <T> Future<T> offLoop(Supplier<T> work) {
-    var result =
-        CompletableFuture.supplyAsync(work, Thread::startVirtualThread)
-            .orTimeout(FOR_THE_STORE.toMillis(), TimeUnit.MILLISECONDS);
-    return Future.fromCompletionStage(result, vertx.getOrCreateContext());
+  private static int bytes(String text) {
+    return Math.max(text.length(), MIN_COUNTED_BYTES);
   }
 }

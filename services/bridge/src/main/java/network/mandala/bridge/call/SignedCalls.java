@@ -106,15 +106,14 @@ public record SignedCalls(
   }
 
   public Credited credit(Credit message) {
-    return new Credited(creditIfNew(message), !wallets.topUps().isUnrecorded(message.payment()));
-  }
-
-  private boolean creditIfNew(Credit message) {
     try {
       var payer = PublicKey.parse(message.identityKey());
-      return !refusedKeys.contains(payer.hex()) && wallets.creditIfNew(payer, message.payment());
-    } catch (InvalidKey | Refusal notCredited) {
-      return false;
+      var prefix = wallets.topUps().findUnrecordedPrefix(payer, message.payment());
+      return prefix.isEmpty() || refusedKeys.contains(payer.hex())
+          ? new Credited(false, prefix.isEmpty())
+          : wallets.creditUnrecorded(payer, prefix.get(), message.payment());
+    } catch (InvalidKey _) {
+      return new Credited(false, true);
     }
   }
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import network.mandala.access.AccessApi.Call;
+import network.mandala.access.AccessApi.Credited;
 import network.mandala.accounting.money.Network;
 import network.mandala.bridge.payment.PaymentEndpoints;
 import network.mandala.bridge.payment.PaymentRefused;
@@ -26,6 +27,7 @@ import network.mandala.runtime.http.Refusal;
 public record WalletPayments(
     TopUps topUps, Projects projects, Predicate<PublicKey> testPayers, CallHolds holds) {
   static final String HEADER = "x-bsv-payment";
+  private static final int NOT_OFFERED = 501;
 
   /** What a prefix is issued for, so that it stays valid when the price changes. */
   private static final long ANY_AMOUNT = 1;
@@ -45,21 +47,22 @@ public record WalletPayments(
     credit(new KeyAccount(payer, network), header);
   }
 
-  /**
-   * Credits a payment on the network that its prefix was issued for, even if its agent is gone.
-   *
-   * @return false if it is known, or nobody was asked for it
-   * @throws Refusal if it is pending or not valid
-   */
-  boolean creditIfNew(PublicKey payer, String header) {
+  /** Credits a new payment on the network of its prefix, even if its agent is gone. */
+  Credited creditUnrecorded(PublicKey payer, String prefix, String header) {
     for (var network : Network.values()) {
       var account = new KeyAccount(payer, network);
-      if (topUps.wasAsked(payer, account.id(), ANY_AMOUNT, header) && !topUps.isKnown(header)) {
-        credit(account, header);
-        return true;
+      if (topUps.wasAsked(payer, account.id(), ANY_AMOUNT, prefix)) {
+        try {
+          credit(account, header);
+          return new Credited(true, true);
+        } catch (Refusal refusal) {
+          // Any other refusal means that the payment is pending in the ledger, or never counts.
+          return new Credited(false, refusal.reply().status() != NOT_OFFERED);
+        }
       }
     }
-    return false;
+    // Its prefix may be from before a key was replaced, and nothing else can spend its coins.
+    return new Credited(false, false);
   }
 
   private void credit(KeyAccount account, String header) {
@@ -113,7 +116,7 @@ public record WalletPayments(
     }
     if (why.isPresent()) {
       throw CallRefusals.of(
-          501,
+          NOT_OFFERED,
           "ERR_PAYMENT_NOT_OFFERED",
           why.get() + " Pay from a project's balance, with 'mandala key create --max-price'.");
     }

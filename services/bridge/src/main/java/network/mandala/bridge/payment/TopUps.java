@@ -76,14 +76,9 @@ public final class TopUps {
     }
   }
 
-  /** Whether this header has a valid prefix that {@link #ask} gave for these arguments. */
-  public boolean wasAsked(PublicKey caller, String projectId, long satoshis, String header) {
-    try {
-      var prefix = PaymentHeader.parse(header).prefix();
-      return verdict(prefix, caller, projectId, satoshis) == PaymentNonces.Verdict.VALID;
-    } catch (PaymentRefused malformed) {
-      return false;
-    }
+  /** Whether this is a valid prefix that {@link #ask} gave for these arguments. */
+  public boolean wasAsked(PublicKey caller, String projectId, long satoshis, String prefix) {
+    return verdict(prefix, caller, projectId, satoshis) == PaymentNonces.Verdict.VALID;
   }
 
   /** Whether the transaction of this header is stored, in whatever state. */
@@ -91,11 +86,12 @@ public final class TopUps {
     return parse(header).flatMap(paid -> payments.find(paid.beef().subject().id())).isPresent();
   }
 
-  /** Whether this header has a transaction that is not stored. */
-  public boolean isUnrecorded(String header) {
+  /** Returns the prefix, if this header's transaction pays the installation and is not stored. */
+  public Optional<String> findUnrecordedPrefix(PublicKey caller, String header) {
     return parse(header)
+        .filter(paid -> paysInstallation(paid.beef().subject().outputs().getFirst(), caller, paid))
         .filter(paid -> payments.find(paid.beef().subject().id()).isEmpty())
-        .isPresent();
+        .map(PaymentHeader::prefix);
   }
 
   private static Optional<PaymentHeader> parse(String header) {

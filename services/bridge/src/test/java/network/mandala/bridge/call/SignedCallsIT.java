@@ -171,13 +171,28 @@ class SignedCallsIT {
                     new Credit(own, payment))
                 .map(rig.signed::credit))
         .containsExactly(
-            new Credited(false, false),
-            new Credited(false, false),
+            new Credited(false, true),
+            new Credited(false, true),
             new Credited(false, true),
             new Credited(true, true),
             new Credited(false, true));
     assertThat(credit()).isEqualTo(10);
     assertThat(ask(caller).status()).isEqualTo(200);
+  }
+
+  @Test
+  void aPaymentThatIsRefusedForNowStillNeedsItsCopy() throws IOException {
+    var own = key.publicKey().hex();
+    var ofAnotherSessionKey = new Credit(own, payment(10, "b2xk").header());
+    rig.target = new Target(CallRig.project(ledger, Network.TEST), "chat", "test.example.com");
+    caller.shakeHands();
+    var asked = new Credit(own, payment(10).header());
+
+    try (var off = new CallRig(ledger, Network.TEST, new Verifier.None("No payments."))) {
+      assertThat(off.signed.credit(asked)).isEqualTo(new Credited(false, false));
+    }
+    assertThat(rig.signed.credit(ofAnotherSessionKey)).isEqualTo(new Credited(false, false));
+    assertThat(rig.signed.credit(asked)).isEqualTo(new Credited(true, true));
   }
 
   @Test
@@ -299,7 +314,10 @@ class SignedCallsIT {
   }
 
   private Payment payment(long satoshis) {
-    var prefix = ask(caller).headers().get(PREFIX);
+    return payment(satoshis, ask(caller).headers().get(PREFIX));
+  }
+
+  private Payment payment(long satoshis, String prefix) {
     var payee = PaymentKeys.payable(key.with(CallRig.NODE.publicKey()), prefix, "c3VmZml4");
     var paid = new PlayCoins(key).pay(satoshis, PaymentKeys.lockingScript(payee));
     return new Payment(
