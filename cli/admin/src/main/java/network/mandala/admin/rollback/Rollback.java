@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import network.mandala.admin.helm.HelmRevision;
 import network.mandala.admin.helm.InstalledDigest;
 import network.mandala.admin.preflight.ChartValues;
+import network.mandala.admin.rotation.WaitingPayments;
 import network.mandala.cli.console.Table;
 import network.mandala.cli.process.ProgramRunner;
 import network.mandala.crds.agent.Agent;
@@ -80,6 +81,11 @@ public record Rollback(Checkout home, KubernetesClient client, String namespace,
     obstacles.addAll(ledgerObstacles(search, options));
     requireNone(obstacles, plan);
     warnOfReadableAddresses(crds, schemas);
+    WaitingPayments.describe(client, namespace)
+        .map(
+            "Warning: %s. A release without that ConfigMap does not credit them. To have them credited, upgrade again before you rotate a key."
+                ::formatted)
+        .ifPresent(console::progress);
 
     try (var helm = new HelmUpgrade(home, new ProgramRunner(console, home.logs()), namespace)) {
       var policies = policies(plan);

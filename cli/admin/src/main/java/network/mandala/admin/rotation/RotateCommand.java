@@ -43,7 +43,7 @@ public final class RotateCommand implements Runnable {
   @Option(
       names = "--force",
       description =
-          "Rotate although builds or sessions are running, or the network identity is lost.")
+          "Rotate although builds or sessions are running, payments wait, or the network identity is lost.")
   private boolean force;
 
   /** One of the two. */
@@ -104,7 +104,8 @@ public final class RotateCommand implements Runnable {
     var console = output.console();
     var secret = requireRotatable(client, key);
     if (secret.step() == 0) {
-      var loss = force ? Optional.<String>empty() : new RunningWork(client).lossBy(key);
+      var loss =
+          force ? Optional.<String>empty() : new RunningWork(client).lossBy(key, namespace.name());
       if (loss.isPresent()) {
         throw refusal(key, loss.get() + ". To accept that, pass --force");
       }

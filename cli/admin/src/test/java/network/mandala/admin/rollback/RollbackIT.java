@@ -213,9 +213,13 @@ class RollbackIT {
     var rotated = key.get().getData();
     var namespace = API.client().namespaces().withName(NAMESPACE);
     patch(namespace, "metadata: {annotations: {mandala.network/installed: digest, own: kept}}");
+    var payments =
+        API.client().configMaps().inNamespace(NAMESPACE).withName("mandala-activator-payments");
+    patch(payments, "data: {a: waits}");
     var before = releases.versions();
 
     releases.rollBack("--dry-run");
+    assertThat(releases.said.toString()).contains("Warning: 1 wallet payment(s) wait");
     assertThat(releases.versions()).isEqualTo(before);
     releases.rollBack();
 
@@ -224,6 +228,7 @@ class RollbackIT {
         .containsExactly("superseded", "superseded", "superseded", "superseded", "deployed");
     assertThat(key.get().getData()).isEqualTo(rotated);
     assertThat(namespace.get().getMetadata().getAnnotations()).containsOnlyKeys("own");
+    assertThat(payments.get().getData()).containsOnlyKeys("a");
     assertThat(releases.versions())
         .doesNotContainKey(
             "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies/mandala-sign-in");

@@ -289,6 +289,23 @@ class RotateIT {
   }
 
   @Test
+  void aKeyThatWaitingPaymentsNeedIsNotRotated() {
+    var payments =
+        API.client()
+            .configMaps()
+            .inNamespace(InstalledChart.NAMESPACE)
+            .withName("mandala-activator-payments");
+    var merge = PatchContext.of(PatchType.JSON_MERGE);
+    payments.patch(merge, "{\"data\":{\"a\":\"waits\"}}");
+    try {
+      assertThat(mandala("rotate installation").failed()).contains("1 wallet payment", "--force");
+      assertThat(mandala("rotate sessions").failed()).contains("1 wallet payment", "--force");
+    } finally {
+      payments.patch(merge, "{\"data\":null}");
+    }
+  }
+
+  @Test
   void theNetworkIdentityIsGivenUpOnlyByForce() {
     var old = chart.data(Key.NETWORK).get("key");
 
