@@ -18,7 +18,7 @@ import network.mandala.access.AccessApi.Reserve;
  */
 final class Reservations {
   private static final int MIN_CALLS_PER_SECOND = 8;
-  private static final int MAX_CALLS = 256;
+  private static final int MAX_CALLS = 1024;
   private static final int MAX_DEMANDS = 10_000;
   private static final Duration SECOND = Duration.ofSeconds(1);
 

@@ -1,6 +1,6 @@
 package network.mandala.accounting.receipt;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import java.time.Instant;
 import network.mandala.identity.CanonicalJson;
 
@@ -35,24 +35,32 @@ public record CallReceiptBody(
     return satoshis - shareSatoshis();
   }
 
-  /** Canonical JSON: what is hashed and signed. */
+  /** Canonical JSON: what is hashed and signed. Its members are written in their sorted order. */
   public String json() {
-    var members = JsonNodeFactory.instance.objectNode();
-    members.put("format", FORMAT);
-    members.put("callId", callId);
-    members.put("at", at.toString());
-    members.put("payerId", payerId);
-    members.put("caller", caller);
-    members.put("projectId", projectId);
-    members.put("project", project);
-    members.put("agent", agent);
-    members.put("path", path);
-    members.put("satoshis", Long.toString(satoshis));
-    members.put("shareBasisPoints", Integer.toString(share.basisPoints()));
-    members.put("shareCarryBefore", Integer.toString(share.carryBefore()));
-    members.put("shareCarryAfter", Integer.toString(share.carryAfter(satoshis)));
-    members.put("shareSatoshis", Long.toString(shareSatoshis()));
-    members.put("earnedSatoshis", Long.toString(earnedSatoshis()));
-    return CanonicalJson.of(members.toString());
+    var json = new StringBuilder(512).append('{');
+    put(json, "agent", agent);
+    put(json, "at", at);
+    put(json, "callId", callId);
+    put(json, "caller", caller);
+    put(json, "earnedSatoshis", earnedSatoshis());
+    put(json, "format", FORMAT);
+    put(json, "path", path);
+    put(json, "payerId", payerId);
+    put(json, "project", project);
+    put(json, "projectId", projectId);
+    put(json, "satoshis", satoshis);
+    put(json, "shareBasisPoints", share.basisPoints());
+    put(json, "shareCarryAfter", share.carryAfter(satoshis));
+    put(json, "shareCarryBefore", share.carryBefore());
+    put(json, "shareSatoshis", shareSatoshis());
+    json.setCharAt(json.length() - 1, '}');
+    // Only an escaped character has several spellings.
+    return json.indexOf("\\") < 0 ? json.toString() : CanonicalJson.of(json.toString());
+  }
+
+  private static void put(StringBuilder json, String name, Object value) {
+    json.append('"').append(name).append("\":\"");
+    JsonStringEncoder.getInstance().quoteAsString(value.toString(), json);
+    json.append("\",");
   }
 }

@@ -10,6 +10,7 @@ import network.mandala.identity.PrivateKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CallReceiptTest {
   private static final CallReceipt RECEIPT =
@@ -52,6 +53,14 @@ class CallReceiptTest {
     assertThat(isAccepted(RECEIPT.json())).isTrue();
     assertThat(RECEIPT.isSignedBy(List.of(PrivateKey.parse("22".repeat(32)).publicKey())))
         .isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/", "/grüße/😀\177", "/\037\n\\"})
+  void itsBodyIsCanonicalWithAnyPath(String path) {
+    var body = new CallReceiptBody("", NOON, "", "", "", "", "", path, 1, RECEIPT.body().share());
+
+    assertThat(body.json()).isEqualTo(CanonicalJson.of(body.json()));
   }
 
   @Test

@@ -13,7 +13,7 @@ import network.mandala.ledger.project.UnknownProject;
 /** Moves the money of calls. Every method can be repeated. Thread-safe. */
 public interface CallPayments {
   /** The most calls of one hold. It bounds how long a settlement locks two accounts. */
-  int MAX_CALLS = 256;
+  int MAX_CALLS = 1024;
 
   /**
    * The network on which a project's agents are paid.

@@ -1,22 +1,13 @@
 package network.mandala.ledger.call;
 
-import java.util.ArrayList;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import network.mandala.accounting.money.EntryKind;
-import network.mandala.accounting.money.Satoshis;
 import network.mandala.accounting.receipt.CallReceipt;
 import network.mandala.accounting.receipt.ProviderShare;
-import network.mandala.identity.PrivateKey;
-import network.mandala.ledger.account.Amounts;
-import network.mandala.ledger.account.Purpose;
 import network.mandala.ledger.archive.Row;
-import network.mandala.ledger.journal.JdbiPostings;
-import network.mandala.ledger.journal.Posted;
-import network.mandala.ledger.journal.Posting;
-import org.jdbi.v3.core.Handle;
 
 /**
  * Charges calls and credits their earnings. The two entries of each are of kind CAPTURE, which
@@ -24,7 +15,7 @@ import org.jdbi.v3.core.Handle;
  * come from {@code adjustments}, like any grant: so they can never leave as money, whatever paid
  * for them.
  */
-record JdbiCallCapture(PrivateKey nodeKey, int shareBasisPoints) {
+record JdbiCallCapture(ReceiptCache cache, int shareBasisPoints) {
   /**
    * Locks in the order of project IDs, like everything that locks two accounts. The second query
    * sees all that the lock waited for.
@@ -37,10 +28,35 @@ record JdbiCallCapture(PrivateKey nodeKey, int shareBasisPoints) {
       """
           + HeldCalls.SELECT;
 
-  private static final String CALL =
+  private static final String ENTRY =
       """
-      insert into agent_call (hold_id, payer_id, payee_id, satoshis, share, body, signature,
-        public_key, at) values (?, ?, ?, ?, ?, ?, ?, ?, ?)
+      insert into entry (idempotency_key, kind, project_id, tenant_funds, holds, provider_revenue,
+        write_offs, node_wallet, adjustments, balance_after, reason, actor, at)
+      """;
+
+  /** The rows come as JSON, because a batch would bind and parse 35 values for each call. */
+  private static final String CALLS =
+      """
+      insert into agent_call (hold_id, payer_id, payee_id, satoshis, share, body, signature, public_key, at)
+      select number, :payer, :payee, :price, share, body, signature, :publicKey, :now
+      from json_table(:receipts, '$[*]' columns (number bigint path '$[0]', share bigint path '$[1]',
+        body text character set utf8mb4 path '$[2]', signature varchar(144) path '$[3]')) calls;
+      %1$s select concat('capture:', number), 'CAPTURE', :payer, 0, 0 - :price, :price, 0, 0, 0,
+        :payerBefore, :paidFor, :paidBy, :now
+      from json_table(:earnings, '$[*]' columns (number bigint path '$[0]')) calls;
+      %1$s select concat('earning:', number), 'CAPTURE', :payee, earned, 0, 0, 0, 0, 0 - earned,
+        balance, concat('Earned by agent ', :agent), :caller, :now
+      from json_table(:earnings, '$[*]' columns (n for ordinality, number bigint path '$[0]',
+        earned bigint path '$[1]', balance bigint path '$[2]')) calls order by n;
+      """
+          .formatted(ENTRY);
+
+  /** It follows the updates of the accounts. */
+  private static final String RELEASE =
+      ENTRY
+          + """
+      select :releaseKey, 'RELEASE', :payer, :released, 0 - :released, 0, 0, 0, 0, tenant_funds,
+        'not needed', 'mandala', :now from account where project_id = :payer;
       """;
 
   private static final String SETTLE =
@@ -102,76 +118,56 @@ record JdbiCallCapture(PrivateKey nodeKey, int shareBasisPoints) {
     }
     long kept = Math.min(running, left);
     long released = (left - kept) * price;
-    var receipts = HeldCalls.of(callId, hold).receipts(before, succeeded, nodeKey);
-    var postings = storeCalls(tx.handle(), hold, receipts);
-    if (released > 0) {
-      postings.add(
-          new Posting(
-              "release:" + hold.text("id") + ":" + kept,
-              EntryKind.RELEASE,
-              hold.text("project_id"),
-              Amounts.move(Satoshis.of(released), Purpose.HOLDS, Purpose.TENANT_FUNDS),
-              "not needed",
-              "mandala"));
-    }
-    JdbiPostings.append(tx.handle(), withBalances(postings, accounts), hold.time("now"));
-    var arguments = totals(hold, receipts, account(accounts, hold.text("payee_id")));
+    var receipts = cache.take(HeldCalls.of(callId, hold), before, succeeded);
+    var payee = account(accounts, hold.text("payee_id"));
+    var arguments = totals(hold, receipts, payee);
+    arguments.put("releaseKey", "release:" + hold.text("id") + ":" + kept);
     arguments.put("succeeded", succeeded);
     arguments.put("released", released);
     arguments.put("state", kept > 0 ? "OPEN" : succeeded > 0 ? "CAPTURED" : "RELEASED");
     arguments.put("amount", price * (kept > 0 ? kept : hold.number("calls")));
     arguments.put("captured", kept > 0 ? 0 : price * succeeded);
     arguments.put("settledAt", kept > 0 ? null : hold.text("now"));
-    var earn = hold.text("key_id") == null ? EARN : EARN + COUNT_FOR_KEY;
-    tx.commit(receipts.isEmpty() ? SETTLE : SETTLE + earn, arguments);
+    var sql = SETTLE;
+    if (!receipts.isEmpty()) {
+      arguments.putAll(rows(hold, receipts, account(accounts, hold.text("project_id")), payee));
+      sql += CALLS + EARN + (hold.text("key_id") == null ? "" : COUNT_FOR_KEY);
+    }
+    tx.commit(released > 0 ? sql + RELEASE : sql, arguments);
     return Optional.of(new Charged(hold.text("project_id"), receipts));
   }
 
-  /** Returns the entries that they need. */
-  private static List<Posting> storeCalls(Handle tx, Row hold, List<CallReceipt> receipts) {
-    var postings = new ArrayList<Posting>();
-    var key = hold.text("key_id");
-    var paidFor =
-        "Call of agent %s/%s: %s sat"
-            .formatted(hold.text("payee"), hold.text("agent"), hold.text("price"));
+  /** The arguments of {@link #CALLS}. */
+  private static Map<String, Object> rows(Row hold, List<CallReceipt> calls, Row payer, Row payee) {
+    var receipts = JsonNodeFactory.instance.arrayNode();
+    var earnings = JsonNodeFactory.instance.arrayNode();
+    long holdId = hold.number("id");
     long index = hold.number("charged_calls");
-    try (var batch = tx.prepareBatch(CALL)) {
-      for (var receipt : receipts) {
-        var body = receipt.body();
-        long number = numberOf(hold.number("id"), index++);
-        batch.add(
-            number,
-            body.payerId(),
-            body.projectId(),
-            body.satoshis(),
-            body.shareSatoshis(),
-            body.json(),
-            receipt.signature(),
-            receipt.publicKey(),
-            hold.text("now"));
-        postings.add(
-            new Posting(
-                "capture:" + number,
-                EntryKind.CAPTURE,
-                body.payerId(),
-                Amounts.move(Satoshis.of(body.satoshis()), Purpose.HOLDS, Purpose.PROVIDER_REVENUE),
-                paidFor,
-                key == null ? body.caller() : "API key " + key));
-        postings.add(
-            new Posting(
-                "earning:" + number,
-                EntryKind.CAPTURE,
-                body.projectId(),
-                Amounts.move(
-                    Satoshis.of(body.earnedSatoshis()), Purpose.ADJUSTMENTS, Purpose.TENANT_FUNDS),
-                "Earned by agent " + body.agent(),
-                body.caller()));
-      }
-      if (batch.size() > 0) {
-        batch.execute();
-      }
+    long balance = payee.number("tenant_funds");
+    for (var call : calls) {
+      var body = call.body();
+      long number = numberOf(holdId, index++);
+      balance += body.earnedSatoshis();
+      receipts
+          .addArray()
+          .add(number)
+          .add(body.shareSatoshis())
+          .add(body.json())
+          .add(call.signature());
+      earnings.addArray().add(number).add(body.earnedSatoshis()).add(balance);
     }
-    return postings;
+    var first = calls.getFirst().body();
+    return Map.of(
+        "receipts", receipts.toString(),
+        "earnings", earnings.toString(),
+        "publicKey", calls.getFirst().publicKey(),
+        "price", first.satoshis(),
+        "payerBefore", payer.number("tenant_funds"),
+        "caller", first.caller(),
+        "paidBy", hold.text("key_id") == null ? first.caller() : "API key " + hold.text("key_id"),
+        "paidFor",
+            "Call of agent %s/%s: %d sat"
+                .formatted(first.project(), first.agent(), first.satoshis()));
   }
 
   /**
@@ -180,17 +176,6 @@ record JdbiCallCapture(PrivateKey nodeKey, int shareBasisPoints) {
    */
   private static long numberOf(long holdId, long index) {
     return index == 0 ? holdId : -(holdId * NUMBERS_PER_HOLD + index);
-  }
-
-  private static List<Posted> withBalances(List<Posting> postings, List<Row> accounts) {
-    var balances = new HashMap<String, Long>();
-    accounts.forEach(row -> balances.put(row.text("project_id"), row.number("tenant_funds")));
-    var posted = new ArrayList<Posted>();
-    for (var posting : postings) {
-      long after = balances.merge(posting.projectId(), posting.lines().tenantFunds(), Long::sum);
-      posted.add(new Posted(posting, Satoshis.of(after)));
-    }
-    return posted;
   }
 
   private static Map<String, Object> totals(Row hold, List<CallReceipt> receipts, Row payee) {

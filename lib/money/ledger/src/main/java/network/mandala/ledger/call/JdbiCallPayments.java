@@ -29,7 +29,9 @@ public final class JdbiCallPayments implements CallPayments {
   public JdbiCallPayments(LedgerDatabase database, PrivateKey nodeKey, int shareBasisPoints) {
     this.database = database;
     holds = new JdbiHolds(database);
-    captures = new JdbiCallCapture(nodeKey, new ProviderShare(shareBasisPoints, 0).basisPoints());
+    captures =
+        new JdbiCallCapture(
+            new ReceiptCache(nodeKey), new ProviderShare(shareBasisPoints, 0).basisPoints());
   }
 
   @Override
@@ -62,7 +64,7 @@ public final class JdbiCallPayments implements CallPayments {
                     new CallRefused(
                         CallRefused.Reason.ID_USED,
                         "call " + call.id() + " is over, or is another one"));
-    return held.receipts(0, held.calls(), captures.nodeKey());
+    return captures.cache().signAll(held);
   }
 
   private static boolean isSame(NewCall call, CallReceiptBody earlier) {
@@ -96,7 +98,7 @@ public final class JdbiCallPayments implements CallPayments {
   @Override
   public Optional<CallReceipt> findReceipt(String callId) {
     return unusedHold(callId)
-        .map(held -> CallReceipt.sign(held.first(), captures.nodeKey()))
+        .map(held -> captures.cache().take(held, 0, 1).getFirst())
         .or(() -> settledHold(callId).map(this::earlierReceipt));
   }
 

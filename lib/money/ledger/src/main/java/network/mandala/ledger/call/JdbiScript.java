@@ -45,11 +45,6 @@ final class JdbiScript {
     }
   }
 
-  /** For batches between {@link #begin} and {@link #commit}. Each is one more round trip. */
-  Handle handle() {
-    return handle;
-  }
-
   /**
    * @param statements each ends with a semicolon
    */

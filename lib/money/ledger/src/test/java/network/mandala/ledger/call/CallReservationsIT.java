@@ -106,7 +106,7 @@ class CallReservationsIT {
   @Test
   void whatADeadProxyLeftReturnsAndNoMoreIsChargedThanIsHeld() {
     var call = call(caller, 10);
-    assertThat(payments.hold(call, 1000)).hasSize(CallPayments.MAX_CALLS);
+    assertThat(payments.hold(call, 5000)).hasSize(CallPayments.MAX_CALLS);
     payments.charge(call.id(), 3, 2);
     assertThat(books.held(caller)).isEqualTo(20);
     assertThatThrownBy(() -> payments.charge(call.id(), 6, 0))
@@ -127,6 +127,25 @@ class CallReservationsIT {
 
     assertThat(payments.findReceipt(id)).isPresent().isEqualTo(payments.capture(id));
     assertThat(books.balance(seller)).isEqualTo(9);
+  }
+
+  @Test
+  void aPathIsStoredAsItWasSigned() {
+    var path = "/grüße/😀'\"\\";
+    var call =
+        new NewCall(
+            CallBooks.newId(),
+            caller.id(),
+            null,
+            seller.name(),
+            "a",
+            path,
+            sat(1),
+            CallBooks.LATER);
+    var receipts = payments.hold(call, 1);
+    payments.capture(call.id());
+
+    assertThat(books.receipts(seller)).map(RecordedCall::receipt).isEqualTo(receipts);
   }
 
   private NewCall call(Party from, long price) {
