@@ -1,9 +1,7 @@
 package network.mandala.billing.config;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
+import network.mandala.runtime.config.SecretFile;
 
 /**
  * The ledger's credentials and signing key, from mounted files.
@@ -18,22 +16,10 @@ public record LedgerSecrets(String url, String user, String password, String nod
    */
   public static LedgerSecrets read(BillingConfig.LedgerFiles files) throws IOException {
     return new LedgerSecrets(
-        line(files.folder().resolve("url")),
-        line(files.folder().resolve("user")),
-        line(files.folder().resolve("password")),
-        line(files.keyFile()));
-  }
-
-  private static String line(Path file) throws IOException {
-    try {
-      var text = Files.readString(file).strip();
-      if (text.isEmpty()) {
-        throw new IOException(file + " is empty");
-      }
-      return text;
-    } catch (NoSuchFileException e) {
-      throw new IOException(file + " is missing: mount the Secret of the ledger there", e);
-    }
+        SecretFile.read(files.folder().resolve("url")),
+        SecretFile.read(files.folder().resolve("user")),
+        SecretFile.read(files.folder().resolve("password")),
+        SecretFile.read(files.keyFile()));
   }
 
   @Override

@@ -3,10 +3,10 @@ package network.mandala.activator;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import network.mandala.activator.access.CalledAgent;
+import network.mandala.activator.access.Outcome;
 import network.mandala.proxy.ClientCall;
 import network.mandala.proxy.ConnectionShares;
 import network.mandala.proxy.ErrorResponse;
@@ -18,46 +18,17 @@ import network.mandala.proxy.ProxyServer;
  * One connection from the ingress controller: one request, passed on to the agent of its host, and
  * its answer.
  */
-final class Exchange implements ProxyServer.Handler {
+record Exchange(
+    Function<String, Optional<ScaledToZeroAgent>> directory,
+    Activity activity,
+    ColdStartQueue waiting,
+    MeterRegistry metrics,
+    ConnectionShares shares,
+    Origins origins)
+    implements ProxyServer.Handler {
   private static final ErrorResponse BLOCKED =
       ErrorResponse.of(403, "This project is blocked by its provider.")
           .with("Cache-Control", "no-store");
-
-  private final Function<String, Optional<ScaledToZeroAgent>> directory;
-  private final Activity activity;
-  private final ColdStartQueue waiting;
-  private final MeterRegistry metrics;
-  private final ConnectionShares shares;
-  private final Origins origins;
-
-  /** The result, as a metric label. */
-  enum Outcome {
-    PASSED,
-    TURNED_AWAY,
-    UNPAID,
-    BLOCKED,
-    PROTECTED,
-    OVER_SHARE,
-    UNKNOWN_HOST,
-    MALFORMED,
-    FAILED,
-    UNUSED
-  }
-
-  Exchange(
-      Function<String, Optional<ScaledToZeroAgent>> directory,
-      Activity activity,
-      ColdStartQueue waiting,
-      MeterRegistry metrics,
-      ConnectionShares shares,
-      Origins origins) {
-    this.origins = origins;
-    this.shares = shares;
-    this.metrics = metrics;
-    this.directory = directory;
-    this.activity = activity;
-    this.waiting = waiting;
-  }
 
   /** The page of a blocked or unpaid project. */
   static Optional<ErrorResponse> suspension(ScaledToZeroAgent agent, String acceptHeader) {
@@ -68,18 +39,12 @@ final class Exchange implements ProxyServer.Handler {
 
   @Override
   public Future<?> serve(ClientCall call) {
-    return route(call).onSuccess(this::count);
+    return route(call).onSuccess(outcome -> outcome.counter(metrics).increment());
   }
 
   @Override
   public void countUnused() {
-    count(Outcome.UNUSED);
-  }
-
-  private void count(Outcome outcome) {
-    metrics
-        .counter("mandala.activator.requests", "result", outcome.name().toLowerCase(Locale.ROOT))
-        .increment();
+    Outcome.UNUSED.counter(metrics).increment();
   }
 
   private Future<Outcome> route(ClientCall call) {

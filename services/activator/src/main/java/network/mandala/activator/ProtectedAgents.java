@@ -16,22 +16,12 @@ import network.mandala.proxy.Forwarding;
 import network.mandala.proxy.HttpHead;
 
 /** Gives the access proxy the activator's agents, with the same waking and the same pages. */
-final class ProtectedAgents implements AgentDirectory {
-  private final Function<String, Optional<ScaledToZeroAgent>> byHost;
-  private final BiFunction<InetAddress, String, Optional<InternalCalls.Call>> bySource;
-  private final Activity activity;
-  private final ColdStartQueue waiting;
-
-  ProtectedAgents(
-      Function<String, Optional<ScaledToZeroAgent>> byHost,
-      BiFunction<InetAddress, String, Optional<InternalCalls.Call>> bySource,
-      Activity activity,
-      ColdStartQueue waiting) {
-    this.byHost = byHost;
-    this.bySource = bySource;
-    this.activity = activity;
-    this.waiting = waiting;
-  }
+record ProtectedAgents(
+    Function<String, Optional<ScaledToZeroAgent>> byHost,
+    BiFunction<InetAddress, String, Optional<InternalCalls.Call>> bySource,
+    Activity activity,
+    ColdStartQueue waiting)
+    implements AgentDirectory {
 
   @Override
   public Optional<CalledAgent> find(String host) {

@@ -32,29 +32,6 @@ public record ScaledToZeroAgent(
 
   private static final Duration SHORTEST_IDLE = Duration.ofSeconds(10);
 
-  /** Public and free. */
-  ScaledToZeroAgent(
-      String namespace,
-      String name,
-      String lease,
-      Duration idle,
-      Unpaid unpaid,
-      boolean sessionAffinity,
-      boolean blocked) {
-    this(namespace, name, lease, idle, unpaid, sessionAffinity, blocked, null);
-  }
-
-  /** Of a project that is not blocked. */
-  ScaledToZeroAgent(
-      String namespace,
-      String name,
-      String lease,
-      Duration idle,
-      Unpaid unpaid,
-      boolean sessionAffinity) {
-    this(namespace, name, lease, idle, unpaid, sessionAffinity, false);
-  }
-
   static ScaledToZeroAgent of(Lease lease) {
     var metadata = lease.getMetadata();
     return new ScaledToZeroAgent(

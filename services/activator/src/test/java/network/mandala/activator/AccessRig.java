@@ -64,6 +64,7 @@ final class AccessRig implements AutoCloseable, Upstream, PaymentStore {
   private final SimpleMeterRegistry metrics = new SimpleMeterRegistry();
   private final Activity activity =
       new Activity((agent, _) -> woken.add(agent.name()), Clock.systemUTC());
+  private final List<WireClient> clients = new CopyOnWriteArrayList<>();
   private AccessProxy proxy;
   private Path tokenFile;
 
@@ -133,8 +134,11 @@ final class AccessRig implements AutoCloseable, Upstream, PaymentStore {
     return proxy;
   }
 
+  /** The rig closes it at the end. */
   WireClient connect() throws IOException, InterruptedException {
-    return new WireClient(proxy().port());
+    var client = new WireClient(proxy().port());
+    clients.add(client);
+    return client;
   }
 
   WireClient.Response ask(String start, String... headers)
@@ -182,6 +186,9 @@ final class AccessRig implements AutoCloseable, Upstream, PaymentStore {
   /** Fails if a request never gave back what it held. */
   @Override
   public void close() throws IOException {
+    for (var client : clients) {
+      client.close();
+    }
     vertx.close().await();
     try {
       if (proxy != null) {

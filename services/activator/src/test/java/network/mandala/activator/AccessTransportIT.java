@@ -45,17 +45,16 @@ class AccessTransportIT {
     rig.program = request -> request.response().end("" + request.remoteAddress().port());
     var ofChat = new ArrayList<String>();
 
-    try (var client = rig.connect()) {
-      assertThat(client.send("POST /", "Content-Length: 3").write("abc").response().status())
-          .isEqualTo(401);
-      until(
-          () -> {
-            ofChat.add(client.send("GET /", TOKEN).response().text());
-            return ofChat.stream().distinct().count() < ofChat.size();
-          });
-      assertThat(client.send("GET /", TOKEN, "Host: other.example").response().text())
-          .isNotEqualTo(ofChat.getLast());
-    }
+    var client = rig.connect();
+    assertThat(client.send("POST /", "Content-Length: 3").write("abc").response().status())
+        .isEqualTo(401);
+    until(
+        () -> {
+          ofChat.add(client.send("GET /", TOKEN).response().text());
+          return ofChat.stream().distinct().count() < ofChat.size();
+        });
+    assertThat(client.send("GET /", TOKEN, "Host: other.example").response().text())
+        .isNotEqualTo(ofChat.getLast());
   }
 
   @Test
@@ -84,16 +83,15 @@ class AccessTransportIT {
   void aPaidStreamArrivesEventByEventAndABrokenOneDoesNotLookComplete() throws Exception {
     rig.set(AccessRig.priced(10));
     rig.program = request -> request.response().setChunked(true).writeHead();
-    try (var client = rig.connect().send("GET /events", KEY)) {
-      var stream = rig.nextArrived();
-      assertThat(client.head().header("mandala-receipt")).hasSize(1);
+    var client = rig.connect().send("GET /events", KEY);
+    var stream = rig.nextArrived();
+    assertThat(client.head().header("mandala-receipt")).hasSize(1);
 
-      stream.response().write("data: 1\n\n");
-      assertThat(client.chunk()).asString().isEqualTo("data: 1\n\n");
+    stream.response().write("data: 1\n\n");
+    assertThat(client.chunk()).asString().isEqualTo("data: 1\n\n");
 
-      stream.connection().close();
-      assertThatThrownBy(client::chunk).isInstanceOf(IOException.class);
-    }
+    stream.connection().close();
+    assertThatThrownBy(client::chunk).isInstanceOf(IOException.class);
   }
 
   @Test
@@ -155,35 +153,32 @@ class AccessTransportIT {
 
     assertThat(refused.status()).isEqualTo(401);
     assertThat(refused.header("connection")).containsExactly("close");
-    try (var client = rig.connect().send("PUT /", TOKEN, length, "Expect: 100-continue")) {
-      assertThat(client.head().status()).isEqualTo(100);
-      assertThat(Arrays.equals(client.write(body).response().body(), body)).isTrue();
-    }
+    var client = rig.connect().send("PUT /", TOKEN, length, "Expect: 100-continue");
+    assertThat(client.head().status()).isEqualTo(100);
+    assertThat(Arrays.equals(client.write(body).response().body(), body)).isTrue();
   }
 
   @Test
   void anAnswerBeforeTheEndOfTheUploadArrives() throws Exception {
     rig.program = request -> request.pause().response().setStatusCode(413).end("too large");
 
-    try (var client = rig.connect().send("PUT /", TOKEN, "Content-Length: " + 20 * MEBIBYTE)) {
-      assertThat(client.write(new byte[20 * MEBIBYTE]).response().text()).isEqualTo("too large");
-      assertThat(client.send("HEAD /", TOKEN).head().status()).isEqualTo(413);
-    }
+    var client = rig.connect().send("PUT /", TOKEN, "Content-Length: " + 20 * MEBIBYTE);
+    assertThat(client.write(new byte[20 * MEBIBYTE]).response().text()).isEqualTo("too large");
+    assertThat(client.send("HEAD /", TOKEN).head().status()).isEqualTo(413);
   }
 
   @Test
   void aSlowCallerSlowsThePodAndGetsAllOfAnAnswerThatEndsWithItsConnection() throws Exception {
     answerOnce("HTTP/1.0 200 OK\r\n\r\n", 64);
-    try (var client = rig.connect().send("GET /", TOKEN)) {
-      var before = new AtomicLong(-1);
-      await()
-          .atMost(Duration.ofSeconds(60))
-          .pollInterval(Duration.ofMillis(300))
-          .until(() -> written.get() > 0 && before.getAndSet(written.get()) == written.get());
+    var client = rig.connect().send("GET /", TOKEN);
+    var before = new AtomicLong(-1);
+    await()
+        .atMost(Duration.ofSeconds(60))
+        .pollInterval(Duration.ofMillis(300))
+        .until(() -> written.get() > 0 && before.getAndSet(written.get()) == written.get());
 
-      assertThat(written).hasValueLessThan(48);
-      assertThat(client.response().body().length).isEqualTo(64 * MEBIBYTE);
-    }
+    assertThat(written).hasValueLessThan(48);
+    assertThat(client.response().body().length).isEqualTo(64 * MEBIBYTE);
   }
 
   @Test

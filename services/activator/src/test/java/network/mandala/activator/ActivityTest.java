@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 class ActivityTest {
 
   private static final ScaledToZeroAgent HELLO =
-      new ScaledToZeroAgent("ns", "hello", "hello", Duration.ofSeconds(5), null, false);
+      new ScaledToZeroAgent(
+          "ns", "hello", "hello", Duration.ofSeconds(5), null, false, false, null);
 
   private final List<Instant> reports = new CopyOnWriteArrayList<>();
 

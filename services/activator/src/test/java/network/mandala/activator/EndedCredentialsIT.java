@@ -65,20 +65,19 @@ class EndedCredentialsIT {
   void aStreamOutlastsAShortOutageOfTheBridgeAndIsCutInALongOne() throws Exception {
     rig.program = request -> request.response().setChunked(true).writeHead();
 
-    try (var caller = rig.connect().send("GET /events", TOKEN)) {
-      var stream = rig.nextArrived();
-      assertThat(caller.head().status()).isEqualTo(200);
-      rig.bridge.failing.add(AccessApi.IDENTIFY);
-      rig.now = rig.now.plus(PAST_THE_CACHE);
-      until(() -> rig.bridge.failed.get() >= 2);
-      stream.response().write("data: 1\n\n");
-      assertThat(caller.chunk()).asString().isEqualTo("data: 1\n\n");
+    var caller = rig.connect().send("GET /events", TOKEN);
+    var stream = rig.nextArrived();
+    assertThat(caller.head().status()).isEqualTo(200);
+    rig.bridge.failing.add(AccessApi.IDENTIFY);
+    rig.now = rig.now.plus(PAST_THE_CACHE);
+    until(() -> rig.bridge.failed.get() >= 2);
+    stream.response().write("data: 1\n\n");
+    assertThat(caller.chunk()).asString().isEqualTo("data: 1\n\n");
 
-      rig.now = rig.now.plus(Duration.ofMinutes(1));
+    rig.now = rig.now.plus(Duration.ofMinutes(1));
 
-      until(() -> rig.openRequests() == 0);
-      assertThatThrownBy(caller::chunk).isInstanceOf(IOException.class);
-    }
+    until(() -> rig.openRequests() == 0);
+    assertThatThrownBy(caller::chunk).isInstanceOf(IOException.class);
   }
 
   private WebSocket open(AccessPolicy policy, String header, String value) throws Exception {

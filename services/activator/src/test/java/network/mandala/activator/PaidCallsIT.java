@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 class PaidCallsIT {
   private static final String SIGNED = "x-bsv-auth-request-id: 1";
   private static final String NONCE = "x-bsv-auth-nonce: 1";
+  private static final String PAYER = "x-bsv-auth-identity-key: 03cd";
 
   @AutoClose private final AccessRig rig = new AccessRig(priced(10));
 
@@ -140,9 +141,7 @@ class PaidCallsIT {
       clients.add(rig.connect().send("GET /", KEY));
     }
     for (var client : clients) {
-      try (client) {
-        statuses.add(client.response().status());
-      }
+      statuses.add(client.response().status());
     }
 
     assertThat(statuses).containsOnly(200, 402).containsOnlyOnce(200);
@@ -285,30 +284,25 @@ class PaidCallsIT {
   @Test
   void signedCallsThatWaitForTheBridgeKeepNobodyElseFromIt() throws Exception {
     rig.bridge.silent.add(AccessApi.HOLD_SIGNED);
-    var waiting = new ArrayList<WireClient>();
     for (int i = 0; i < 40; i++) {
-      waiting.add(rig.connect().send("GET /", SIGNED, NONCE));
+      rig.connect().send("GET /", SIGNED, NONCE);
     }
     until(() -> rig.bridge.received(HoldBySignature.class).size() >= 32);
 
     assertThat(rig.ask("GET /", KEY).text()).isEqualTo("ok");
-    for (var client : waiting) {
-      client.close();
-    }
   }
 
   @Test
   void thePaymentOfARefusedRequestReachesTheBridgeUpToALimitForEachAddress() throws Exception {
-    var payer = "x-bsv-auth-identity-key: 03cd";
     var tooLarge = "Content-Length: 8388609";
-    assertThat(rig.ask("POST /", SIGNED, payer, "x-bsv-payment: a", tooLarge).status())
+    assertThat(rig.ask("POST /", SIGNED, PAYER, "x-bsv-payment: a", tooLarge).status())
         .isEqualTo(413);
     rig.agents.clear();
 
     for (int i = 0; i < 60; i++) {
-      assertThat(rig.ask("GET /", SIGNED, payer, "x-bsv-payment: b").status()).isEqualTo(404);
+      assertThat(rig.ask("GET /", SIGNED, PAYER, "x-bsv-payment: b").status()).isEqualTo(404);
     }
-    rig.ask("GET /", SIGNED, payer, "x-bsv-payment: c", "X-Forwarded-For: 192.0.2.1");
+    rig.ask("GET /", SIGNED, PAYER, "x-bsv-payment: c", "X-Forwarded-For: 192.0.2.1");
 
     assertThat(rig.bridge.received(Credit.class))
         .startsWith(new Credit("03cd", "a"), new Credit("03cd", "b"))
@@ -319,8 +313,7 @@ class PaidCallsIT {
   @Test
   void aPaymentThatArrivesWhileTheBridgeIsDownIsCreditedWhenItIsBack() throws Exception {
     rig.bridge.failing.addAll(List.of(AccessApi.HOLD_SIGNED, AccessApi.CREDIT));
-    var answer =
-        rig.ask("GET /", SIGNED, NONCE, "x-bsv-auth-identity-key: 03cd", "x-bsv-payment: a");
+    var answer = rig.ask("GET /", SIGNED, NONCE, PAYER, "x-bsv-payment: a");
     assertThat(answer.status()).isEqualTo(503);
 
     rig.bridge.failing.clear();
@@ -333,9 +326,7 @@ class PaidCallsIT {
   @Test
   void aPaymentThatWaitsForTheBridgeIsHandedOverByTheNextProxy() throws Exception {
     rig.bridge.silent.add(AccessApi.HOLD_SIGNED);
-    try (var _ =
-        rig.connect()
-            .send("GET /", SIGNED, NONCE, "x-bsv-auth-identity-key: 03cd", "x-bsv-payment: a b")) {
+    try (var _ = rig.connect().send("GET /", SIGNED, NONCE, PAYER, "x-bsv-payment: a b")) {
       until(() -> !rig.storedPayments.isEmpty());
     }
 
@@ -363,7 +354,7 @@ class PaidCallsIT {
   void aPaymentThatTheBridgeRefusesForNowIsStored() throws Exception {
     rig.agents.clear();
 
-    rig.ask("GET /", SIGNED, "x-bsv-auth-identity-key: 03cd", "x-bsv-payment: refused");
+    rig.ask("GET /", SIGNED, PAYER, "x-bsv-payment: refused");
 
     assertThat(rig.storedPayments).hasSize(1);
   }
@@ -378,25 +369,24 @@ class PaidCallsIT {
     rig.proxy();
     until(() -> rig.storedPayments.size() == 8);
 
-    rig.ask("GET /", SIGNED, "x-bsv-auth-identity-key: 03cd", "x-bsv-payment: refused" + large);
+    rig.ask("GET /", SIGNED, PAYER, "x-bsv-payment: refused" + large);
     assertThat(rig.storedPayments).hasSize(8).containsKeys("n10", "n17");
     rig.bridge.failing.add(AccessApi.CREDIT);
-    rig.ask("GET /", SIGNED, "x-bsv-auth-identity-key: 03cd", "x-bsv-payment: " + large);
+    rig.ask("GET /", SIGNED, PAYER, "x-bsv-payment: " + large);
     assertThat(rig.storedPayments).hasSize(9);
   }
 
   @Test
   void aPaymentIsStoredOnceAndOneNetworkLeavesRoomForOthers() throws Exception {
     rig.bridge.failing.addAll(List.of(AccessApi.HOLD_SIGNED, AccessApi.CREDIT));
-    var payer = "x-bsv-auth-identity-key: 03cd";
 
     for (var letter : List.of("a", "a", "b", "c")) {
-      rig.ask("GET /", SIGNED, payer, "x-bsv-payment: " + letter.repeat(30_000));
+      rig.ask("GET /", SIGNED, PAYER, "x-bsv-payment: " + letter.repeat(30_000));
     }
     rig.ask(
         "GET /",
         SIGNED,
-        payer,
+        PAYER,
         "x-bsv-payment: " + "d".repeat(30_000),
         "X-Forwarded-For: 192.0.2.1");
 
@@ -409,7 +399,7 @@ class PaidCallsIT {
   void aPaymentIsStoredWhenTheStoreIsBack() throws Exception {
     rig.bridge.failing.addAll(List.of(AccessApi.HOLD_SIGNED, AccessApi.CREDIT));
     rig.storeIsDown = true;
-    rig.ask("GET /", SIGNED, "x-bsv-auth-identity-key: 03cd", "x-bsv-payment: a");
+    rig.ask("GET /", SIGNED, PAYER, "x-bsv-payment: a");
 
     rig.storeIsDown = false;
 

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
@@ -34,28 +33,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(30)
 class ProxyTest {
 
-  private static final ScaledToZeroAgent HELLO =
-      new ScaledToZeroAgent("ns", "hello", "hello", Duration.ofSeconds(10), null, false);
-  private static final ScaledToZeroAgent STICKY =
-      new ScaledToZeroAgent("ns", "quiz", "quiz", Duration.ofSeconds(10), null, true);
-  private static final ScaledToZeroAgent UNPAID =
-      new ScaledToZeroAgent(
-          "ns",
-          "poor",
-          "poor",
-          Duration.ofSeconds(10),
-          new Unpaid("demo", "https://pay.example/?p=demo&x=1", "Ask <Ada>."),
-          false);
-  private static final ScaledToZeroAgent MEMBERS =
-      new ScaledToZeroAgent(
-          "ns",
-          "chat",
-          "chat",
-          Duration.ofSeconds(10),
-          null,
-          false,
-          false,
-          new AccessPolicy("demo", Access.MEMBERS, List.of("/"), null));
+  private static final Duration IDLE = Duration.ofSeconds(10);
+  private static final Unpaid UNPAID =
+      new Unpaid("demo", "https://pay.example/?p=demo&x=1", "Ask <Ada>.");
+  private static final List<ScaledToZeroAgent> AGENTS =
+      List.of(
+          AccessRig.agent("hello", null),
+          AccessRig.agent("members", new AccessPolicy("demo", Access.MEMBERS, List.of("/"), null)),
+          new ScaledToZeroAgent("other", "shop", "shop", IDLE, null, false, false, null),
+          new ScaledToZeroAgent("ns", "quiz", "quiz", IDLE, null, true, false, null),
+          new ScaledToZeroAgent("ns", "poor", "poor", IDLE, UNPAID, false, false, null),
+          new ScaledToZeroAgent("ns", "blocked", "blocked", IDLE, UNPAID, false, true, null));
   private static final String REQUEST = "GET / HTTP/1.1\r\nHost: hello.example\r\n\r\n";
   private static final Executor BACKGROUND = task -> Thread.ofVirtual().start(task);
 
@@ -71,7 +59,7 @@ class ProxyTest {
 
   @BeforeEach
   void open() throws IOException {
-    open(Duration.ofSeconds(10));
+    open(Duration.ofSeconds(10), 2, 100);
   }
 
   @AfterEach
@@ -113,12 +101,10 @@ class ProxyTest {
 
   @Test
   void aWebhookArrivesAlthoughItsSenderGaveUpDuringTheStart() throws IOException {
-    try (var sender = connect()) {
-      sender
-          .getOutputStream()
-          .write(bytes("POST / HTTP/1.1\r\nHost: hello.example\r\nContent-Length: 4\r\n\r\npush"));
-      sender.shutdownOutput();
-      assertThat(sender.getInputStream().read()).isNegative();
+    try (var sender = new WireClient(port)) {
+      sender.write("POST / HTTP/1.1\r\nHost: hello.example\r\nContent-Length: 4\r\n\r\npush");
+      sender.socket.shutdownOutput();
+      assertThat(sender.in.read()).isNegative();
     }
 
     pod = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
@@ -165,17 +151,14 @@ class ProxyTest {
   @Test
   void aVisitorWhoLeavesWithTheAnswerIsNoFailure() throws IOException {
     pod = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
-    try (var downstream = connect()) {
-      downstream.getOutputStream().write(bytes(REQUEST));
+    try (var downstream = new WireClient(port)) {
+      downstream.write(REQUEST);
       try (var socket = pod.accept()) {
         socket.getOutputStream().write(bytes("HTTP/1.1 204 No Content\r\n\r\n"));
-        WireHead.read(downstream.getInputStream());
-        downstream.shutdownOutput();
+        WireHead.read(downstream.in);
+        downstream.socket.shutdownOutput();
 
-        await()
-            .until(
-                () ->
-                    metrics.counter("mandala.activator.requests", "result", "passed").count() == 1);
+        awaitCounted("passed");
       }
     }
   }
@@ -190,7 +173,8 @@ class ProxyTest {
 
   @Test
   void anAgentThatDoesNotStartIsNotWaitedForForEver() throws IOException {
-    reopen(Duration.ofMillis(300));
+    listener.close();
+    open(Duration.ofMillis(300), 2, 100);
 
     assertThat(ask(REQUEST))
         .startsWith("HTTP/1.1 503 Service Unavailable\r\nRetry-After: 10\r\n")
@@ -220,28 +204,18 @@ class ProxyTest {
   @Test
   void aBodyIsPassedOnInBothDirectionsWhileItComes() throws IOException {
     pod = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
-    BACKGROUND.execute(
-        () -> {
-          try (var socket = pod.accept()) {
-            WireHead.read(socket.getInputStream());
-            var out = socket.getOutputStream();
-            out.write(bytes("HTTP/1.1 100 Continue\r\n\r\n"));
-            out.write(bytes("HTTP/1.1 200 OK\r\nContent-Length: 6\r\n\r\n"));
-
-            out.write(socket.getInputStream().readNBytes(6));
-          } catch (IOException e) {
-            throw new java.io.UncheckedIOException(e);
-          }
-        });
-
-    try (var socket = connect()) {
-      var out = socket.getOutputStream();
-      out.write(bytes("POST / HTTP/1.1\r\nHost: hello.example\r\nContent-Length: 6\r\n\r\nabc"));
-      var in = socket.getInputStream();
-      assertThat(new String(in.readNBytes(25), StandardCharsets.US_ASCII))
-          .isEqualTo("HTTP/1.1 100 Continue\r\n\r\n");
-      out.write(bytes("def"));
-      assertThat(new String(in.readAllBytes(), StandardCharsets.US_ASCII)).endsWith("abcdef");
+    try (var client = new WireClient(port)) {
+      client.send("POST /", "Host: hello.example", "Content-Length: 6").write("abc");
+      try (var socket = pod.accept()) {
+        WireHead.read(socket.getInputStream());
+        var out = socket.getOutputStream();
+        out.write(bytes("HTTP/1.1 100 Continue\r\n\r\n"));
+        out.write(bytes("HTTP/1.1 200 OK\r\nContent-Length: 6\r\n\r\n"));
+        assertThat(client.in.readNBytes(25)).asString().isEqualTo("HTTP/1.1 100 Continue\r\n\r\n");
+        client.write("def");
+        out.write(socket.getInputStream().readNBytes(6));
+      }
+      assertThat(client.rest()).endsWith("abcdef");
     }
   }
 
@@ -290,9 +264,7 @@ class ProxyTest {
         .contains("Ask &lt;Ada&gt;.", "href=\"https://pay.example/?p=demo&amp;x=1\"")
         .endsWith("</html>\n");
     assertThat(asked).isEmpty();
-    await()
-        .until(
-            () -> metrics.counter("mandala.activator.requests", "result", "unpaid").count() == 1);
+    awaitCounted("unpaid");
   }
 
   @Test
@@ -322,22 +294,7 @@ class ProxyTest {
   @Test
   void aProjectThatHoldsItsShareIsRefusedAndOthersAreServed() throws IOException {
     listener.close();
-    waiting = new ColdStartQueue(new OnePod(), Duration.ofMinutes(1), 100);
-    listener = new ProxyServer(4, Duration.ZERO, Clock.systemUTC());
-    var exchange =
-        new Exchange(
-            host ->
-                Optional.of(
-                    host.equals("hello.example")
-                        ? HELLO
-                        : new ScaledToZeroAgent(
-                            "other", "shop", "shop", Duration.ofSeconds(10), null, false)),
-            activity,
-            waiting,
-            metrics,
-            new ConnectionShares(4),
-            listener.origins());
-    port = listener.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), exchange);
+    open(Duration.ofMinutes(1), 100, 4);
     var first = CompletableFuture.supplyAsync(() -> ask(REQUEST), BACKGROUND);
     var second = CompletableFuture.supplyAsync(() -> ask(REQUEST), BACKGROUND);
     await().until(() -> waiting.total() == 2);
@@ -362,40 +319,16 @@ class ProxyTest {
     assertThat(asked).isEmpty();
   }
 
-  private void open(Duration longestHold) throws IOException {
-    waiting = new ColdStartQueue(new OnePod(), longestHold, 2);
-    listener = new ProxyServer(100, Duration.ofSeconds(10), Clock.systemUTC());
-    var exchange =
-        new Exchange(
-            host ->
-                switch (host) {
-                  case "hello.example" -> Optional.of(HELLO);
-                  case "poor.example" -> Optional.of(UNPAID);
-                  case "blocked.example" ->
-                      Optional.of(
-                          new ScaledToZeroAgent(
-                              "ns",
-                              "spam",
-                              "spam",
-                              Duration.ofSeconds(10),
-                              UNPAID.unpaid(),
-                              false,
-                              true));
-                  case "members.example" -> Optional.of(MEMBERS);
-                  case "quiz.example" -> Optional.of(STICKY);
-                  default -> Optional.empty();
-                },
-            activity,
-            waiting,
-            metrics,
-            new ConnectionShares(100),
-            listener.origins());
+  private void open(Duration longestHold, int mostHeld, int mostConnections) throws IOException {
+    waiting = new ColdStartQueue(new OnePod(), longestHold, mostHeld);
+    listener = new ProxyServer(mostConnections, Duration.ofSeconds(10), Clock.systemUTC());
+    var shares = new ConnectionShares(mostConnections);
+    var exchange = new Exchange(this::find, activity, waiting, metrics, shares, listener.origins());
     port = listener.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), exchange);
   }
 
-  private void reopen(Duration longestHold) throws IOException {
-    listener.close();
-    open(longestHold);
+  private Optional<ScaledToZeroAgent> find(String host) {
+    return AGENTS.stream().filter(agent -> host.equals(agent.name() + ".example")).findFirst();
   }
 
   private final class OnePod implements Upstream {
@@ -432,16 +365,12 @@ class ProxyTest {
   }
 
   private String ask(String request) {
-    try (var socket = connect()) {
-      socket.getOutputStream().write(bytes(request));
-      return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-    } catch (IOException e) {
-      throw new java.io.UncheckedIOException(e);
-    }
+    return WireClient.exchange(port, request);
   }
 
-  private Socket connect() throws IOException {
-    return new Socket(InetAddress.getLoopbackAddress(), port);
+  private void awaitCounted(String result) {
+    var counter = metrics.counter("mandala.activator.requests", "result", result);
+    await().until(() -> counter.count() == 1);
   }
 
   private static byte[] bytes(String text) {

@@ -113,9 +113,7 @@ class ReservationsIT {
 
     var receipts = new ArrayList<String>();
     for (var client : clients) {
-      try (client) {
-        receipts.addAll(client.response().header(AccessApi.RECEIPT));
-      }
+      receipts.addAll(client.response().header(AccessApi.RECEIPT));
     }
     assertThat(receipts).hasSize(15).anyMatch(receipt -> receipt.endsWith("-7"));
     assertSettled(16);

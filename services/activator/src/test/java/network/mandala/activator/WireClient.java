@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -12,9 +13,9 @@ import java.util.List;
 import network.mandala.proxy.HttpHead;
 
 /** One connection that sends exactly the bytes that it is given. */
-final class WireClient implements AutoCloseable {
+public final class WireClient implements AutoCloseable {
   final Socket socket;
-  final InputStream in;
+  public final InputStream in;
 
   record Response(WireHead head, byte[] body) {
     int status() {
@@ -30,7 +31,16 @@ final class WireClient implements AutoCloseable {
     }
   }
 
-  WireClient(int port) throws IOException {
+  /** Returns all that the server sends before it closes the connection. */
+  public static String exchange(int port, String request) {
+    try (var client = new WireClient(port)) {
+      return client.write(request).rest();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  public WireClient(int port) throws IOException {
     socket = new Socket(InetAddress.getLoopbackAddress(), port);
     socket.setSoTimeout(60_000);
     in = new BufferedInputStream(socket.getInputStream());
@@ -48,13 +58,17 @@ final class WireClient implements AutoCloseable {
     return write(head + "\r\n");
   }
 
-  WireClient write(String text) throws IOException {
+  public WireClient write(String text) throws IOException {
     return write(text.getBytes(StandardCharsets.UTF_8));
   }
 
   WireClient write(byte[] bytes) throws IOException {
     socket.getOutputStream().write(bytes);
     return this;
+  }
+
+  public String rest() throws IOException {
+    return new String(in.readAllBytes(), StandardCharsets.UTF_8);
   }
 
   Response head() throws IOException {

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +23,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Forwarding implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Forwarding.class);
+  private static final Pattern NOT_ASCII = Pattern.compile("\\P{ASCII}");
 
   /** For the answer to a paid upload that was given up. Without any, an abort would be free. */
   private static final long AFTER_AN_ABORT_MILLIS = 10_000;
@@ -268,16 +270,9 @@ public final class Forwarding implements AutoCloseable {
 
   /** Escapes the bytes outside ASCII, which Vert.x would encode twice. */
   private static String ascii(String target) {
-    var escaped = new StringBuilder(target.length());
-    for (int i = 0; i < target.length(); i++) {
-      char c = target.charAt(i);
-      if (c < 0x80) {
-        escaped.append(c);
-      } else {
-        escaped.append("%%%02X".formatted(c & 0xff));
-      }
-    }
-    return escaped.toString();
+    return NOT_ASCII
+        .matcher(target)
+        .replaceAll(c -> "%%%02X".formatted(c.group().charAt(0) & 0xff));
   }
 
   @Override

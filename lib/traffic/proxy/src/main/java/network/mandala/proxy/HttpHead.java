@@ -32,7 +32,7 @@ public record HttpHead(String method, String target, List<Field> fields) {
     }
   }
 
-  static HttpHead of(String method, String target, MultiMap headers) {
+  public static HttpHead of(String method, String target, MultiMap headers) {
     var fields = new ArrayList<Field>();
     headers.forEach((name, value) -> fields.add(new Field(name, value)));
     return new HttpHead(method, target, fields);

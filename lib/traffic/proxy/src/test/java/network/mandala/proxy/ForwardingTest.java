@@ -24,7 +24,7 @@ class ForwardingTest {
   @Test
   void aRequestLosesWhatIsForTheConnectionAndKeepsItsFraming() throws IOException {
     rig.send(
-        "POST /a?b HTTP/1.1|Host: A.example:8080|Connection: TE, X-Secret, content-length|"
+        "POST /a?b HTTP/1.1|Host: A.example:8080|Connection: TE, X-Secret, content-length, Host|"
             + "TE: trailers|X-Secret: 1|Keep-Alive: 5|Content-Length: 4||body");
 
     assertThat(rig.accept().until("body"))
@@ -35,7 +35,7 @@ class ForwardingTest {
   @Test
   void aPostThatOffersHttp2KeepsItsBody() throws IOException {
     rig.send(
-        "POST / HTTP/1.1|Host: a|Connection: Upgrade|Upgrade: h2c|Transfer-Encoding: chunked||1|x|0||");
+        "POST / HTTP/1.1|Host: a|Connection: Upgrade, Transfer-Encoding|Upgrade: h2c|Transfer-Encoding: chunked||1|x|0||");
 
     assertThat(rig.accept().until("|0||")).doesNotContain("h2c").endsWith("chunked||1|x|0||");
   }

@@ -78,13 +78,13 @@ final class AccessExchange {
   }
 
   private Future<Outcome> route(IncomingCall call) {
-    var agent = directory.find(call.host()).orElseThrow(Refusal::unknownHost);
+    var agent = directory.find(call.client().host()).orElseThrow(Refusal::unknownHost);
     requireRunning(call, agent);
     var policy = agent.policy();
     if (policy.isEmpty()) {
       return forward(call, agent, Grant.ANONYMOUS, UnaryOperator.identity());
     }
-    var target = new Target(policy.get().project(), agent.name(), call.host());
+    var target = new Target(policy.get().project(), agent.name(), call.client().host());
     return Future.succeededFuture(AccessDecision.decide(policy.get(), call.head()))
         .compose(decision -> act(decision, call, agent, target))
         .recover(

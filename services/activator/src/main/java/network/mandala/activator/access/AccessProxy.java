@@ -9,7 +9,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -90,15 +89,7 @@ public final class AccessProxy implements AutoCloseable {
   }
 
   private void count(Outcome outcome) {
-    counters
-        .computeIfAbsent(
-            outcome,
-            _ ->
-                metrics.counter(
-                    "mandala.activator.requests",
-                    "result",
-                    outcome.name().toLowerCase(Locale.ROOT)))
-        .increment();
+    counters.computeIfAbsent(outcome, _ -> outcome.counter(metrics)).increment();
   }
 
   private void settleAll() {

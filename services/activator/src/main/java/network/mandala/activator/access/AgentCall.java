@@ -41,7 +41,7 @@ final class AgentCall implements AutoCloseable {
 
   /** Fails only with a {@link Refusal}. */
   Future<Forwarding.Reply> ask() {
-    if (call.hasLeft()) {
+    if (call.client().hasLeft()) {
       return Future.failedFuture(Refusal.left());
     }
     share = shared.shares().take(agent.namespace()).orElse(null);
@@ -66,7 +66,7 @@ final class AgentCall implements AutoCloseable {
           504,
           "the agent did not answer in %d s".formatted(shared.longestPaidAnswer().toSeconds()));
     }
-    if (call.hasLeft()) {
+    if (call.client().hasLeft()) {
       return Refusal.left();
     }
     return failure instanceof CalledAgent.NoPod
@@ -79,7 +79,7 @@ final class AgentCall implements AutoCloseable {
     return forwarding
         .relay(fields)
         .map(Outcome.PASSED)
-        .otherwise(_ -> call.hasLeft() ? Outcome.LEFT : Outcome.FAILED);
+        .otherwise(_ -> call.client().hasLeft() ? Outcome.LEFT : Outcome.FAILED);
   }
 
   @Override

@@ -18,6 +18,8 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import network.mandala.access.AccessApi;
 import network.mandala.access.AccessApi.Credit;
 import network.mandala.access.AccessApi.Credited;
@@ -138,16 +140,13 @@ final class Bridge {
   }
 
   private Future<Held> reserveOnce(Reserve message) {
+    var ofOne = new HoldByKey(message.call(), message.key());
     return post(checks, AccessApi.RESERVE, message, Held.class)
-        .recover(
-            failure ->
-                failure instanceof UnknownPath
-                    ? post(
-                        checks,
-                        AccessApi.HOLD,
-                        new HoldByKey(message.call(), message.key()),
-                        Held.class)
-                    : Future.failedFuture(failure));
+        .recover(ifUnknown(() -> post(checks, AccessApi.HOLD, ofOne, Held.class)));
+  }
+
+  private static <T> Function<Throwable, Future<T>> ifUnknown(Supplier<Future<T>> earlierWay) {
+    return cause -> cause instanceof UnknownPath ? earlierWay.get() : Future.failedFuture(cause);
   }
 
   /** Tries once, for a settlement that no answer waits for. */
@@ -161,13 +160,10 @@ final class Bridge {
   }
 
   private Future<Settled> settle(String path, Object message, int attempt) {
-    var settled =
-        report(path, message)
-            .recover(
-                failure ->
-                    failure instanceof UnknownPath && path.equals(AccessApi.SIGN)
-                        ? report(AccessApi.SETTLE_SIGNED, message)
-                        : Future.failedFuture(failure));
+    var settled = report(path, message);
+    if (path.equals(AccessApi.SIGN)) {
+      settled = settled.recover(ifUnknown(() -> report(AccessApi.SETTLE_SIGNED, message)));
+    }
     return attempt == SETTLE_PAUSES_MILLIS.size()
         ? settled
         : settled.recover(

@@ -48,7 +48,7 @@ final class ForwardedHeads {
       fields.add(new Field("Cookie", cookies.toString()));
     }
     if (head.header("x-forwarded-for").isEmpty()) {
-      fields.add(new Field("X-Forwarded-For", call.peerAddress()));
+      fields.add(new Field("X-Forwarded-For", call.client().peer().getHostAddress()));
     }
     if (grant.caller() != null) {
       fields.add(new Field(AccessHeaders.CALLER, grant.caller()));
@@ -65,7 +65,7 @@ final class ForwardedHeads {
     if (grant.isSigned()) {
       // A client verifies the answer's signature after it has decompressed the body.
       var plain = new Field("Accept-Encoding", "identity");
-      return call.hasBody() || !length.isEmpty()
+      return call.client().head().hasBody() || !length.isEmpty()
           ? List.of(plain, new Field("Content-Length", Integer.toString(grant.signedBody().length)))
           : List.of(plain);
     }
@@ -75,7 +75,9 @@ final class ForwardedHeads {
     if (!length.isEmpty() && call.head().header("transfer-encoding").isEmpty()) {
       return List.of(new Field("Content-Length", length));
     }
-    return call.hasBody() ? List.of(new Field("Transfer-Encoding", "chunked")) : List.of();
+    return call.client().head().hasBody()
+        ? List.of(new Field("Transfer-Encoding", "chunked"))
+        : List.of();
   }
 
   static Forwarding.Reply answer(Forwarding.Reply reply) {

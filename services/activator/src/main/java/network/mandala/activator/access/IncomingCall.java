@@ -18,7 +18,6 @@ final class IncomingCall {
 
   private final ClientCall client;
   private final AccessRequest head;
-  private final List<HttpHead.Field> fields = new ArrayList<>();
   private int headerBytes;
 
   IncomingCall(ClientCall client) {
@@ -28,7 +27,6 @@ final class IncomingCall {
         new AccessRequest(
             sent.method(), sent.target(), client.authority(), client.headers()::getAll);
     for (var header : client.headers()) {
-      fields.add(new HttpHead.Field(header.getKey(), header.getValue()));
       headerBytes += header.getKey().length() + header.getValue().length();
     }
     if (headerBytes > MAX_HEADER_BYTES) {
@@ -65,10 +63,6 @@ final class IncomingCall {
     return head;
   }
 
-  List<HttpHead.Field> fields() {
-    return fields;
-  }
-
   /** Its members are empty where the request lacks their headers. */
   Credit payment() {
     return new Credit(head.header("x-bsv-auth-identity-key"), head.header("x-bsv-payment"));
@@ -78,20 +72,11 @@ final class IncomingCall {
     return headerBytes;
   }
 
-  /** In lowercase, without a port. */
-  String host() {
-    return client.host();
-  }
-
-  String peerAddress() {
-    return client.peer().getHostAddress();
-  }
-
   /** The last one that was forwarded, since a caller can make up those before it. */
   String clientAddress() {
     var all = String.join(",", head.headers().apply("x-forwarded-for"));
     var last = all.substring(all.lastIndexOf(',') + 1).strip();
-    return last.isEmpty() || last.length() > 64 ? peerAddress() : last;
+    return last.isEmpty() || last.length() > 64 ? client.peer().getHostAddress() : last;
   }
 
   /** The client's address; of IPv6 its /64, since whoever has one address there has all. */
@@ -103,16 +88,8 @@ final class IncomingCall {
         : HexFormat.of().formatHex(bytes, 0, 8);
   }
 
-  boolean hasBody() {
-    return client.head().hasBody();
-  }
-
   boolean isWebSocket() {
     return client.head().has("upgrade") && head.isWebSocket();
-  }
-
-  boolean hasLeft() {
-    return client.hasLeft();
   }
 
   /** An answer of the proxy's own, or an abort if another has begun. */

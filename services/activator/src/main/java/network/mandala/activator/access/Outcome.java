@@ -1,7 +1,11 @@
 package network.mandala.activator.access;
 
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Locale;
+
 /** How a request ended, as a metric label. */
-enum Outcome {
+public enum Outcome {
   PASSED,
   TURNED_AWAY,
   UNPAID,
@@ -10,6 +14,8 @@ enum Outcome {
   UNKNOWN_HOST,
   MALFORMED,
   FAILED,
+  PROTECTED,
+  UNUSED,
   /** For a missing or wrong credential. */
   UNAUTHENTICATED,
   PAYMENT_REQUIRED,
@@ -20,5 +26,9 @@ enum Outcome {
   /** By the proxy itself: a step of a sign-in, a handshake or a preflight. */
   ANSWERED,
   /** The caller hung up. */
-  LEFT
+  LEFT;
+
+  public Counter counter(MeterRegistry metrics) {
+    return metrics.counter("mandala.activator.requests", "result", name().toLowerCase(Locale.ROOT));
+  }
 }

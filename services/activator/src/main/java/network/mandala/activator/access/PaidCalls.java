@@ -14,30 +14,16 @@ import network.mandala.activator.access.Reservations.Terms;
 import network.mandala.proxy.Forwarding;
 
 /** Calls that are paid from a project's balance: reserve, ask the agent, answer, charge. */
-final class PaidCalls {
+record PaidCalls(
+    Bridge bridge,
+    CheckLimits limits,
+    AgentCall.Shared shared,
+    Reservations reservations,
+    Settlements settlements) {
   private static final int MAX_KEY_LENGTH = 256;
 
   /** By then, every replica has returned what it had reserved and did not use. */
   private static final Duration UNTIL_RETURNED = AccessApi.RESERVATION_LIFETIME.plusSeconds(1);
-
-  private final Bridge bridge;
-  private final CheckLimits limits;
-  private final AgentCall.Shared shared;
-  private final Reservations reservations;
-  private final Settlements settlements;
-
-  PaidCalls(
-      Bridge bridge,
-      CheckLimits limits,
-      AgentCall.Shared shared,
-      Reservations reservations,
-      Settlements settlements) {
-    this.bridge = bridge;
-    this.limits = limits;
-    this.shared = shared;
-    this.reservations = reservations;
-    this.settlements = settlements;
-  }
 
   /** The hold comes first, because only a caller who can pay may wake the agent. */
   Future<Outcome> serve(IncomingCall call, CalledAgent agent, Call priced, String key) {

@@ -3,6 +3,7 @@ package network.mandala.activator.access;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import network.mandala.access.AccessApi;
 import network.mandala.access.AccessApi.Answer;
@@ -19,14 +20,7 @@ import network.mandala.http.Json;
 import network.mandala.proxy.HttpHead.Field;
 
 /** Sends a browser to the console, and gives it a cookie when it returns. */
-final class SignIns {
-  private final Bridge bridge;
-  private final CheckLimits limits;
-
-  SignIns(Bridge bridge, CheckLimits limits) {
-    this.bridge = bridge;
-    this.limits = limits;
-  }
+record SignIns(Bridge bridge, CheckLimits limits) {
 
   Future<Outcome> begin(IncomingCall call, Target target, String returnTo) {
     return toConsole(call, target, returnTo, "");
@@ -39,11 +33,7 @@ final class SignIns {
 
   /** Names the issuer to an OAuth client. */
   Future<Outcome> describe(IncomingCall call, Target target, String resource) {
-    return limits
-        .anonymous(
-            target.project(),
-            call.clientAddress(),
-            () -> bridge.ask(AccessApi.ISSUER, target, SignInAddress.class))
+    return ask(call, target, () -> bridge.ask(AccessApi.ISSUER, target, SignInAddress.class))
         .map(
             issuer -> {
               if (issuer.url() == null) {
@@ -63,11 +53,8 @@ final class SignIns {
       IncomingCall call, Target target, String returnTo, String parameters) {
     var state = SignInCookies.begun(call.head()).map(Begun::state).orElseGet(Secrets::random);
     var message = new BeginSignIn(target, state);
-    return limits
-        .anonymous(
-            target.project(),
-            call.clientAddress(),
-            () -> bridge.ask(AccessApi.BEGIN_SIGN_IN, message, SignInAddress.class))
+    return ask(
+            call, target, () -> bridge.ask(AccessApi.BEGIN_SIGN_IN, message, SignInAddress.class))
         .map(
             console -> {
               if (console.url() == null) {
@@ -97,11 +84,8 @@ final class SignIns {
                       + " blocked. Open the agent's address again."));
     }
     var message = new FinishSignIn(target, code, begun.get().state());
-    return limits
-        .anonymous(
-            target.project(),
-            call.clientAddress(),
-            () -> bridge.askOnce(AccessApi.FINISH_SIGN_IN, message, SignedIn.class))
+    return ask(
+            call, target, () -> bridge.askOnce(AccessApi.FINISH_SIGN_IN, message, SignedIn.class))
         .map(
             signedIn -> {
               if (signedIn.refusal() != null) {
@@ -116,6 +100,10 @@ final class SignIns {
                   SignInCookies.setSession(request, signedIn.cookie(), signedIn.lifetimeSeconds()),
                   SignInCookies.clearBegun(request));
             });
+  }
+
+  private <T> Future<T> ask(IncomingCall call, Target target, Supplier<Future<T>> question) {
+    return limits.anonymous(target.project(), call.clientAddress(), question);
   }
 
   private static Answer redirection(String location) {

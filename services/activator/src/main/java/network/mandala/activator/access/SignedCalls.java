@@ -20,6 +20,7 @@ import network.mandala.access.AccessApi.Settled;
 import network.mandala.access.AccessApi.SignedRequest;
 import network.mandala.access.AccessApi.Target;
 import network.mandala.proxy.ConnectionShares;
+import network.mandala.proxy.HttpHead;
 import network.mandala.proxy.HttpHead.Field;
 
 /** Calls of BRC-104 clients. The bridge verifies each, takes its payment and signs its answer. */
@@ -83,7 +84,7 @@ final class SignedCalls {
   }
 
   Future<Outcome> serve(IncomingCall call, CalledAgent agent, Call priced, boolean membersOnly) {
-    var headers = signed(call.fields());
+    var headers = signed(HttpHead.of("", "", call.client().headers()).fields());
     if (headers.keySet().stream().anyMatch(name -> call.head().headers().apply(name).size() > 1)) {
       return Future.failedFuture(
           Refusal.of(Outcome.MALFORMED, 400, "a signed header is there more than once"));
@@ -236,7 +237,7 @@ final class SignedCalls {
   }
 
   private Future<Outcome> send(IncomingCall call, Unsigned answer, Map<String, String> signature) {
-    if (call.hasLeft()) {
+    if (call.client().hasLeft()) {
       return Future.succeededFuture(Outcome.LEFT);
     }
     var fields = AnswerHeaders.forOneCaller(AnswerHeaders.plus(answer.fields(), signature));

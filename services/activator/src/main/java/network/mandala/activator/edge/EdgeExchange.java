@@ -20,43 +20,24 @@ import network.mandala.proxy.HttpHead;
 import network.mandala.proxy.Origins;
 import network.mandala.proxy.Route;
 
-/** One connection from the ingress controller: one request for a spore, and its answer. */
-final class EdgeExchange {
+/**
+ * One connection from the ingress controller: one request for a spore, and its answer.
+ *
+ * @param routes finds a spore's route by name
+ * @param addresses gives the address at which an instance is reached
+ * @param longestAnswer how long an instance may take to begin its answer
+ */
+record EdgeExchange(
+    Function<String, Optional<Route>> routes,
+    Origins origins,
+    UnaryOperator<Endpoint> addresses,
+    EdgeMetrics metrics,
+    EdgeTelemetry telemetry,
+    Duration longestAnswer,
+    Clock clock,
+    ConnectionShares shares) {
 
   private static final int MAX_ASKED = 2;
-
-  private final Function<String, Optional<Route>> routes;
-  private final Origins origins;
-  private final UnaryOperator<Endpoint> addresses;
-  private final EdgeMetrics metrics;
-  private final EdgeTelemetry telemetry;
-  private final Duration longestAnswer;
-  private final Clock clock;
-  private final ConnectionShares shares;
-
-  /**
-   * @param routes finds a spore's route by name
-   * @param addresses gives the address at which an instance is reached
-   * @param longestAnswer how long an instance may take to begin its answer
-   */
-  EdgeExchange(
-      Function<String, Optional<Route>> routes,
-      Origins origins,
-      UnaryOperator<Endpoint> addresses,
-      EdgeMetrics metrics,
-      EdgeTelemetry telemetry,
-      Duration longestAnswer,
-      Clock clock,
-      ConnectionShares shares) {
-    this.shares = shares;
-    this.routes = routes;
-    this.origins = origins;
-    this.addresses = addresses;
-    this.metrics = metrics;
-    this.telemetry = telemetry;
-    this.longestAnswer = longestAnswer;
-    this.clock = clock;
-  }
 
   Future<Void> serve(ClientCall client) {
     var report = telemetry.begin(client.head());

@@ -5,26 +5,20 @@ import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
+import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import network.mandala.activator.WireClient;
 import network.mandala.activator.WireHead;
 import network.mandala.proxy.ConnectionShares;
-import network.mandala.proxy.Endpoint;
 import network.mandala.proxy.ProxyServer;
 import network.mandala.proxy.Route;
 import network.mandala.runtime.telemetry.OtlpExport;
@@ -40,7 +34,7 @@ class EdgeExchangeTest {
   private static final String REQUEST = "GET /billing/hello?q=1 HTTP/1.1\r\nHost: a\r\n\r\n";
 
   private final SimpleMeterRegistry metrics = new SimpleMeterRegistry();
-  private final Map<Endpoint, Instance> instances = new ConcurrentHashMap<>();
+  private final List<Instance> instances = new ArrayList<>();
   private final Route route = new Route("ns", "billing", List.of(), System::nanoTime);
   private ProxyServer listener;
   private int port;
@@ -52,7 +46,7 @@ class EdgeExchangeTest {
 
   @AfterEach
   void close() {
-    instances.values().forEach(Instance::close);
+    instances.forEach(Instance::close);
     listener.close();
   }
 
@@ -75,11 +69,8 @@ class EdgeExchangeTest {
   void whatIsForOneConnectionStopsHere() {
     var instance =
         run(
-            new Instance(
-                (request, connection) ->
-                    Instance.write(
-                        connection,
-                        "HTTP/1.1 200 OK\r\nConnection: keep-alive, X-Pod\r\nKeep-Alive: 9\r\nX-Pod: 1\r\nContent-Length: 0\r\n\r\n")));
+            Instance.answering(
+                "HTTP/1.1 200 OK\r\nConnection: keep-alive, X-Pod\r\nKeep-Alive: 9\r\nX-Pod: 1\r\nContent-Length: 0\r\n\r\n"));
 
     var answer =
         ask(
@@ -194,13 +185,13 @@ class EdgeExchangeTest {
               Instance.write(connection, Instance.ok("read"));
             }));
 
-    try (var socket = connect()) {
-      send(socket, "POST /billing/ HTTP/1.1\r\nHost: a\r\nContent-Length: 12\r\n\r\n");
+    try (var client = new WireClient(port)) {
+      client.write("POST /billing/ HTTP/1.1\r\nHost: a\r\nContent-Length: 12\r\n\r\n");
       for (int i = 0; i < 12; i++) {
         Thread.sleep(400);
-        send(socket, "x");
+        client.write("x");
       }
-      assertThat(rest(socket)).startsWith("HTTP/1.1 200 OK").endsWith("read");
+      assertThat(client.rest()).startsWith("HTTP/1.1 200 OK").endsWith("read");
     }
   }
 
@@ -218,16 +209,13 @@ class EdgeExchangeTest {
               }
             }));
 
-    try (var socket = connect()) {
-      send(socket, REQUEST);
-      var first = WireHead.read(socket.getInputStream());
+    try (var client = new WireClient(port)) {
+      client.write(REQUEST);
+      var first = WireHead.read(client.in);
       assertThat(first.value("content-type")).contains("text/event-stream");
-      var text = new StringBuilder();
-      while (!text.toString().endsWith("data: 1\n\n")) {
-        text.append((char) socket.getInputStream().read());
-      }
+      assertThat(client.in.readNBytes(9)).asString().isEqualTo("data: 1\n\n");
       goOn.countDown();
-      assertThat(rest(socket)).isEqualTo("data: 2\n\n");
+      assertThat(client.rest()).isEqualTo("data: 2\n\n");
     }
   }
 
@@ -249,18 +237,16 @@ class EdgeExchangeTest {
               }
             }));
 
-    try (var socket = connect()) {
-      send(
-          socket,
+    try (var client = new WireClient(port)) {
+      client.write(
           "GET /billing/ws HTTP/1.1\r\nHost: a\r\nUpgrade: websocket\r\nConnection: keep-alive, Upgrade\r\n\r\n");
-      var head = WireHead.read(socket.getInputStream());
+      var head = WireHead.read(client.in);
       assertThat(head.status()).isEqualTo(101);
       assertThat(head.value("upgrade")).contains("websocket");
       assertThat(head.value("connection")).contains("Upgrade");
       for (var word : List.of("ping", "pong")) {
-        send(socket, word);
-        assertThat(new String(socket.getInputStream().readNBytes(4), StandardCharsets.US_ASCII))
-            .isEqualTo(word.toUpperCase(java.util.Locale.ROOT));
+        client.write(word);
+        assertThat(client.in.readNBytes(4)).asString().isEqualTo(word.toUpperCase(Locale.ROOT));
       }
     }
   }
@@ -275,9 +261,9 @@ class EdgeExchangeTest {
               left.countDown();
             }));
 
-    try (var socket = connect()) {
-      send(socket, REQUEST);
-      await().until(() -> !instances.values().iterator().next().asked().isEmpty());
+    try (var client = new WireClient(port)) {
+      client.write(REQUEST);
+      await().until(() -> !instances.getFirst().asked().isEmpty());
     }
 
     assertThat(left.await(30, TimeUnit.SECONDS)).isTrue();
@@ -304,14 +290,9 @@ class EdgeExchangeTest {
   }
 
   private Instance run(Instance... started) {
-    var endpoints = new ArrayList<Endpoint>();
-    for (int i = 0; i < started.length; i++) {
-      var endpoint = new Endpoint("10.0.0." + (i + 1), 8080);
-      instances.put(endpoint, started[i]);
-      endpoints.add(endpoint);
-    }
-    route.replace(endpoints);
-    return Arrays.asList(started).getFirst();
+    instances.addAll(List.of(started));
+    route.replace(instances.stream().map(Instance::address).toList());
+    return started[0];
   }
 
   private void open(Duration longestAnswer) throws IOException {
@@ -320,15 +301,13 @@ class EdgeExchangeTest {
         new EdgeExchange(
             app -> app.equals("billing") ? Optional.of(route) : Optional.empty(),
             listener.origins(),
-            endpoint -> instances.get(endpoint).address(),
+            endpoint -> endpoint,
             new EdgeMetrics(metrics),
             new EdgeTelemetry(OtlpExport.NONE),
             longestAnswer,
             Clock.fixed(Instant.parse("2026-01-01T12:00:00.5Z"), ZoneOffset.UTC),
             new ConnectionShares(100));
-    port =
-        listener.listen(
-            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), exchange::serve);
+    port = listener.listen(new InetSocketAddress("127.0.0.1", 0), exchange::serve);
   }
 
   private double count(String counter) {
@@ -340,23 +319,6 @@ class EdgeExchangeTest {
   }
 
   private String ask(String request) {
-    try (var socket = connect()) {
-      send(socket, request);
-      return rest(socket);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private Socket connect() throws IOException {
-    return new Socket(InetAddress.getLoopbackAddress(), port);
-  }
-
-  private static void send(Socket socket, String text) throws IOException {
-    socket.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
-  }
-
-  private static String rest(Socket socket) throws IOException {
-    return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+    return WireClient.exchange(port, request);
   }
 }

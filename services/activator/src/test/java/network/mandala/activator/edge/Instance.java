@@ -33,8 +33,12 @@ final class Instance implements AutoCloseable {
   }
 
   /** One that gives the same answer to everybody. */
+  static Instance answering(String answer) {
+    return new Instance((_, connection) -> write(connection, answer));
+  }
+
   static Instance saying(String body) {
-    return new Instance((request, connection) -> write(connection, ok(body)));
+    return answering(ok(body));
   }
 
   static String ok(String body) {

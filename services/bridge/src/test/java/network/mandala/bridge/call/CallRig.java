@@ -6,8 +6,6 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,6 +32,7 @@ import network.mandala.bridge.payment.Verifier;
 import network.mandala.bridge.payment.Verifiers;
 import network.mandala.bridge.session.SessionKeys;
 import network.mandala.bridge.testing.BridgeHttp;
+import network.mandala.fixtures.Clocks;
 import network.mandala.identity.PrivateKey;
 import network.mandala.identity.bsv.WalletKey;
 import network.mandala.ledger.Ledger;
@@ -49,7 +48,7 @@ import network.mandala.runtime.http.Reply;
  * Signed calls with all that is behind them, and a stand-in for the proxy and its agent in front.
  * Mainnet goes to a played ARC.
  */
-final class CallRig extends Clock implements AutoCloseable {
+final class CallRig implements AutoCloseable {
   static final WalletKey NODE = WalletKey.parse("11".repeat(32));
   static final PrivateKey RECEIPT_KEY = PrivateKey.parse("11".repeat(32));
   static final WalletKey MEMBER = WalletKey.parse("33".repeat(32));
@@ -70,6 +69,7 @@ final class CallRig extends Clock implements AutoCloseable {
   volatile Supplier<Reply> agent = () -> Reply.ok(Map.of("said", "hello"));
   volatile Runnable afterRefusal = () -> {};
   volatile Duration ahead = Duration.ZERO;
+  final Clock clock = Clocks.of(() -> Instant.now().plus(ahead));
 
   private final FakeHeaders headers = new FakeHeaders();
   private final Arc arcClient = new Arc(arc.url(), FakeArc.TOKEN, Duration.ofSeconds(20));
@@ -92,15 +92,15 @@ final class CallRig extends Clock implements AutoCloseable {
             Duration.ofMinutes(15),
             new Verifiers(new Verifier.Chain(arcClient, headersClient), testnet),
             database,
-            new JdbiProjectLogs(database, this),
+            new JdbiProjectLogs(database, clock),
             new MoneyMetrics(new SimpleMeterRegistry()),
-            this,
+            clock,
             new SecureRandom());
-    holds = new CallHolds(ledger.callPayments(RECEIPT_KEY, 1000), this);
+    holds = new CallHolds(ledger.callPayments(RECEIPT_KEY, 1000), clock);
     var accepted = new JdbiReplayCache(database, ReplayTable.BRIDGE);
     signed =
         new SignedCalls(
-            new AgentSessions(NODE, SESSION_KEYS, Duration.ofMinutes(15), accepted, this),
+            new AgentSessions(NODE, SESSION_KEYS, Duration.ofMinutes(15), accepted, clock),
             new ApiPaths(List.of("POST /api/v1/project/:id/deploy")),
             new Limits(limits),
             (_, key) -> key.equals(MEMBER.publicKey().hex()),
@@ -158,21 +158,6 @@ final class CallRig extends Clock implements AutoCloseable {
 
   private static Reply reply(Answer answer) {
     return new Reply(answer.status(), answer.headers(), answer.body());
-  }
-
-  @Override
-  public Instant instant() {
-    return Instant.now().plus(ahead);
-  }
-
-  @Override
-  public ZoneId getZone() {
-    return ZoneOffset.UTC;
-  }
-
-  @Override
-  public Clock withZone(ZoneId zone) {
-    return this;
   }
 
   @Override

@@ -221,7 +221,7 @@ class SignedCallsIT {
   @Test
   void aPaymentForAProjectThatHasGoneMeanwhileStaysCredit() {
     var payment = payment(10);
-    ledger.projects().close(rig.target.project(), rig.instant());
+    ledger.projects().close(rig.target.project(), rig.clock.instant());
 
     assertThat(caller.send(request(caller, payment)).status()).isEqualTo(503);
     assertThat(credit()).isEqualTo(10);
@@ -272,7 +272,8 @@ class SignedCallsIT {
   @Test
   void noAnswerOfAnAgentCanPassForTheBridgesOrAnotherAgents() {
     rig.price = 0;
-    var ofTheApi = new Sessions(CallRig.SESSION_KEYS, Duration.ofHours(1), rig, new SecureRandom());
+    var ofTheApi =
+        new Sessions(CallRig.SESSION_KEYS, Duration.ofHours(1), rig.clock, new SecureRandom());
     var neverSent = caller.post("/ask", "{}").headers;
     var answer = Answers.of(Reply.ok("anything"));
 
