@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import network.mandala.crds.agent.Access;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.proxy.Endpoint;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -77,7 +77,7 @@ class InternalCallsIT {
       """;
 
   private static String serviceAddress;
-  private static SleepingAgentCache agents;
+  @AutoClose private static SleepingAgentCache agents;
 
   @BeforeAll
   static void start() throws Exception {
@@ -98,11 +98,6 @@ class InternalCallsIT {
     pod("shop", "build", "10.42.0.5");
     agents = new SleepingAgentCache(client, Clock.systemUTC());
     agents.start(SOON);
-  }
-
-  @AfterAll
-  static void stop() {
-    agents.close();
   }
 
   @ParameterizedTest

@@ -14,7 +14,7 @@ import network.mandala.crds.project.Project;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.ledger.project.JdbiProjectAddresses;
 import network.mandala.ledger.testing.MySqlServer;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -23,7 +23,7 @@ class AddressesIT {
   @RegisterExtension static final ApiServer API = ApiServer.shared();
   @RegisterExtension static final MySqlServer MYSQL = MySqlServer.shared();
 
-  private static SignUpRig rig;
+  @AutoClose private static SignUpRig rig;
   private final RunningBridge.Person owner = rig.newcomer();
   private final String project =
       rig.call(owner, "POST", "/projects", "{'name': 'Con Shop'}", 201).path("id").asText();
@@ -31,11 +31,6 @@ class AddressesIT {
   @BeforeAll
   static void start() {
     rig = new SignUpRig(API, MYSQL, Map.of());
-  }
-
-  @AfterAll
-  static void stop() {
-    rig.close();
   }
 
   @Test

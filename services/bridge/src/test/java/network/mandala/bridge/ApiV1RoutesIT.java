@@ -15,7 +15,7 @@ import network.mandala.crds.project.Role;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.identity.bsv.WalletKey;
 import network.mandala.ledger.testing.MySqlServer;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -27,7 +27,7 @@ class ApiV1RoutesIT {
   @RegisterExtension static final ApiServer api = ApiServer.shared();
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
 
-  private static RunningBridge node;
+  @AutoClose private static RunningBridge node;
   private static RawClient owner;
   private static RawClient other;
 
@@ -39,11 +39,6 @@ class ApiV1RoutesIT {
     assertThat(call(owner, "/register", "{}", 200)).contains("\"User registered\"");
     assertThat(call(other, "/register", "{}", 200)).contains("\"userCount\":2");
     assertThat(call(other, "/register", "{}", 200)).contains("\"userCount\":2");
-  }
-
-  @AfterAll
-  static void stop() {
-    node.close();
   }
 
   @Test

@@ -36,7 +36,7 @@ import network.mandala.identity.bsv.WalletKey;
 import network.mandala.ledger.project.Contacts;
 import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.testing.MySqlServer;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -55,7 +55,7 @@ class ApiV2RoutesIT {
   @RegisterExtension static final ApiServer api = ApiServer.shared();
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
 
-  private static RunningBridge node;
+  @AutoClose private static RunningBridge node;
   private static Documented documented;
   private static RawClient owner;
   private static RawClient other;
@@ -66,11 +66,6 @@ class ApiV2RoutesIT {
     owner = client("62");
     other = client("63");
     documented = new Documented(owner.plain("GET", "/v2/openapi.json", "").body());
-  }
-
-  @AfterAll
-  static void stop() {
-    node.close();
   }
 
   @Test

@@ -24,7 +24,7 @@ import network.mandala.ledger.debit.DebitWindow;
 import network.mandala.ledger.project.Contacts;
 import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.testing.MySqlServer;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,7 +38,7 @@ class BillingIT {
   @RegisterExtension static final ApiServer api = ApiServer.shared();
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
 
-  private static RunningBridge node;
+  @AutoClose private static RunningBridge node;
   private static Person owner;
   private static Ledger ledger;
 
@@ -59,11 +59,6 @@ class BillingIT {
                 MeterItem.of(Meter.NETWORK), Millisatoshis.of(200_000)),
             START,
             "for the test");
-  }
-
-  @AfterAll
-  static void stop() {
-    node.close();
   }
 
   @BeforeEach

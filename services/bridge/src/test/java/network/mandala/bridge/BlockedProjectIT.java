@@ -16,7 +16,7 @@ import network.mandala.identity.bsv.WalletKey;
 import network.mandala.ledger.project.Contacts;
 import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.testing.MySqlServer;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -29,7 +29,7 @@ class BlockedProjectIT {
   @RegisterExtension static final ApiServer api = ApiServer.shared();
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
 
-  private static RunningBridge bridge;
+  @AutoClose private static RunningBridge bridge;
   private static Person provider;
   private static Person owner;
 
@@ -46,11 +46,6 @@ class BlockedProjectIT {
                 "[\"" + key("b10e") + "\"]"));
     provider = bridge.stranger("b10c");
     owner = bridge.person("b10d");
-  }
-
-  @AfterAll
-  static void stop() {
-    bridge.close();
   }
 
   @Test

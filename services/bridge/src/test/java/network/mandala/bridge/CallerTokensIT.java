@@ -24,7 +24,7 @@ import network.mandala.bridge.testing.RunningBridge;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.identity.Sha256;
 import network.mandala.ledger.testing.MySqlServer;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -37,7 +37,7 @@ class CallerTokensIT {
   @RegisterExtension static final ApiServer api = ApiServer.shared();
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
 
-  private static RunningBridge bridge;
+  @AutoClose private static RunningBridge bridge;
   private static ProxyClient proxy;
   private static ApiTenant tenant;
   private static Target chat;
@@ -54,11 +54,6 @@ class CallerTokensIT {
     proxy = new ProxyClient(bridge.process().accessPort(), ProxyClient.SECRET);
     tenant = ApiTenant.create(bridge, api, mysql.ledger(), "c5", 1000);
     chat = new Target(tenant.project(), "chat", "chat.test");
-  }
-
-  @AfterAll
-  static void stop() {
-    bridge.close();
   }
 
   @ParameterizedTest

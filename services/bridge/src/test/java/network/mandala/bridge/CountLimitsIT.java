@@ -21,7 +21,7 @@ import network.mandala.crds.testing.ApiServer;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.ledger.testing.MySqlServer;
 import network.mandala.registry.PushAccess;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,7 +34,7 @@ class CountLimitsIT {
   @RegisterExtension static final ApiServer api = ApiServer.shared();
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
 
-  private static RunningBridge bridge;
+  @AutoClose private static RunningBridge bridge;
   private static int keys = 0xe0;
 
   private ApiTenant tenant;
@@ -44,11 +44,6 @@ class CountLimitsIT {
     bridge =
         RunningBridge.start(
             api, mysql, Map.of("PROJECT_MOST_FREE", "2", "LIMIT_ADDRESS_PER_SECOND", "0"));
-  }
-
-  @AfterAll
-  static void stop() {
-    bridge.close();
   }
 
   @BeforeEach

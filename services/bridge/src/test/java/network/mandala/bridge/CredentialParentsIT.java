@@ -28,7 +28,7 @@ import network.mandala.ledger.apikey.KeyLimits;
 import network.mandala.ledger.apikey.KeyUse;
 import network.mandala.ledger.testing.MySqlServer;
 import network.mandala.tenant.api.view.KeyView;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -40,7 +40,7 @@ class CredentialParentsIT {
 
   private static final String ADMIN_TOKEN = "{'role': 'admin', 'lifetimeSeconds': 3600}";
 
-  private SignUpRig rig;
+  @AutoClose private SignUpRig rig;
   private Person owner;
   private Person admin;
   private String project;
@@ -53,11 +53,6 @@ class CredentialParentsIT {
     project = rig.withAccount(owner.createProject());
     rig.bridge().give(project, Namespaces.ofProject(project));
     addAdmin();
-  }
-
-  @AfterEach
-  void stop() {
-    rig.close();
   }
 
   @Test

@@ -39,7 +39,7 @@ import network.mandala.registry.Reference;
 import network.mandala.registry.artifact.ArtifactStore;
 import network.mandala.registry.artifact.Limits;
 import network.mandala.registry.artifact.SourceArchive;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -60,7 +60,7 @@ class DeploysIT {
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
   @RegisterExtension static final LocalRegistry registry = LocalRegistry.open();
 
-  private static RunningBridge bridge;
+  @AutoClose private static RunningBridge bridge;
   private ApiTenant tenant;
 
   @BeforeAll
@@ -79,11 +79,6 @@ class DeploysIT {
                 Millisatoshis.of(6_000_000)),
             Instant.parse("2026-01-01T00:00:00Z"),
             "for the test");
-  }
-
-  @AfterAll
-  static void stop() {
-    bridge.close();
   }
 
   @BeforeEach

@@ -15,7 +15,7 @@ import network.mandala.bridge.testing.RunningBridge.Person;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.identity.bsv.WalletKey;
 import network.mandala.ledger.testing.MySqlServer;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -30,7 +30,7 @@ class InfoIT {
   @RegisterExtension static final ApiServer api = ApiServer.shared();
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
 
-  private static RunningBridge node;
+  @AutoClose private static RunningBridge node;
   private static Person owner;
   private static RawClient anybody;
 
@@ -51,11 +51,6 @@ class InfoIT {
         RunningBridge.start(api, mysql, Map.of("PUBLIC_GPU_TYPE", "H100", "PUBLIC_GPU_TOTAL", "8"));
     owner = node.person("22");
     anybody = new RawClient(WalletKey.parse("44".repeat(32)), node.url());
-  }
-
-  @AfterAll
-  static void stop() {
-    node.close();
   }
 
   @Test

@@ -16,7 +16,7 @@ import network.mandala.crds.testing.ApiServer;
 import network.mandala.http.Json;
 import network.mandala.ledger.testing.MySqlServer;
 import network.mandala.tenant.api.InvitationCode;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -26,7 +26,7 @@ class InvitationLinksIT {
   @RegisterExtension static final ApiServer API = ApiServer.shared();
   @RegisterExtension static final MySqlServer MYSQL = MySqlServer.shared();
 
-  private static SignUpRig rig;
+  @AutoClose private static SignUpRig rig;
   private final RunningBridge.Person owner = rig.newcomer();
   private final String project =
       rig.call(owner, "POST", "/projects", "{'name': 'Con Shop'}", 201).path("id").asText();
@@ -34,11 +34,6 @@ class InvitationLinksIT {
   @BeforeAll
   static void start() {
     rig = new SignUpRig(API, MYSQL, Map.of("CONSOLE_URL", "https://console.node.test"));
-  }
-
-  @AfterAll
-  static void stop() {
-    rig.close();
   }
 
   @Test

@@ -9,7 +9,7 @@ import network.mandala.bridge.testing.RunningBridge.Person;
 import network.mandala.bridge.testing.SignUpRig;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.ledger.testing.MySqlServer;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -18,12 +18,7 @@ class InvitationsIT {
   @RegisterExtension static final ApiServer API = ApiServer.shared();
   @RegisterExtension static final MySqlServer MYSQL = MySqlServer.shared();
 
-  private SignUpRig rig;
-
-  @AfterEach
-  void stop() {
-    rig.close();
-  }
+  @AutoClose private SignUpRig rig;
 
   @Test
   void anInvitationUsesUpNoFreeProjectUntilItIsAccepted() {

@@ -15,7 +15,7 @@ import network.mandala.crds.agent.PodLabels;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.ledger.testing.MySqlServer;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -25,7 +25,7 @@ class PodsIT {
   @RegisterExtension static final ApiServer api = ApiServer.shared();
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
 
-  private static RunningBridge node;
+  @AutoClose private static RunningBridge node;
   private static Person owner;
   private static Person other;
 
@@ -34,11 +34,6 @@ class PodsIT {
     node = RunningBridge.start(api, mysql);
     owner = node.person("22");
     other = node.person("33");
-  }
-
-  @AfterAll
-  static void stop() {
-    node.close();
   }
 
   @Test

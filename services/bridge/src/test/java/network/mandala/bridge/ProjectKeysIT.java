@@ -17,7 +17,7 @@ import network.mandala.crds.project.Role;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.identity.bsv.WalletKey;
 import network.mandala.ledger.testing.MySqlServer;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -32,7 +32,7 @@ class ProjectKeysIT {
   @RegisterExtension static final ApiServer api = ApiServer.shared();
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
 
-  private static RunningBridge node;
+  @AutoClose private static RunningBridge node;
   private static Person owner;
   private static Person admin;
 
@@ -41,11 +41,6 @@ class ProjectKeysIT {
     node = RunningBridge.start(api, mysql);
     owner = node.person("6");
     admin = node.person("7");
-  }
-
-  @AfterAll
-  static void stop() {
-    node.close();
   }
 
   @Test

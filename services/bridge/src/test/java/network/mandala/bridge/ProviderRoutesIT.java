@@ -31,7 +31,7 @@ import network.mandala.ledger.call.KeyAccount;
 import network.mandala.ledger.debit.DebitWindow;
 import network.mandala.ledger.report.JdbiEarnings;
 import network.mandala.ledger.testing.MySqlServer;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -43,7 +43,7 @@ class ProviderRoutesIT {
   @RegisterExtension static final ApiServer api = ApiServer.shared();
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
 
-  private static RunningBridge bridge;
+  @AutoClose private static RunningBridge bridge;
   private static ApiTenant provider;
 
   @BeforeAll
@@ -55,11 +55,6 @@ class ProviderRoutesIT {
             Map.of(
                 "PROVIDER_KEYS", "['" + WalletKey.parse("73".repeat(32)).publicKey().hex() + "']"));
     provider = ApiTenant.create(bridge, api, mysql.ledger(), "73", 0);
-  }
-
-  @AfterAll
-  static void stop() {
-    bridge.close();
   }
 
   @Test

@@ -22,7 +22,7 @@ import network.mandala.identity.bsv.WalletKey;
 import network.mandala.ledger.project.Contacts;
 import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.testing.MySqlServer;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,7 +35,7 @@ class RepeatedCreationIT {
   @RegisterExtension static final ApiServer api = ApiServer.shared();
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
 
-  private static RunningBridge bridge;
+  @AutoClose private static RunningBridge bridge;
 
   private final String key = UUID.randomUUID().toString();
   private ApiTenant founder;
@@ -44,11 +44,6 @@ class RepeatedCreationIT {
   @BeforeAll
   static void start() {
     bridge = RunningBridge.start(api, mysql);
-  }
-
-  @AfterAll
-  static void stop() {
-    bridge.close();
   }
 
   @BeforeEach

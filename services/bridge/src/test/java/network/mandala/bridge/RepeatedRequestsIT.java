@@ -15,7 +15,7 @@ import network.mandala.bridge.testing.RunningBridge;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.identity.bsv.WalletKey;
 import network.mandala.ledger.testing.MySqlServer;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -30,7 +30,7 @@ class RepeatedRequestsIT {
   @RegisterExtension static final ApiServer api = ApiServer.shared();
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
 
-  private static RunningBridge bridge;
+  @AutoClose private static RunningBridge bridge;
   private static ApiTenant provider;
 
   @BeforeAll
@@ -38,11 +38,6 @@ class RepeatedRequestsIT {
     var key = WalletKey.parse("7a".repeat(32)).publicKey().hex();
     bridge = RunningBridge.start(api, mysql, Map.of("PROVIDER_KEYS", "['" + key + "']"));
     provider = ApiTenant.create(bridge, api, mysql.ledger(), "7a", 0);
-  }
-
-  @AfterAll
-  static void stop() {
-    bridge.close();
   }
 
   @ParameterizedTest

@@ -24,7 +24,7 @@ import network.mandala.crds.project.Project;
 import network.mandala.crds.project.Role;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.ledger.testing.MySqlServer;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -75,7 +75,7 @@ class RolesIT {
           new Rule("/domains/remove", Role.ADMIN),
           new Rule("/delete", Role.OWNER));
 
-  private static RunningBridge node;
+  @AutoClose private static RunningBridge node;
   private static Person owner;
   private static Person admin;
   private static Person viewer;
@@ -90,11 +90,6 @@ class RolesIT {
     admin = node.person("33");
     viewer = node.person("44");
     outsider = node.person("55");
-  }
-
-  @AfterAll
-  static void stop() {
-    node.close();
   }
 
   @BeforeEach

@@ -14,7 +14,7 @@ import network.mandala.crds.project.Quota;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.kubernetes.tenant.FirstDeposit;
 import network.mandala.ledger.testing.MySqlServer;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -25,12 +25,7 @@ class SignUpIT {
 
   private static final String INVITATIONS = "/provider/invitations";
 
-  private SignUpRig rig;
-
-  @AfterEach
-  void stop() {
-    rig.close();
-  }
+  @AutoClose private SignUpRig rig;
 
   @Test
   void anInvitationAdmitsOneKeyOnBothApis() {

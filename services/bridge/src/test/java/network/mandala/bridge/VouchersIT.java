@@ -26,7 +26,7 @@ import network.mandala.ledger.change.JdbiChanges;
 import network.mandala.ledger.testing.MySqlServer;
 import network.mandala.tenant.api.Catalog;
 import network.mandala.tenant.service.ProviderCodes;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -40,18 +40,13 @@ class VouchersIT {
 
   private static final String VOUCHERS = "/provider/vouchers";
 
-  private static SignUpRig rig;
+  @AutoClose private static SignUpRig rig;
   private static Person owner;
 
   @BeforeAll
   static void start() {
     rig = new SignUpRig(API, MYSQL, Map.of());
     owner = rig.newcomer();
-  }
-
-  @AfterAll
-  static void stop() {
-    rig.close();
   }
 
   @Test

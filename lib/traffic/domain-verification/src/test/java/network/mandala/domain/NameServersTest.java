@@ -15,7 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import network.mandala.domain.testing.TestNameServer;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,17 +34,12 @@ class NameServersTest {
   private static final String NAME = "mandala_project.shop.test";
   private static final Duration PATIENCE = Duration.ofMillis(500);
 
-  private final TestNameServer server = TestNameServer.start();
+  @AutoClose private final TestNameServer server = TestNameServer.start();
   private final NameServers servers = NameServers.of(List.of(server.address()), PATIENCE);
 
   @BeforeEach
   void tellTheTruth() {
     server.txt(NAME, "proof", "v=spf1 -all");
-  }
-
-  @AfterEach
-  void stop() {
-    server.close();
   }
 
   @Test

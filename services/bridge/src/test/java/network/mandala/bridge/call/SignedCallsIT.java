@@ -29,8 +29,8 @@ import network.mandala.ledger.Ledger;
 import network.mandala.ledger.call.KeyAccount;
 import network.mandala.ledger.testing.MySqlServer;
 import network.mandala.runtime.http.Reply;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,7 +42,7 @@ class SignedCallsIT {
 
   private static final String PREFIX = "x-bsv-payment-derivation-prefix";
   private static final String REQUIRED = "x-bsv-payment-satoshis-required";
-  private static Ledger ledger;
+  @AutoClose private static Ledger ledger;
 
   private final WalletKey key = WalletKey.parse(CallRig.newId() + CallRig.newId());
   private final KeyAccount account = new KeyAccount(key.publicKey(), Network.MAIN);
@@ -55,11 +55,6 @@ class SignedCallsIT {
   static void open() {
     ledger = Ledger.open(mysql.another());
     ledger.database().migrate();
-  }
-
-  @AfterAll
-  static void close() {
-    ledger.close();
   }
 
   @BeforeEach

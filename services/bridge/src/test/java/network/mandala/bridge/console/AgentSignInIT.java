@@ -37,7 +37,7 @@ import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.http.Json;
 import network.mandala.ledger.testing.MySqlServer;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -50,7 +50,7 @@ class AgentSignInIT {
 
   private static final String STATE = "state-of-this-browser";
 
-  private static RunningBridge bridge;
+  @AutoClose private static RunningBridge bridge;
   private static ConsoleClient page;
   private static ProxyClient proxy;
   private static ApiTenant tenant;
@@ -70,11 +70,6 @@ class AgentSignInIT {
     tenant = ApiTenant.create(bridge, api, mysql.ledger(), "c1", 1000);
     owner = bridge.stranger("c1");
     chat = createAgent("chat", "members");
-  }
-
-  @AfterAll
-  static void stop() {
-    bridge.close();
   }
 
   @Test

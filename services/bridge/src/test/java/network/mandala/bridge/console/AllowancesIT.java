@@ -29,7 +29,7 @@ import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.http.Json;
 import network.mandala.ledger.testing.MySqlServer;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -40,7 +40,7 @@ class AllowancesIT {
   @RegisterExtension static final ApiServer api = ApiServer.shared();
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
 
-  private static RunningBridge bridge;
+  @AutoClose private static RunningBridge bridge;
   private static ConsoleClient page;
   private static ProxyClient proxy;
   private static ApiTenant seller;
@@ -63,11 +63,6 @@ class AllowancesIT {
     buyer = ApiTenant.create(bridge, api, mysql.ledger(), "6e", 1000);
     shop = createAgent("shop", "price", Map.of("satoshis", 10));
     createAgent("club", "access", "members");
-  }
-
-  @AfterAll
-  static void stop() {
-    bridge.close();
   }
 
   @Test

@@ -19,7 +19,7 @@ import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectSpec;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.ledger.testing.MySqlServer;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -35,7 +35,7 @@ class ConsoleHostIT {
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
 
   @TempDir static Path folder;
-  private static RunningBridge bridge;
+  @AutoClose private static RunningBridge bridge;
   private static ConsoleClient page;
 
   @BeforeAll
@@ -54,11 +54,6 @@ class ConsoleHostIT {
         RunningBridge.start(
             api, mysql, Map.of("CONSOLE_URL", ORIGIN, "CONSOLE_FOLDER", files.toString()));
     page = new ConsoleClient(bridge);
-  }
-
-  @AfterAll
-  static void stop() {
-    bridge.close();
   }
 
   @ParameterizedTest

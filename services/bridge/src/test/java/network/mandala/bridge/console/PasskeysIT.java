@@ -9,7 +9,7 @@ import java.util.Map;
 import network.mandala.bridge.testing.RunningBridge;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.ledger.testing.MySqlServer;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -22,18 +22,13 @@ class PasskeysIT {
   @RegisterExtension static final ApiServer api = ApiServer.shared();
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
 
-  private static RunningBridge bridge;
+  @AutoClose private static RunningBridge bridge;
   private static ConsoleClient page;
 
   @BeforeAll
   static void start() {
     bridge = RunningBridge.start(api, mysql, Map.of("CONSOLE_URL", ORIGIN));
     page = new ConsoleClient(bridge);
-  }
-
-  @AfterAll
-  static void stop() {
-    bridge.close();
   }
 
   @Test

@@ -18,7 +18,7 @@ import network.mandala.http.Json;
 import network.mandala.identity.bsv.WalletKey;
 import network.mandala.ledger.testing.MySqlServer;
 import network.mandala.runtime.http.Refusal;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -33,7 +33,7 @@ class RenewalIT {
   @RegisterExtension static final ApiServer api = ApiServer.shared();
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
 
-  private static RunningBridge bridge;
+  @AutoClose private static RunningBridge bridge;
   private static ConsoleClient page;
   private static BrowserSessions sessions;
 
@@ -44,11 +44,6 @@ class RenewalIT {
             api, mysql, Map.of("CONSOLE_URL", ORIGIN, "REFUSED_KEYS", "['" + REFUSED_KEY + "']"));
     page = new ConsoleClient(bridge);
     sessions = new BrowserSessions(mysql.ledger().database(), Rate.UNLIMITED, Clock.systemUTC());
-  }
-
-  @AfterAll
-  static void stop() {
-    bridge.close();
   }
 
   @ParameterizedTest

@@ -17,7 +17,7 @@ import network.mandala.crds.project.Role;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.identity.bsv.WalletKey;
 import network.mandala.ledger.testing.MySqlServer;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -28,7 +28,7 @@ class SessionsIT {
   @RegisterExtension static final ApiServer api = ApiServer.shared();
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
 
-  private static RunningBridge bridge;
+  @AutoClose private static RunningBridge bridge;
   private static ConsoleClient page;
 
   @BeforeAll
@@ -38,11 +38,6 @@ class SessionsIT {
         RunningBridge.start(
             api, mysql, Map.of("CONSOLE_URL", ORIGIN, "PROVIDER_KEYS", "['" + provider + "']"));
     page = new ConsoleClient(bridge);
-  }
-
-  @AfterAll
-  static void stop() {
-    bridge.close();
   }
 
   @Test

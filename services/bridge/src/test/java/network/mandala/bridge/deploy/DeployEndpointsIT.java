@@ -9,7 +9,7 @@ import network.mandala.bridge.testing.RunningBridge;
 import network.mandala.bridge.testing.RunningBridge.Person;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.ledger.testing.MySqlServer;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -19,7 +19,7 @@ class DeployEndpointsIT {
   @RegisterExtension static final ApiServer api = ApiServer.shared();
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
 
-  private static RunningBridge node;
+  @AutoClose private static RunningBridge node;
   private static Person owner;
   private static Person other;
 
@@ -28,11 +28,6 @@ class DeployEndpointsIT {
     node = RunningBridge.start(api, mysql);
     owner = node.person("22");
     other = node.person("33");
-  }
-
-  @AfterAll
-  static void stop() {
-    node.close();
   }
 
   @Test

@@ -18,7 +18,7 @@ import network.mandala.crds.agent.BuildStatus;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.ledger.testing.MySqlServer;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -32,16 +32,11 @@ class DeploymentLogWriterIT {
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
   @TempDir static Path folder;
 
-  private static DeployRig rig;
+  @AutoClose private static DeployRig rig;
 
   @BeforeAll
   static void start() throws IOException {
     rig = new DeployRig(api.client(), mysql.ledger(), folder);
-  }
-
-  @AfterAll
-  static void stop() {
-    rig.close();
   }
 
   @Test

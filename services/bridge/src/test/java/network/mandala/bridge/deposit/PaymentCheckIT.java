@@ -16,7 +16,7 @@ import network.mandala.bridge.chain.StandInIndex;
 import network.mandala.ledger.deposit.JdbiPaymentChecks;
 import network.mandala.ledger.deposit.PaymentFinding;
 import network.mandala.ledger.testing.MySqlServer;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -29,16 +29,11 @@ class PaymentCheckIT {
 
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
 
-  private DepositRig rig;
+  @AutoClose private DepositRig rig;
 
   @BeforeEach
   void start() throws IOException {
     rig = new DepositRig(mysql.ledger(), Network.MAIN);
-  }
-
-  @AfterEach
-  void stop() {
-    rig.close();
   }
 
   @Test

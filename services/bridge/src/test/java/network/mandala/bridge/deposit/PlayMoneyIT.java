@@ -9,7 +9,7 @@ import network.mandala.accounting.money.Address;
 import network.mandala.accounting.money.Network;
 import network.mandala.ledger.deposit.JdbiPlayPayments;
 import network.mandala.ledger.testing.MySqlServer;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -20,7 +20,7 @@ class PlayMoneyIT {
 
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
 
-  private DepositRig rig;
+  @AutoClose private DepositRig rig;
   private JdbiPlayPayments payments;
   private String project;
   private String address;
@@ -34,11 +34,6 @@ class PlayMoneyIT {
     rig.watch(Duration.ofSeconds(4));
     address = rig.deposits.findAddress(project).orElseThrow();
     rig.deposits.markAwaited(address, rig.clock.instant());
-  }
-
-  @AfterEach
-  void stop() {
-    rig.close();
   }
 
   @Test

@@ -13,7 +13,7 @@ import java.util.Map;
 import network.mandala.bridge.testing.RunningBridge;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.ledger.testing.MySqlServer;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,7 +32,7 @@ class CliDownloadsIT {
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
 
   @TempDir static Path files;
-  private static RunningBridge bridge;
+  @AutoClose private static RunningBridge bridge;
 
   private Path home;
 
@@ -42,11 +42,6 @@ class CliDownloadsIT {
     Files.writeString(files.resolve("notes.txt"), "private");
     bridge =
         RunningBridge.start(api, mysql, Map.of("URL", URL, "PUBLIC_CLI_FOLDER", files.toString()));
-  }
-
-  @AfterAll
-  static void stop() {
-    bridge.close();
   }
 
   @BeforeEach

@@ -18,7 +18,7 @@ import network.mandala.access.AccessApi;
 import network.mandala.bridge.testing.ApiTenant;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.ledger.testing.MySqlServer;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -31,16 +31,11 @@ class ConsentIT {
   @RegisterExtension static final ApiServer api = ApiServer.shared();
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
 
-  private static OAuthRig rig;
+  @AutoClose private static OAuthRig rig;
 
   @BeforeAll
   static void start(@TempDir Path folder) throws IOException {
     rig = new OAuthRig(api, mysql, folder, "0a21");
-  }
-
-  @AfterAll
-  static void stop() {
-    rig.close();
   }
 
   @Test

@@ -18,7 +18,7 @@ import network.mandala.access.AccessApi.Target;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.ledger.backup.JdbiBackup;
 import network.mandala.ledger.testing.MySqlServer;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -32,7 +32,7 @@ class GrantTokensIT {
   @RegisterExtension static final ApiServer api = ApiServer.shared();
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
 
-  private static OAuthRig rig;
+  @AutoClose private static OAuthRig rig;
   private static OAuthClient client;
   private static OAuthClient atSecond;
 
@@ -41,11 +41,6 @@ class GrantTokensIT {
     rig = new OAuthRig(api, mysql, folder, "0a11");
     client = rig.client;
     atSecond = client.at(rig.second.url());
-  }
-
-  @AfterAll
-  static void stop() {
-    rig.close();
   }
 
   @Test

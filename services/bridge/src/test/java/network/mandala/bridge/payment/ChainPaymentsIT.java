@@ -24,7 +24,7 @@ import network.mandala.identity.bsv.WalletKey;
 import network.mandala.ledger.journal.Entry;
 import network.mandala.ledger.journal.EntryQuery;
 import network.mandala.ledger.testing.MySqlServer;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -40,7 +40,7 @@ class ChainPaymentsIT {
   @RegisterExtension static final ApiServer api = ApiServer.shared();
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
 
-  private PlayPayments play;
+  @AutoClose private PlayPayments play;
   private RawClient owner;
   private String project;
   private String prefix;
@@ -53,11 +53,6 @@ class ChainPaymentsIT {
     project = play.project(OWNER, Network.MAIN);
     prefix = prefix(owner, project, 100);
     paid = utxos(OWNER).payLater(100, script(OWNER, prefix, SUFFIX));
-  }
-
-  @AfterEach
-  void stop() {
-    play.close();
   }
 
   @Test

@@ -26,7 +26,7 @@ import network.mandala.crds.testing.ApiServer;
 import network.mandala.identity.bsv.WalletKey;
 import network.mandala.ledger.journal.EntryQuery;
 import network.mandala.ledger.testing.MySqlServer;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -42,7 +42,7 @@ class TopUpsIT {
   @RegisterExtension static final ApiServer api = ApiServer.shared();
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
 
-  private static PlayPayments play;
+  @AutoClose private static PlayPayments play;
   private static RawClient owner;
   private static RawClient other;
 
@@ -51,11 +51,6 @@ class TopUpsIT {
     play = PlayPayments.trusting(api, mysql.ledger());
     owner = play.caller(OWNER);
     other = play.caller(OTHER);
-  }
-
-  @AfterAll
-  static void stop() {
-    play.close();
   }
 
   @Test

@@ -26,7 +26,7 @@ import network.mandala.ledger.testing.MySqlServer;
 import network.mandala.runtime.http.Refusal;
 import network.mandala.runtime.http.Reply;
 import network.mandala.tenant.api.Catalog;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -38,12 +38,7 @@ class UnpaidProjectsIT {
   private static final Duration SOON = Duration.ofMinutes(1);
   private static final Duration WEEK = Duration.ofDays(7);
 
-  private SignUpRig rig;
-
-  @AfterEach
-  void stop() {
-    rig.close();
-  }
+  @AutoClose private SignUpRig rig;
 
   @Test
   void strangersShareOneLimitThatKeepsNoInvitedKeyOut() {

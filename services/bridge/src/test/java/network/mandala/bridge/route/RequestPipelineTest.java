@@ -10,7 +10,7 @@ import network.mandala.bridge.testing.PlayBridge;
 import network.mandala.bridge.testing.RawClient;
 import network.mandala.bridge.testing.RawClient.Message;
 import network.mandala.identity.bsv.WalletKey;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,18 +20,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What goes in and comes out, over real connections. */
 class RequestPipelineTest {
   private static final WalletKey KEY = WalletKey.parse("22".repeat(32));
-  private static PlayBridge bridge;
+  @AutoClose private static PlayBridge bridge;
   private static RawClient client;
 
   @BeforeAll
   static void start() {
     bridge = PlayBridge.start();
     client = new RawClient(KEY, bridge.url()).shakeHands();
-  }
-
-  @AfterAll
-  static void stop() {
-    bridge.close();
   }
 
   @Test

@@ -6,7 +6,7 @@ import network.mandala.bridge.testing.InMemoryReplayCache;
 import network.mandala.bridge.testing.PlayBridge;
 import network.mandala.bridge.testing.RawClient;
 import network.mandala.identity.bsv.WalletKey;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** How the key of sessions is renewed, as docs/providers/bridge.md says it, seen by callers. */
@@ -16,12 +16,7 @@ class KeyRotationTest {
   private static final String NEW = "bb".repeat(32);
 
   private final ReplayCache replays = new InMemoryReplayCache();
-  private PlayBridge bridge = PlayBridge.start(0, OLD, replays);
-
-  @AfterEach
-  void stop() {
-    bridge.close();
-  }
+  @AutoClose private PlayBridge bridge = PlayBridge.start(0, OLD, replays);
 
   @Test
   void sessionsGoOnWhileTheOldKeyIsThereAndNewOnesDoNotNeedIt() {

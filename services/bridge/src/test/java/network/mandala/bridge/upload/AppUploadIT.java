@@ -21,7 +21,7 @@ import network.mandala.ledger.testing.MySqlServer;
 import network.mandala.registry.Digest;
 import network.mandala.registry.artifact.Limits;
 import network.mandala.registry.artifact.SourceArchive;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -38,16 +38,11 @@ class AppUploadIT {
   /** What was stored last. */
   private static final AtomicReference<Path> stored = new AtomicReference<>();
 
-  private static DeployRig rig;
+  @AutoClose private static DeployRig rig;
 
   @BeforeAll
   static void start() throws IOException {
     rig = new DeployRig(api.client(), mysql.ledger(), folder, Limits.DEFAULT, AppUploadIT::keep);
-  }
-
-  @AfterAll
-  static void stop() {
-    rig.close();
   }
 
   private static String keep(Project project, String agent, Path archive, Digest digest) {

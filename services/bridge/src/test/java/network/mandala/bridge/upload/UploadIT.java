@@ -24,8 +24,8 @@ import network.mandala.ledger.change.Change;
 import network.mandala.ledger.change.ChangeQuery;
 import network.mandala.ledger.change.JdbiChanges;
 import network.mandala.ledger.testing.MySqlServer;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -37,16 +37,11 @@ class UploadIT {
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
   @TempDir static Path folder;
 
-  private static DeployRig rig;
+  @AutoClose private static DeployRig rig;
 
   @BeforeAll
   static void start() throws IOException {
     rig = new DeployRig(api.client(), mysql.ledger(), folder);
-  }
-
-  @AfterAll
-  static void stop() {
-    rig.close();
   }
 
   @AfterEach

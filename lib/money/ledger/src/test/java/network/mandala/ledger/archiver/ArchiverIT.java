@@ -35,7 +35,7 @@ import network.mandala.ledger.statement.Statement;
 import network.mandala.ledger.statement.Statements;
 import network.mandala.ledger.testing.Crash;
 import network.mandala.ledger.testing.MySqlServer;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -47,16 +47,11 @@ class ArchiverIT {
 
   private static final List<PublicKey> KEYS = List.of(NODE_KEY.publicKey());
 
-  private Books books;
+  @AutoClose private Books books;
 
   @BeforeEach
   void writeSixDays() {
     books = Books.in(mysql.another());
-  }
-
-  @AfterEach
-  void close() {
-    books.close();
   }
 
   @Test

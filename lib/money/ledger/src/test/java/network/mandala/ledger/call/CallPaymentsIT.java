@@ -31,8 +31,8 @@ import network.mandala.ledger.journal.Transfer;
 import network.mandala.ledger.project.Contacts;
 import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.testing.MySqlServer;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -40,7 +40,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class CallPaymentsIT {
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
 
-  private static Ledger ledger;
+  @AutoClose private static Ledger ledger;
   private static CallBooks books;
   private static CallPayments payments;
 
@@ -55,11 +55,6 @@ class CallPaymentsIT {
   @AfterEach
   void audit() {
     books.requireCleanAudits();
-  }
-
-  @AfterAll
-  static void close() {
-    ledger.close();
   }
 
   @Test

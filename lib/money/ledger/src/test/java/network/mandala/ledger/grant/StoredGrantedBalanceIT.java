@@ -23,7 +23,7 @@ import network.mandala.ledger.call.NewCall;
 import network.mandala.ledger.journal.JdbiPostings;
 import network.mandala.ledger.journal.Posting;
 import network.mandala.ledger.testing.MySqlServer;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -35,7 +35,7 @@ class StoredGrantedBalanceIT {
 
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
 
-  private Ledger ledger;
+  @AutoClose private Ledger ledger;
   private String seller;
 
   @BeforeEach
@@ -68,11 +68,6 @@ class StoredGrantedBalanceIT {
     }
     archive();
     spend(30);
-  }
-
-  @AfterEach
-  void close() {
-    ledger.close();
   }
 
   @Test

@@ -22,7 +22,7 @@ import network.mandala.ledger.hold.InsufficientFunds;
 import network.mandala.ledger.project.UnknownProject;
 import network.mandala.ledger.testing.MySqlServer;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -31,7 +31,7 @@ class SpendingLimitsIT {
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
   private static final Instant LATER = Instant.parse("2199-01-01T00:00:00Z");
 
-  private Ledger ledger;
+  @AutoClose private Ledger ledger;
   private SpendingLimits limits;
   private String project;
 
@@ -48,11 +48,6 @@ class SpendingLimitsIT {
         .pollDelay(Duration.ZERO)
         .atMost(Duration.ofMinutes(3))
         .until(() -> LocalTime.now(ZoneOffset.UTC).isBefore(LocalTime.of(23, 58)));
-  }
-
-  @AfterEach
-  void close() {
-    ledger.close();
   }
 
   @Test

@@ -17,7 +17,7 @@ import network.mandala.accounting.usage.Meter;
 import network.mandala.accounting.usage.MeterItem;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.testing.MySqlServer;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class PricesIT {
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
 
-  private Ledger ledger;
+  @AutoClose private Ledger ledger;
   private Prices prices;
 
   @BeforeEach
@@ -33,11 +33,6 @@ class PricesIT {
     ledger = Ledger.open(mysql.another());
     ledger.database().migrate();
     prices = ledger.prices();
-  }
-
-  @AfterEach
-  void close() {
-    ledger.close();
   }
 
   @Test

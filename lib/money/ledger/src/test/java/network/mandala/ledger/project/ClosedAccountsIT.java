@@ -9,7 +9,7 @@ import java.util.List;
 import network.mandala.accounting.money.Network;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.testing.MySqlServer;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class ClosedAccountsIT {
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
 
-  private Ledger ledger;
+  @AutoClose private Ledger ledger;
   private String deleted;
   private String other;
 
@@ -27,11 +27,6 @@ class ClosedAccountsIT {
     ledger = openAtVersion(mysql.another(), 33);
     deleted = withKeyAndToken("deleted");
     other = withKeyAndToken("other");
-  }
-
-  @AfterEach
-  void close() {
-    ledger.close();
   }
 
   @Test
