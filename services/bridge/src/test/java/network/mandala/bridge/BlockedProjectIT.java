@@ -1,5 +1,6 @@
 package network.mandala.bridge;
 
+import static network.mandala.ledger.Fixtures.openAccount;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,8 +14,6 @@ import network.mandala.bridge.testing.RunningBridge;
 import network.mandala.bridge.testing.RunningBridge.Person;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.identity.bsv.WalletKey;
-import network.mandala.ledger.project.Contacts;
-import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.testing.MySqlServer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -53,12 +52,7 @@ class BlockedProjectIT {
     var id = owner.createProject();
     var project = "/v2/projects/" + id;
     bridge.give(id, "mandala-project-" + id);
-    mysql
-        .ledger()
-        .projects()
-        .register(
-            new LedgerProject(
-                id, id, "mandala-project-" + id, id, Network.MAIN, List.of(), Contacts.NONE));
+    openAccount(mysql.ledger(), id, "mandala-project-" + id, Network.MAIN);
     var token =
         send(
                 owner,

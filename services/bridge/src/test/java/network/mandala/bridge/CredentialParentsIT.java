@@ -1,5 +1,6 @@
 package network.mandala.bridge;
 
+import static network.mandala.ledger.Fixtures.runSql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
@@ -141,15 +142,10 @@ class CredentialParentsIT {
     rig.call(admin, "POST", "/projects/" + other + "/operations/key.create", "{}", 200);
     rig.close();
     // As an earlier release revokes and removes.
-    MYSQL
-        .ledger()
-        .database()
-        .jdbi()
-        .useHandle(
-            sql ->
-                sql.execute(
-                    "update bridge_token set revoked = true where id = ?",
-                    token.path("id").asLong()));
+    runSql(
+        MYSQL.ledger(),
+        "update bridge_token set revoked = true where id = ?",
+        token.path("id").asLong());
     API.client()
         .resources(Project.class)
         .withName(other)

@@ -1,5 +1,6 @@
 package network.mandala.bridge;
 
+import static network.mandala.ledger.Fixtures.selectOne;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -162,14 +163,10 @@ class ProjectKeysIT {
   }
 
   private static String requested(String id) {
-    return mysql
-        .ledger()
-        .database()
-        .read(
-            tx ->
-                tx.createQuery("select public_key from bridge_funding where project_id = :id")
-                    .bind("id", id)
-                    .mapTo(String.class)
-                    .one());
+    return selectOne(
+        mysql.ledger(),
+        String.class,
+        "select public_key from bridge_funding where project_id = ?",
+        id);
   }
 }

@@ -1,12 +1,12 @@
 package network.mandala.bridge;
 
+import static network.mandala.ledger.Fixtures.runSql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -19,8 +19,7 @@ import network.mandala.bridge.testing.RunningBridge;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.identity.bsv.WalletKey;
-import network.mandala.ledger.project.Contacts;
-import network.mandala.ledger.project.LedgerProject;
+import network.mandala.ledger.Fixtures;
 import network.mandala.ledger.testing.MySqlServer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -77,11 +76,7 @@ class RepeatedCreationIT {
   @Test
   void aProjectThatAnEarlierReleaseCreatedIsKnownByItsAccount() {
     openAccount(id);
-    mysql
-        .ledger()
-        .database()
-        .inTransaction(
-            tx -> tx.execute("delete from bridge_created_project where project_id = ?", id));
+    runSql(mysql.ledger(), "delete from bridge_created_project where project_id = ?", id);
     project().delete();
 
     assertRefused(create("test"));
@@ -123,10 +118,7 @@ class RepeatedCreationIT {
 
   @Test
   void aProjectOnAnotherNetworkReachesNoAccountAndStillRemovesMembers() {
-    mysql
-        .ledger()
-        .projects()
-        .register(new LedgerProject(id, id, id, id, Network.MAIN, List.of(), Contacts.NONE));
+    Fixtures.openAccount(mysql.ledger(), id, id, Network.MAIN);
     var member = "{'identityKey': '" + bridge.person("cf").key() + "'}";
 
     assertThat(founder.refused("key.create", "{}", 409)).contains("another network");
@@ -152,10 +144,7 @@ class RepeatedCreationIT {
   }
 
   private static void openAccount(String id) {
-    mysql
-        .ledger()
-        .projects()
-        .register(new LedgerProject(id, id, id, id, Network.TEST, List.of(), Contacts.NONE));
+    Fixtures.openAccount(mysql.ledger(), id, id, Network.TEST);
   }
 
   private void patch(String json) {

@@ -88,4 +88,18 @@ public final class Fixtures {
         .migrate();
     return Ledger.open(settings);
   }
+
+  /** Registers a project whose name is its ID. */
+  public static void openAccount(Ledger ledger, String id, String namespace, Network network) {
+    var project = new LedgerProject(id, id, namespace, id, network, List.of(), Contacts.NONE);
+    ledger.projects().register(project);
+  }
+
+  public static void runSql(Ledger ledger, String sql, Object... arguments) {
+    ledger.database().inTransaction(tx -> tx.execute(sql, arguments));
+  }
+
+  public static <T> T selectOne(Ledger ledger, Class<T> type, String sql, Object... arguments) {
+    return ledger.database().read(tx -> tx.select(sql, arguments).mapTo(type).one());
+  }
 }

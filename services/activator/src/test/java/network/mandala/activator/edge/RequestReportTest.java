@@ -13,8 +13,6 @@ import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -23,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import net.logstash.logback.encoder.LogstashEncoder;
+import network.mandala.activator.WireClient;
 import network.mandala.http.Json;
 import network.mandala.proxy.ConnectionShares;
 import network.mandala.proxy.Endpoint;
@@ -173,10 +172,8 @@ class RequestReportTest {
             new ConnectionShares(100));
     var loopback = InetAddress.getLoopbackAddress();
     int port = server.listen(new InetSocketAddress(loopback, 0), exchange::serve);
-    try (server;
-        var client = new Socket(loopback, port)) {
-      client.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-      return new String(client.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+    try (server) {
+      return WireClient.exchange(port, request);
     }
   }
 

@@ -29,11 +29,10 @@ import network.mandala.crds.testing.ApiServer;
 import network.mandala.http.Json;
 import network.mandala.identity.PrivateKey;
 import network.mandala.identity.bsv.WalletKey;
+import network.mandala.ledger.Fixtures;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.audit.AuditReport;
-import network.mandala.ledger.project.Contacts;
 import network.mandala.ledger.project.JdbiProjectBlocks;
-import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.testing.MySqlServer;
 
 /**
@@ -118,9 +117,7 @@ final class ModelBridge implements AutoCloseable {
 
   void openAccount(String id, boolean onTestnet) {
     var network = onTestnet ? Network.TEST : Network.MAIN;
-    ledger()
-        .projects()
-        .register(new LedgerProject(id, id, namespace, id, network, List.of(), Contacts.NONE));
+    Fixtures.openAccount(ledger(), id, namespace, network);
     var project = project(id).get();
     project.setStatus(new ProjectStatus(1L, id, namespace, null, null, AGENTS, List.of()));
     client().resource(project).updateStatus();

@@ -1,5 +1,7 @@
 package network.mandala.bridge.call;
 
+import static network.mandala.ledger.Fixtures.openAccount;
+
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -36,8 +38,6 @@ import network.mandala.fixtures.Clocks;
 import network.mandala.identity.PrivateKey;
 import network.mandala.identity.bsv.WalletKey;
 import network.mandala.ledger.Ledger;
-import network.mandala.ledger.project.Contacts;
-import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.replay.JdbiReplayCache;
 import network.mandala.ledger.replay.ReplayTable;
 import network.mandala.runtime.http.HttpServer;
@@ -117,9 +117,7 @@ final class CallRig implements AutoCloseable {
   /** Its name is its ID. */
   static String project(Ledger ledger, Network network) {
     var id = newId();
-    ledger
-        .projects()
-        .register(new LedgerProject(id, id, id, id, network, List.of(), Contacts.NONE));
+    openAccount(ledger, id, id, network);
     return id;
   }
 

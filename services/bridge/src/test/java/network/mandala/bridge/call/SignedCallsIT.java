@@ -1,5 +1,6 @@
 package network.mandala.bridge.call;
 
+import static network.mandala.ledger.Fixtures.selectOne;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -30,8 +31,6 @@ import network.mandala.ledger.call.KeyAccount;
 import network.mandala.ledger.testing.MySqlServer;
 import network.mandala.runtime.http.Reply;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -42,20 +41,14 @@ class SignedCallsIT {
 
   private static final String PREFIX = "x-bsv-payment-derivation-prefix";
   private static final String REQUIRED = "x-bsv-payment-satoshis-required";
-  @AutoClose private static Ledger ledger;
 
+  private final Ledger ledger = mysql.ledger();
   private final WalletKey key = WalletKey.parse(CallRig.newId() + CallRig.newId());
   private final KeyAccount account = new KeyAccount(key.publicKey(), Network.MAIN);
   private CallRig rig;
   private RawClient caller;
 
   private record Payment(TxId id, String header) {}
-
-  @BeforeAll
-  static void open() {
-    ledger = Ledger.open(mysql.another());
-    ledger.database().migrate();
-  }
 
   @BeforeEach
   void start() throws IOException {
@@ -296,9 +289,7 @@ class SignedCallsIT {
 
   private int keptProofs() {
     var sql = "select count(beef) from bridge_payment where project_id = ?";
-    return ledger
-        .database()
-        .read(handle -> handle.select(sql, account.id()).mapTo(Integer.class).one());
+    return selectOne(ledger, Integer.class, sql, account.id());
   }
 
   private void followPayments() {

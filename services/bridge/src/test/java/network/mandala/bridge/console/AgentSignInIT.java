@@ -5,6 +5,7 @@ import static network.mandala.access.AccessApi.BEGIN_SIGN_IN;
 import static network.mandala.access.AccessApi.FINISH_SIGN_IN;
 import static network.mandala.access.AccessApi.IDENTIFY;
 import static network.mandala.bridge.console.ConsoleClient.ORIGIN;
+import static network.mandala.ledger.Fixtures.runSql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -219,16 +220,11 @@ class AgentSignInIT {
   }
 
   private static void idle(RunningBridge.Person person, int minutes) {
-    mysql
-        .ledger()
-        .database()
-        .jdbi()
-        .useHandle(
-            handle ->
-                handle.execute(
-                    "update console_session set last_used_at = last_used_at - interval ? minute where identity_key = ?",
-                    minutes,
-                    person.key()));
+    runSql(
+        mysql.ledger(),
+        "update console_session set last_used_at = last_used_at - interval ? minute where identity_key = ?",
+        minutes,
+        person.key());
   }
 
   private static String codeOfAge(SessionCaller session, Duration age) {

@@ -1,6 +1,7 @@
 package network.mandala.bridge.console;
 
 import static network.mandala.bridge.console.ConsoleClient.ORIGIN;
+import static network.mandala.ledger.Fixtures.runSql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -247,10 +248,6 @@ class RenewalIT {
         update console_session set signed_in_at = signed_in_at - interval ? second,
           confirmed_at = confirmed_at - interval ? second where identity_key = ?
         """;
-    mysql
-        .ledger()
-        .database()
-        .jdbi()
-        .useHandle(handle -> handle.execute(sql, time.toSeconds(), time.toSeconds(), person.key()));
+    runSql(mysql.ledger(), sql, time.toSeconds(), time.toSeconds(), person.key());
   }
 }

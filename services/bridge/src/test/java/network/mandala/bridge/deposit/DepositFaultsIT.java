@@ -1,5 +1,6 @@
 package network.mandala.bridge.deposit;
 
+import static network.mandala.ledger.Fixtures.selectOne;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -256,13 +257,7 @@ class DepositFaultsIT {
   }
 
   private static int coins(TxId paid) {
-    return mysql
-        .ledger()
-        .database()
-        .read(
-            tx ->
-                tx.select("select count(*) from bridge_coin where txid = ?", paid.hex())
-                    .mapTo(int.class)
-                    .one());
+    return selectOne(
+        mysql.ledger(), int.class, "select count(*) from bridge_coin where txid = ?", paid.hex());
   }
 }

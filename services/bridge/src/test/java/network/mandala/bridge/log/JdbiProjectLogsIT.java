@@ -1,5 +1,7 @@
 package network.mandala.bridge.log;
 
+import static network.mandala.ledger.Fixtures.runSql;
+import static network.mandala.ledger.Fixtures.selectOne;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Clock;
@@ -71,15 +73,11 @@ class JdbiProjectLogsIT {
     assertThat(logs.ofProject(ONE)).hasSize(1);
     assertThat(logs.ofDeployment(ONE, DEPLOYMENT)).hasSize(1);
     long lines =
-        mysql
-            .ledger()
-            .database()
-            .read(
-                tx ->
-                    tx.createQuery("select count(*) from bridge_log where project_id = :project")
-                        .bind("project", ONE)
-                        .mapTo(Long.class)
-                        .one());
+        selectOne(
+            mysql.ledger(),
+            Long.class,
+            "select count(*) from bridge_log where project_id = ?",
+            ONE);
     assertThat(lines).isEqualTo(JdbiProjectLogs.MOST_OF_ALL);
   }
 
@@ -95,20 +93,16 @@ class JdbiProjectLogsIT {
   }
 
   private static void fill(String project, String deployment, int lines) {
-    mysql
-        .ledger()
-        .database()
-        .inTransaction(
-            tx ->
-                tx.execute(
-                    "insert into bridge_log (project_id, deployment_id, logged_at, message)"
-                        + " with recursive numbers as (select 1 n union all select n + 1 from"
-                        + " numbers where n < "
-                        + lines
-                        + ") select /*+ set_var(cte_max_recursion_depth = 1000000) */ '"
-                        + project
-                        + "', "
-                        + deployment
-                        + ", now(), concat('n ', n) from numbers"));
+    runSql(
+        mysql.ledger(),
+        "insert into bridge_log (project_id, deployment_id, logged_at, message)"
+            + " with recursive numbers as (select 1 n union all select n + 1 from"
+            + " numbers where n < "
+            + lines
+            + ") select /*+ set_var(cte_max_recursion_depth = 1000000) */ '"
+            + project
+            + "', "
+            + deployment
+            + ", now(), concat('n ', n) from numbers");
   }
 }

@@ -2,6 +2,7 @@ package network.mandala.bridge.oauth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static network.mandala.bridge.oauth.OAuthRig.TOOLS;
+import static network.mandala.ledger.Fixtures.runSql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
@@ -264,11 +265,7 @@ class GrantTokensIT {
         List.of("update bridge_token set revoked = true", "delete from bridge_token")) {
       var tokens = rig.connect(rig.owner);
 
-      mysql
-          .ledger()
-          .database()
-          .inTransaction(
-              tx -> tx.execute(statement + " where project_id = ?", rig.owner.project()));
+      runSql(mysql.ledger(), statement + " where project_id = ?", rig.owner.project());
 
       assertThat(rig.opens(tokens)).isFalse();
       assertInvalid(client.refresh(tokens));

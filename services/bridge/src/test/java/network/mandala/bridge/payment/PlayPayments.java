@@ -2,6 +2,8 @@ package network.mandala.bridge.payment;
 
 import static network.mandala.crds.project.Network.MAIN;
 import static network.mandala.crds.project.Network.TEST;
+import static network.mandala.ledger.Fixtures.openAccount;
+import static network.mandala.ledger.Fixtures.runSql;
 
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -52,8 +54,6 @@ import network.mandala.identity.bsv.PaymentKeys;
 import network.mandala.identity.bsv.WalletKey;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.database.LedgerDatabase;
-import network.mandala.ledger.project.Contacts;
-import network.mandala.ledger.project.LedgerProject;
 import network.mandala.runtime.http.HttpServer;
 
 /** The routes of payments with all that is behind them; only ARC and the block headers play. */
@@ -213,11 +213,7 @@ public final class PlayPayments implements AutoCloseable {
 
   /** Makes its account. */
   void open(String id, Network network) {
-    ledger
-        .projects()
-        .register(
-            new LedgerProject(
-                id, id, "mandala-project-" + id, id, network, List.of(), Contacts.NONE));
+    openAccount(ledger, id, "mandala-project-" + id, network);
   }
 
   long balance(String project) {
@@ -279,13 +275,10 @@ public final class PlayPayments implements AutoCloseable {
 
   /** As if its time had come, and whoever asked before was gone. */
   void makeDue() {
-    ledger
-        .database()
-        .inTransaction(
-            tx ->
-                tx.execute(
-                    "update bridge_payment set due_at = utc_timestamp(6) - interval 1 second,"
-                        + " leased_until = null where due_at is not null"));
+    runSql(
+        ledger,
+        "update bridge_payment set due_at = utc_timestamp(6) - interval 1 second,"
+            + " leased_until = null where due_at is not null");
   }
 
   /** Everything that is due is asked about, once. */

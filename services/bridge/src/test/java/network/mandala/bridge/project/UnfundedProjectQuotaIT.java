@@ -1,5 +1,6 @@
 package network.mandala.bridge.project;
 
+import static network.mandala.ledger.Fixtures.runSql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -150,16 +151,12 @@ class UnfundedProjectQuotaIT {
   }
 
   private static void age(String project, int minutes) {
-    mysql
-        .ledger()
-        .database()
-        .inTransaction(
-            tx ->
-                tx.execute(
-                    "update bridge_new_project set made_at = made_at - interval ? minute"
-                        + " where project_id = ?",
-                    minutes,
-                    project));
+    runSql(
+        mysql.ledger(),
+        "update bridge_new_project set made_at = made_at - interval ? minute"
+            + " where project_id = ?",
+        minutes,
+        project);
   }
 
   private static String id(int number) {

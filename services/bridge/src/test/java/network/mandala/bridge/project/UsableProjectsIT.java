@@ -1,5 +1,6 @@
 package network.mandala.bridge.project;
 
+import static network.mandala.ledger.Fixtures.openAccount;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -44,8 +45,6 @@ import network.mandala.kubernetes.tenant.FirstDeposit;
 import network.mandala.ledger.code.Code;
 import network.mandala.ledger.code.CodeKind;
 import network.mandala.ledger.code.JdbiCodes;
-import network.mandala.ledger.project.Contacts;
-import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.testing.MySqlServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -407,9 +406,7 @@ class UsableProjectsIT {
   private static void reportAccount(String id) {
     var namespace = Namespaces.ofProject(id);
     var ledger = MYSQL.ledger();
-    ledger
-        .projects()
-        .register(new LedgerProject(id, id, namespace, id, Network.MAIN, List.of(), Contacts.NONE));
+    openAccount(ledger, id, namespace, Network.MAIN);
     ledger.journal().welcome(id, Satoshis.of(WELCOME));
     reportReady(id, new Balance(WELCOME, null, null, null));
   }

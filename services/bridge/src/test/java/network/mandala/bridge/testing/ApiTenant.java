@@ -1,5 +1,6 @@
 package network.mandala.bridge.testing;
 
+import static network.mandala.ledger.Fixtures.openAccount;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -16,8 +17,6 @@ import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectStatus;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.ledger.Ledger;
-import network.mandala.ledger.project.Contacts;
-import network.mandala.ledger.project.LedgerProject;
 import org.awaitility.Awaitility;
 
 /** The owner of a ready project, whose answers are checked against the OpenAPI document. */
@@ -40,9 +39,7 @@ public record ApiTenant(RawClient client, Documented documented, String project)
     var project = api.client().resources(Project.class).withName(id).get();
     project.setStatus(new ProjectStatus(1L, id, namespace, null, null, null, List.of(ready)));
     api.client().resource(project).updateStatus();
-    ledger
-        .projects()
-        .register(new LedgerProject(id, id, namespace, id, Network.MAIN, List.of(), Contacts.NONE));
+    openAccount(ledger, id, namespace, Network.MAIN);
     if (satoshis > 0) {
       ledger.journal().welcome(id, Satoshis.of(satoshis));
     }

@@ -1,5 +1,7 @@
 package network.mandala.bridge.testing;
 
+import static network.mandala.ledger.Fixtures.openAccount;
+
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -16,7 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.zip.Deflater;
@@ -25,8 +26,6 @@ import network.mandala.accounting.money.Network;
 import network.mandala.accounting.money.Satoshis;
 import network.mandala.crds.project.Project;
 import network.mandala.ledger.Ledger;
-import network.mandala.ledger.project.Contacts;
-import network.mandala.ledger.project.LedgerProject;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
@@ -88,9 +87,7 @@ public final class LargeUpload {
         .patch(
             PatchContext.of(PatchType.JSON_MERGE),
             "{\"status\":{\"projectId\":\"%s\",\"namespace\":\"%s\"}}".formatted(id, namespace));
-    ledger
-        .projects()
-        .register(new LedgerProject(id, id, namespace, id, Network.TEST, List.of(), Contacts.NONE));
+    openAccount(ledger, id, namespace, Network.TEST);
     ledger.journal().credit(id, Satoshis.of(1000), "test-" + id, "test", "test");
     var url = call(owner, "/api/v1/project/" + id + "/deploy", "{}").body().get("url").textValue();
     return new LargeUpload(id, url);

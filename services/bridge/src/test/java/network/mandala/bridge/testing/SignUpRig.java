@@ -1,18 +1,16 @@
 package network.mandala.bridge.testing;
 
+import static network.mandala.ledger.Fixtures.openAccount;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import network.mandala.accounting.money.Network;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.identity.bsv.WalletKey;
-import network.mandala.ledger.project.Contacts;
-import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.testing.MySqlServer;
 
 /** A bridge with a provider's key, and callers of /v2 whose answers must match openapi.json. */
@@ -69,12 +67,7 @@ public final class SignUpRig implements AutoCloseable {
 
   /** Opens a project's account, as the operator does. */
   public String withAccount(String id) {
-    mysql
-        .ledger()
-        .projects()
-        .register(
-            new LedgerProject(
-                id, id, Namespaces.ofProject(id), id, Network.MAIN, List.of(), Contacts.NONE));
+    openAccount(mysql.ledger(), id, Namespaces.ofProject(id), Network.MAIN);
     return id;
   }
 

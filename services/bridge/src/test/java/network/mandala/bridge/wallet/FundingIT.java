@@ -1,5 +1,7 @@
 package network.mandala.bridge.wallet;
 
+import static network.mandala.ledger.Fixtures.openAccount;
+import static network.mandala.ledger.Fixtures.selectOne;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -14,8 +16,6 @@ import network.mandala.identity.PublicKey;
 import network.mandala.identity.bsv.WalletKey;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.journal.EntryQuery;
-import network.mandala.ledger.project.Contacts;
-import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.testing.Crash;
 import network.mandala.ledger.testing.MySqlServer;
 import org.junit.jupiter.api.AfterEach;
@@ -255,11 +255,7 @@ class FundingIT {
 
   private String project(long satoshis) {
     var id = "%032x".formatted(++projects);
-    ledger
-        .projects()
-        .register(
-            new LedgerProject(
-                id, id, "mandala-project-" + id, id, Network.MAIN, List.of(), Contacts.NONE));
+    openAccount(ledger, id, "mandala-project-" + id, Network.MAIN);
     credit(id, satoshis);
     return id;
   }
@@ -293,14 +289,10 @@ class FundingIT {
   }
 
   private String column(String project, String name) {
-    return ledger
-        .database()
-        .read(
-            tx ->
-                tx.createQuery(
-                        "select " + name + " from bridge_funding where project_id = :project")
-                    .bind("project", project)
-                    .mapTo(String.class)
-                    .one());
+    return selectOne(
+        ledger,
+        String.class,
+        "select " + name + " from bridge_funding where project_id = ?",
+        project);
   }
 }

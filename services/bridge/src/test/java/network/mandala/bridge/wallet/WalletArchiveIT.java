@@ -1,5 +1,6 @@
 package network.mandala.bridge.wallet;
 
+import static network.mandala.ledger.Fixtures.openAccount;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -21,8 +22,6 @@ import network.mandala.bucket.Bucket;
 import network.mandala.bucket.SeaweedFs;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.call.KeyAccount;
-import network.mandala.ledger.project.Contacts;
-import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.testing.MySqlServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -88,16 +87,7 @@ class WalletArchiveIT {
   @Test
   void aFundingFromAfterTheBackupIsChargedOnceAndItsChangeCanBeSpent() throws IOException {
     var deposit = before.deposit(9000);
-    lost.projects()
-        .register(
-            new LedgerProject(
-                "project",
-                "project",
-                "project",
-                "project",
-                Network.MAIN,
-                List.of(),
-                Contacts.NONE));
+    openAccount(lost, "project", "project", Network.MAIN);
     lost.journal().credit("project", Satoshis.of(9000), "paid", "paid", "tenant");
     new Fundings(lost.database(), 500)
         .request("project", Network.MAIN, PlayWallet.PAYER.publicKey());

@@ -1,5 +1,7 @@
 package network.mandala.bridge.wallet;
 
+import static network.mandala.ledger.Fixtures.openAccount;
+import static network.mandala.ledger.Fixtures.runSql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -21,8 +23,6 @@ import network.mandala.ledger.database.LedgerDatabase;
 import network.mandala.ledger.journal.KeyReused;
 import network.mandala.ledger.journal.Portion;
 import network.mandala.ledger.journal.Portion.Source;
-import network.mandala.ledger.project.Contacts;
-import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.testing.Crash;
 import network.mandala.ledger.testing.MySqlServer;
 import network.mandala.ledger.wallet.Withdrawal;
@@ -154,10 +154,7 @@ class WithdrawalsIT {
     assertThat(balance(project)).isEqualTo(2000);
 
     long forgotten = request(project, null, null);
-    ledger
-        .database()
-        .inTransaction(
-            tx -> tx.execute("update bridge_withdrawal set requested_at = '2020-01-01'"));
+    runSql(ledger, "update bridge_withdrawal set requested_at = '2020-01-01'");
     turn();
     assertThat(get(forgotten).why()).contains("three hours");
     assertThat(List.of(poor, refused, forgotten)).allMatch(id -> get(id).state() == State.FAILED);
@@ -274,9 +271,7 @@ class WithdrawalsIT {
 
   private String project(Network network, long paid) {
     var id = UUID.randomUUID().toString().replace("-", "");
-    ledger
-        .projects()
-        .register(new LedgerProject(id, id, id, id, network, List.of(), Contacts.NONE));
+    openAccount(ledger, id, id, network);
     ledger.journal().credit(id, Satoshis.of(paid), id, "paid", "tenant");
     return id;
   }

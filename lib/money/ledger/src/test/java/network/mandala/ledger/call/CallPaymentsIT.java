@@ -32,25 +32,15 @@ import network.mandala.ledger.project.Contacts;
 import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.testing.MySqlServer;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 class CallPaymentsIT {
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
 
-  @AutoClose private static Ledger ledger;
-  private static CallBooks books;
-  private static CallPayments payments;
-
-  @BeforeAll
-  static void open() {
-    ledger = Ledger.open(mysql.another());
-    ledger.database().migrate();
-    books = new CallBooks(ledger);
-    payments = books.payments();
-  }
+  private final Ledger ledger = mysql.ledger();
+  private final CallBooks books = new CallBooks(ledger);
+  private final CallPayments payments = books.payments();
 
   @AfterEach
   void audit() {
@@ -222,18 +212,18 @@ class CallPaymentsIT {
     assertThatThrownBy(() -> moveAllPaid(seller, other)).isInstanceOf(MoveRefused.class);
   }
 
-  private static Optional<Entry> fundKey(Party project, long satoshis) {
+  private Optional<Entry> fundKey(Party project, long satoshis) {
     return ledger
         .database()
         .inTransaction(tx -> JdbiTopUps.fund(tx, project.id(), sat(satoshis), "funding", "", ""));
   }
 
-  private static Entry moveAllPaid(Party from, Party to) {
+  private Entry moveAllPaid(Party from, Party to) {
     var all = new Portion(null, Portion.Source.PAID);
     return ledger.journal().transfer(new Transfer(from.id(), to.id(), all, CallBooks.newId(), ""));
   }
 
-  private static boolean tryToPay(Party from, Party to) {
+  private boolean tryToPay(Party from, Party to) {
     try {
       books.pay(from, to, 10);
       return true;

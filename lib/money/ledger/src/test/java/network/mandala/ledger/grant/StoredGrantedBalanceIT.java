@@ -4,6 +4,7 @@ import static network.mandala.ledger.Fixtures.NODE_KEY;
 import static network.mandala.ledger.Fixtures.openAtVersion;
 import static network.mandala.ledger.Fixtures.registered;
 import static network.mandala.ledger.Fixtures.sat;
+import static network.mandala.ledger.Fixtures.selectOne;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
@@ -158,8 +159,6 @@ class StoredGrantedBalanceIT {
   }
 
   private long count(String rows) {
-    return ledger
-        .database()
-        .read(handle -> handle.createQuery("select count(*) from " + rows).mapTo(Long.class).one());
+    return selectOne(ledger, Long.class, "select count(*) from " + rows);
   }
 }

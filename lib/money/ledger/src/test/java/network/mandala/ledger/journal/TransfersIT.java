@@ -1,5 +1,7 @@
 package network.mandala.ledger.journal;
 
+import static network.mandala.ledger.Fixtures.openAccount;
+import static network.mandala.ledger.Fixtures.runSql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,8 +19,6 @@ import network.mandala.accounting.money.Network;
 import network.mandala.accounting.money.Satoshis;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.journal.Portion.Source;
-import network.mandala.ledger.project.Contacts;
-import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.testing.MySqlServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -118,17 +118,14 @@ class TransfersIT {
   void aPaymentThatMayBeReversedDoesNotMove() {
     var from = project(Network.MAIN, 1000);
     var to = project(Network.MAIN, 0);
-    ledger
-        .database()
-        .inTransaction(
-            tx ->
-                tx.execute(
-                    """
+    runSql(
+        ledger,
+        """
                     insert into bridge_payment (txid, output, prefix, suffix, sender, network,
                       project_id, required, satoshis, state, why, credit_entry, received_at)
                     values ('t', 0, 'p', 's', 'k', 'main', ?, 800, 800, 'SEEN', '', 1, utc_timestamp())
                     """,
-                    from));
+        from);
 
     assertThatThrownBy(() -> transfer(from, to, 201L, "k"))
         .hasMessageContaining("has 200 sat to move, not 201; 800 sat can move once");
@@ -218,9 +215,7 @@ class TransfersIT {
 
   private String project(Network network, long paid) {
     var id = UUID.randomUUID().toString().replace("-", "");
-    ledger
-        .projects()
-        .register(new LedgerProject(id, id, id, id, network, List.of(), Contacts.NONE));
+    openAccount(ledger, id, id, network);
     if (paid > 0) {
       ledger.journal().credit(id, Satoshis.of(paid), id, "paid", "tenant");
     }

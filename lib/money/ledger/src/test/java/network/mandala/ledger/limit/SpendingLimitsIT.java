@@ -4,6 +4,7 @@ import static network.mandala.ledger.Fixtures.CPU;
 import static network.mandala.ledger.Fixtures.NODE_KEY;
 import static network.mandala.ledger.Fixtures.PRICES;
 import static network.mandala.ledger.Fixtures.registered;
+import static network.mandala.ledger.Fixtures.runSql;
 import static network.mandala.ledger.Fixtures.sat;
 import static network.mandala.ledger.Fixtures.window;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -92,9 +93,7 @@ class SpendingLimitsIT {
     useCpuFor1000Satoshis(1);
     assertThat(limits.reached()).containsKey(project);
 
-    ledger
-        .database()
-        .inTransaction(tx -> tx.execute("update account set spent_on = spent_on - interval 1 day"));
+    runSql(ledger, "update account set spent_on = spent_on - interval 1 day");
 
     assertThat(limits.reached()).isEmpty();
     assertThat(limits.of(project).spentTodaySatoshis()).isZero();
