@@ -30,21 +30,21 @@ async function notices(inputs) {
   return (await Promise.all(texts)).join('\n\n');
 }
 
-/** A page of the manual. Browsers keep assets for a year, so its address has its hash. @param {string} file */
-async function manualPage(file) {
+/** A page or a drawing of the manual. Browsers keep assets for a year, so its address has its hash. @param {string} file */
+async function manualFile(file) {
   const text = await readFile(join(docs, file), 'utf8');
   return {
     name: file.replace(/\.md$/, ''),
     text,
-    asset: `/assets/manual-${createHash('sha256').update(text).digest('hex').slice(0, 12)}.txt`,
+    asset: `/assets/manual-${createHash('sha256').update(text).digest('hex').slice(0, 12)}.${file.endsWith('.svg') ? 'svg' : 'txt'}`,
   };
 }
 
 const manual = await Promise.all(
   (await readdir(docs, { recursive: true }))
-    .filter((file) => file.endsWith('.md'))
+    .filter((file) => /\.(md|svg)$/.test(file))
     .sort()
-    .map(manualPage),
+    .map(manualFile),
 );
 
 const { outputFiles, metafile } = await build({

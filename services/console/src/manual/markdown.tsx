@@ -5,8 +5,9 @@ import { send } from '../api/client';
 import { CopyButton } from '../ui/Copy';
 import { anchor, target } from './links';
 
-/** build.mjs sets it to the JSON of each page's name and address. */
+/** build.mjs sets it to the JSON of the name and address of each page and drawing. */
 declare const MANUAL_ASSETS: string;
+const assets = new Map<string, string>(JSON.parse(MANUAL_ASSETS));
 
 function draw(page: string, token: MarkedToken): ComponentChildren {
   const inside = ({ tokens = [] }: { tokens?: Token[] }) => tokens.map((child) => draw(page, child as MarkedToken));
@@ -50,6 +51,10 @@ function draw(page: string, token: MarkedToken): ComponentChildren {
         inside(token)
       );
     }
+    case 'image': {
+      const src = assets.get(new URL(token.href, `file:///${page}`).pathname.slice(1));
+      return src ? <img src={src} alt={token.text} /> : token.text;
+    }
     case 'table':
       return (
         <table>
@@ -84,7 +89,7 @@ function draw(page: string, token: MarkedToken): ComponentChildren {
 
 /** Returns null if the manual has no such page. */
 export async function loadPage(page: string): Promise<ComponentChildren[] | null> {
-  const asset = new Map<string, string>(JSON.parse(MANUAL_ASSETS)).get(page);
-  if (!asset) return null;
+  const asset = assets.get(page);
+  if (!asset?.endsWith('.txt')) return null;
   return Lexer.lex(await (await send(asset, {})).text()).map((token) => draw(page, token as MarkedToken));
 }
