@@ -13,3 +13,8 @@ test('Docs leads through the manual without a sign-in', async ({ stranger }) => 
   await stranger.page.goto('/docs/nothing');
   await stranger.sees('There is no page at this address');
 });
+
+test('the manual shows its drawing', async ({ stranger }) => {
+  await stranger.page.goto('/docs/concepts');
+  await expect(stranger.page.getByRole('img', { name: /A push makes a release/ })).toHaveJSProperty('naturalWidth', 800);
+});
