@@ -93,12 +93,12 @@ groups:
     images: ["postgres:18", "node:22-build", "mongo:8", "redis:8"]
 
   - name: tenants
-    about: Tenants with keys, charges, models, jobs and the market on the cluster
-    minutes: 9
-    sources: [services/bridge, billing, services/gateway, services/market, runner-image, cli/tenant, lib/money]
-    classes: ["tests.e2e.{Bridge,BridgeOperations,CarsCli,RemoteCli,Exec,Charges,Bill,Money,AgentModels,Infer,Jobs,Programs,OpenNetwork}IT"]
+    about: Tenants with keys, charges, models, jobs, the market and the tutorial on the cluster
+    minutes: 11
+    sources: [docs/tutorial.md, lib/tenant/service/src/main/resources, services/bridge, billing, services/gateway, services/market, runner-image, cli/tenant, lib/money]
+    classes: ["tests.e2e.{Bridge,BridgeOperations,CarsCli,RemoteCli,Exec,Charges,Bill,Money,AgentModels,Infer,Jobs,Programs,OpenNetwork,Tutorial}IT"]
     cluster: installed
-    images: ["node:22-build", "nginx:1", "mongo:8", "redis:8"]
+    images: ["node:22-build", "nginx:1", "postgres:18", "mongo:8", "redis:8"]
 
   - name: strangers
     about: A new key pays an address, runs dry and pays again; a withdrawal; a block

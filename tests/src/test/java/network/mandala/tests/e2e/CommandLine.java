@@ -98,7 +98,7 @@ final class CommandLine {
     return run(Map.of(), command);
   }
 
-  private static Result run(Map<String, String> environment, String... command) {
+  static Result run(Map<String, String> environment, String... command) {
     try {
       var builder = new ProcessBuilder(command);
       builder.environment().putAll(environment);
