@@ -10,8 +10,8 @@ import network.mandala.p2p.PeerId;
 import network.mandala.peer.config.Assignment;
 import network.mandala.peer.config.PeerConfig;
 import network.mandala.peer.config.Setting;
-import network.mandala.peer.model.LlamaLocator;
 import network.mandala.peer.model.ModelChoice;
+import network.mandala.peer.model.ServerChoice;
 import network.mandala.terminal.Failure;
 import picocli.CommandLine.Command;
 
@@ -77,13 +77,12 @@ final class InfoCommand extends PeerCommand {
 
   private static String gpus(PeerConfig config) {
     try {
-      var locator = LlamaLocator.ofThisProcess();
-      var program = locator.locate(config.findPath(Setting.LLAMA_SERVER).orElse(null));
-      if (locator.needsImage(program)) {
+      var server = ServerChoice.locate(config);
+      if (server.needsImage()) {
         return "unknown until the first start with a model";
       }
       var gpus =
-          locator.findGpus(program).stream()
+          server.findGpus().stream()
               .map(gpu -> "%s (%s, %s GiB)".formatted(gpu.name(), gpu.vendor(), gpu.memoryGb()))
               .toList();
       return gpus.isEmpty() ? "none" : String.join(", ", gpus);

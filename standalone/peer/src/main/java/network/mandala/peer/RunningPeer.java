@@ -18,9 +18,9 @@ import network.mandala.peer.config.Setting;
 import network.mandala.peer.job.AcknowledgmentFile;
 import network.mandala.peer.job.LocalExecutor;
 import network.mandala.peer.load.LoadMonitor;
-import network.mandala.peer.model.LlamaLocator;
 import network.mandala.peer.model.LocalModel;
 import network.mandala.peer.model.ModelChoice;
+import network.mandala.peer.model.ServerChoice;
 import network.mandala.peer.monitor.MonitorServer;
 import network.mandala.peer.monitor.PeerStatus;
 import network.mandala.peer.monitor.RecentErrors;
@@ -143,9 +143,7 @@ final class RunningPeer {
   /** Checks the file now, and loads it while the network starts. */
   private FutureTask<Void> loadModel() {
     var choice = ModelChoice.load(config);
-    var locator = LlamaLocator.ofThisProcess();
-    var program =
-        choice.map(_ -> locator.locate(config.findPath(Setting.LLAMA_SERVER).orElse(null)));
+    var server = choice.map(_ -> ServerChoice.locate(config));
     var resources =
         new LocalModel.Resources(
             config.count(Setting.MAX_CONCURRENT_JOBS),
@@ -158,9 +156,7 @@ final class RunningPeer {
         new FutureTask<Void>(
             () -> {
               if (choice.isPresent()) {
-                model =
-                    LocalModel.start(
-                        choice.get(), locator, program.orElseThrow(), resources, giveUp);
+                model = LocalModel.start(choice.get(), server.orElseThrow(), resources, giveUp);
               } else {
                 log.warn(
                     "There is no model at {}: this peer only relays messages. Name a GGUF file with --model.",

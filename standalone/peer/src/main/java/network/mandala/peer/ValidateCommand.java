@@ -2,8 +2,8 @@ package network.mandala.peer;
 
 import java.io.PrintWriter;
 import network.mandala.peer.config.Setting;
-import network.mandala.peer.model.LlamaLocator;
 import network.mandala.peer.model.ModelChoice;
+import network.mandala.peer.model.ServerChoice;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -19,7 +19,7 @@ final class ValidateCommand extends PeerCommand {
         .unknownVariables()
         .forEach(name -> out.println("The variable " + name + " is no setting, and is ignored."));
     if (ModelChoice.load(config).isPresent()) {
-      LlamaLocator.ofThisProcess().locate(config.findPath(Setting.LLAMA_SERVER).orElse(null));
+      ServerChoice.locate(config);
     } else {
       out.println(
           "There is no model at "

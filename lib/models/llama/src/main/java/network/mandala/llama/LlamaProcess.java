@@ -8,6 +8,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** One run of llama-server. */
@@ -16,6 +17,7 @@ final class LlamaProcess implements AutoCloseable {
   private static final Duration SHORT = Duration.ofSeconds(5);
   private static final Duration END = Duration.ofSeconds(5);
   private static final int OK = 200;
+  private static final int NO_RESPONSE = 0;
 
   private final HttpClient client;
   private final Process process;
@@ -53,44 +55,59 @@ final class LlamaProcess implements AutoCloseable {
     return address;
   }
 
-  /** Waits until it responds; false if it exits first. */
-  boolean awaitReady() throws InterruptedException {
+  /**
+   * Waits until the model is loaded, or else says why it was not. A server that loads responds with
+   * 503 and may take any time, but a silent one is killed.
+   */
+  Optional<String> awaitLoad(Duration maxSilence) throws InterruptedException {
+    long heard = System.nanoTime();
     while (process.isAlive()) {
-      if (answers("/health", SHORT)) {
+      int status = status("/health", SHORT);
+      if (status == OK) {
         output.startRedacting();
-        return true;
+        return Optional.empty();
+      }
+      if (status != NO_RESPONSE) {
+        heard = System.nanoTime();
+      } else if (System.nanoTime() - heard > maxSilence.toNanos()) {
+        kill();
+        return Optional.of(silence(maxSilence));
       }
       process.waitFor(POLL.toMillis(), TimeUnit.MILLISECONDS);
     }
-    return false;
+    return Optional.of(ending());
+  }
+
+  private static String silence(Duration length) {
+    return "did not respond for %d seconds".formatted(length.toSeconds());
   }
 
   /** Waits until it exits or hangs, and describes which. */
   String awaitEnd(Duration maxSilence) throws InterruptedException {
     while (!process.waitFor(maxSilence.toMillis(), TimeUnit.MILLISECONDS)) {
-      if (!answers("/metrics", maxSilence) && process.isAlive()) {
-        return "did not respond for %d seconds".formatted(maxSilence.toSeconds());
+      if (status("/metrics", maxSilence) != OK && process.isAlive()) {
+        return silence(maxSilence);
       }
     }
     return ending();
   }
 
   /** The exit code and the last log lines. */
-  String ending() {
+  private String ending() throws InterruptedException {
     int code = process.exitValue();
-    var words = output.text();
+    var words = output.finalText();
     return "ended with exit code " + code + (words.isEmpty() ? "" : ": " + words);
   }
 
-  private boolean answers(String path, Duration max) throws InterruptedException {
+  private int status(String path, Duration max) throws InterruptedException {
     var request = HttpRequest.newBuilder(address.resolve(path)).timeout(max);
     if (!apiKey.isEmpty()) {
       request.header("authorization", "Bearer " + apiKey);
     }
     try {
-      return client.send(request.build(), BodyHandlers.discarding()).statusCode() == OK;
+      return client.send(request.build(), BodyHandlers.discarding()).statusCode();
     } catch (IOException e) {
-      return false;
+      return NO_RESPONSE;
     }
   }
 

@@ -53,6 +53,19 @@ public record LlamaProgram(List<String> command, Map<String, String> environment
     return new LlamaProgram(words, environment);
   }
 
+  /**
+   * The same program without core dumps, which would hold prompts.
+   *
+   * @param memoryMebibytes what Linux lets it allocate besides mapped files; 0 sets no limit
+   */
+  LlamaProgram limitedTo(int memoryMebibytes) {
+    var memory = memoryMebibytes == 0 ? "" : " && ulimit -d " + memoryMebibytes * 1024L;
+    var words =
+        new ArrayList<>(List.of("/bin/sh", "-c", "ulimit -c 0" + memory + " && exec \"$@\"", "sh"));
+    words.addAll(command);
+    return new LlamaProgram(words, environment);
+  }
+
   /** A process that lists the usable GPUs. */
   ProcessBuilder gpuList() {
     var words = new ArrayList<>(command);

@@ -5,6 +5,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import network.mandala.runtime.Backoff;
 import org.slf4j.Logger;
@@ -16,6 +17,12 @@ public final class LlamaServer implements AutoCloseable {
   private static final Backoff BACKOFF =
       new Backoff(Duration.ofSeconds(1), 2, Duration.ofMinutes(1));
   private static final int MAX_FAILED_STARTS = 5;
+
+  /** A GPU driver can take minutes to start, before the server listens. */
+  private static final Duration MAX_START_SILENCE = Duration.ofMinutes(10);
+
+  /** A server that ends sooner than this, time after time, is restarted with growing pauses. */
+  private static final Duration STABLE = Duration.ofSeconds(10);
 
   private final HttpClient client;
   private final LlamaProgram program;
@@ -46,9 +53,10 @@ public final class LlamaServer implements AutoCloseable {
 
   /** Waits until the model is loaded, or throws {@link ModelLoadException}. */
   public void start() throws IOException, InterruptedException {
-    if (!launch()) {
+    var failure = launch();
+    if (failure.isPresent()) {
       throw new ModelLoadException(
-          "ModelInvalid", "llama.cpp cannot load the model: " + child.ending());
+          "ModelInvalid", "llama.cpp cannot load the model: " + failure.get());
     }
     supervisor = Thread.ofVirtual().name("llama-keeper").start(this::keep);
   }
@@ -58,35 +66,57 @@ public final class LlamaServer implements AutoCloseable {
     return Optional.ofNullable(address);
   }
 
+  /** Waits for a restart to finish. Empty if that takes longer. */
+  public synchronized Optional<URI> awaitAddress(Duration max) throws InterruptedException {
+    long end = System.nanoTime() + max.toNanos();
+    while (address == null && end - System.nanoTime() > 0) {
+      TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+    }
+    return address();
+  }
+
   public boolean embeds() {
     return load.model().embeds();
   }
 
-  private boolean launch() throws IOException, InterruptedException {
+  /** Returns why the server did not start, if it did not. */
+  private Optional<String> launch() throws IOException, InterruptedException {
     synchronized (this) {
       if (closed) {
         throw new InterruptedException("is ending");
       }
       child = LlamaProcess.start(client, program, load);
     }
-    boolean ready = child.awaitReady();
-    if (ready) {
-      address = child.address();
+    var failure = child.awaitLoad(MAX_START_SILENCE);
+    synchronized (this) {
+      if (failure.isEmpty() && !closed) {
+        address = child.address();
+        notifyAll();
+      }
     }
-    return ready;
+    return failure;
   }
 
   private void keep() {
     try {
-      while (!closed) {
+      for (int earlyEnds = 0; !closed; ) {
+        long since = System.nanoTime();
         var end = child.awaitEnd(maxSilence);
         address = null;
         child.kill();
+        earlyEnds = System.nanoTime() - since < STABLE.toNanos() ? earlyEnds + 1 : 0;
         if (!closed) {
-          log.warn("llama-server {}; restarting it", end);
+          var pause = earlyEnds < 2 ? Duration.ZERO : BACKOFF.delay(earlyEnds - 2);
+          log.warn(
+              "llama-server {}; restarting it{}",
+              end,
+              pause.isZero() ? "" : " in " + pause.toSeconds() + " s");
+          Thread.sleep(pause);
           restart();
         }
       }
+    } catch (ModelLoadException e) {
+      giveUp.accept(e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (IOException e) {
@@ -95,14 +125,15 @@ public final class LlamaServer implements AutoCloseable {
   }
 
   private void restart() throws IOException, InterruptedException {
-    for (int failed = 1; !launch(); failed++) {
+    var failure = launch();
+    for (int failed = 1; failure.isPresent(); failed++) {
       if (failed == MAX_FAILED_STARTS) {
-        giveUp.accept(
-            new ModelLoadException(
-                "CrashLooping", "llama-server failed to restart: " + child.ending()));
-        return;
+        throw new ModelLoadException(
+            "CrashLooping", "llama-server failed to restart: " + failure.get());
       }
+      log.warn("llama-server {}; trying again", failure.get());
       Thread.sleep(BACKOFF.delay(failed));
+      failure = launch();
     }
     log.info("llama-server has recovered");
   }

@@ -4,6 +4,8 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
@@ -15,6 +17,7 @@ final class LogTail {
   private static final int MAX_LENGTH = 300;
 
   private final Deque<String> last = new ArrayDeque<>();
+  private final CountDownLatch ended = new CountDownLatch(1);
   private boolean redacting;
 
   static LogTail of(Process process) {
@@ -31,6 +34,13 @@ final class LogTail {
     } catch (IOException e) {
       // The process has exited.
     }
+    ended.countDown();
+  }
+
+  /** A process can exit before its last lines were read. */
+  String finalText() throws InterruptedException {
+    var _ = ended.await(1, TimeUnit.SECONDS);
+    return text();
   }
 
   private synchronized void add(String line) {
@@ -48,7 +58,7 @@ final class LogTail {
     last.clear();
   }
 
-  synchronized String text() {
+  private synchronized String text() {
     return last.stream().collect(Collectors.joining("; "));
   }
 }

@@ -5,7 +5,7 @@ public final class ModelLoadException extends RuntimeException {
   private final String reason;
 
   /**
-   * @param reason a value of the CRD's {@code RunnerReason}
+   * @param reason in a pod, a value of the CRD's {@code RunnerReason}
    * @param message for the model's owner
    */
   public ModelLoadException(String reason, String message) {

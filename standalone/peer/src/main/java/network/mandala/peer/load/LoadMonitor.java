@@ -2,12 +2,10 @@ package network.mandala.peer.load;
 
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Path;
+import network.mandala.llama.MemoryFiles;
 
 /** Keeps the latest reading, so that a decision reads no files. Thread-safe. */
 public final class LoadMonitor {
-  private final MemoryFiles files = new MemoryFiles(Path.of("/"));
-
   /** The processor load needs an interval, so it is 0 at first. */
   private volatile LoadReading latest = read(0);
 
@@ -22,14 +20,8 @@ public final class LoadMonitor {
   }
 
   private LoadReading read(double cpuPercent) {
-    var memory = files.read().orElseGet(LoadMonitor::unknownUse);
+    var memory = MemoryFiles.ofThisProcess();
     return new LoadReading(memory.totalBytes(), memory.availableBytes(), cpuPercent);
-  }
-
-  /** Without /proc, all memory counts as available. */
-  private static MemoryFiles.Memory unknownUse() {
-    long total = system().getTotalMemorySize();
-    return new MemoryFiles.Memory(total, total);
   }
 
   private static OperatingSystemMXBean system() {

@@ -1,17 +1,14 @@
 package network.mandala.peer.model;
 
 import java.io.IOException;
-import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Consumer;
 import network.mandala.http.HttpClients;
 import network.mandala.inference.client.RunnerApiKey;
 import network.mandala.llama.LlamaProgram;
 import network.mandala.llama.LlamaServer;
-import network.mandala.llama.MemoryBudget;
+import network.mandala.llama.LocalLlama;
 import network.mandala.llama.ModelLoadException;
 import network.mandala.network.job.Capacity;
 import network.mandala.peer.job.ServedModel;
@@ -22,7 +19,6 @@ import org.slf4j.LoggerFactory;
 /** A model in a llama-server that only this process can call. Thread-safe. */
 public final class LocalModel implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(LocalModel.class);
-  private static final Duration MAX_SILENCE = Duration.ofMinutes(2);
 
   private final ModelChoice choice;
   private final LlamaServer server;
@@ -49,56 +45,45 @@ public final class LocalModel implements AutoCloseable {
    * @throws Failure if it cannot be loaded
    */
   public static LocalModel start(
-      ModelChoice choice,
-      LlamaLocator locator,
-      Path program,
-      Resources resources,
-      Consumer<Failure> giveUp)
+      ModelChoice choice, ServerChoice server, Resources resources, Consumer<Failure> giveUp)
       throws InterruptedException {
-    var secret = new byte[16];
-    new SecureRandom().nextBytes(secret);
-    var apiKey = HexFormat.of().formatHex(secret);
-    var header = choice.header();
     try {
-      long cacheBytes = header.cacheBytesPerToken() * choice.contextLength() * resources.slots();
-      MemoryBudget.ofMachine(Math.max(0, resources.availableBytes() - cacheBytes)).require(header);
-      var server =
-          new LlamaServer(
+      var llama =
+          LocalLlama.start(
               HttpClients.local(Duration.ofSeconds(5)),
-              locator.prepare(program, apiKey),
+              server.locator(),
+              server.program(),
               new LlamaProgram.Load(
                   choice.file(),
-                  header,
+                  choice.header(),
                   choice.name(),
                   choice.contextLength(),
                   resources.slots(),
                   resources.threads(),
                   List.of()),
-              MAX_SILENCE,
+              new LocalLlama.Memory(resources.availableBytes(), 0),
               problem -> giveUp.accept(ModelProblem.of(problem)));
-      server.start();
-      log.info(
-          "Loaded the model {}: {} parameters, a context of {} tokens",
-          choice.name(),
-          header.parameters(),
-          choice.contextLength());
-      var model = new LocalModel(choice, server, new RunnerApiKey(apiKey));
+      var model = new LocalModel(choice, llama.server(), new RunnerApiKey(llama.apiKey()));
       // Drivers can take seconds to answer, and jobs need not wait for that.
-      Thread.ofPlatform().name("gpus").daemon().start(() -> model.findGpus(locator, program));
+      Thread.ofPlatform().name("gpus").daemon().start(() -> model.findGpus(server));
       return model;
     } catch (ModelLoadException e) {
       throw ModelProblem.of(e);
     } catch (IOException e) {
-      throw ModelProblem.of("%s cannot be started: %s".formatted(program, Failure.words(e)));
+      throw ModelProblem.of(
+          "%s cannot be started: %s".formatted(server.program(), Failure.words(e)));
     }
   }
 
-  private void findGpus(LlamaLocator locator, Path program) {
+  private void findGpus(ServerChoice chosen) {
     try {
-      gpus = locator.findGpus(program);
+      gpus = chosen.findGpus();
       gpus.forEach(gpu -> log.info("Found the GPU {} with {} GiB", gpu.name(), gpu.memoryGb()));
     } catch (IOException e) {
-      log.warn("Cannot ask {} for its GPUs, so none is announced: {}", program, Failure.words(e));
+      log.warn(
+          "Cannot ask {} for its GPUs, so none is announced: {}",
+          chosen.program(),
+          Failure.words(e));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }

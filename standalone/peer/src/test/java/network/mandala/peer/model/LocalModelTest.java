@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.Map;
+import network.mandala.llama.LlamaLocator;
 import network.mandala.model.ModelFile;
 import org.junit.jupiter.api.Test;
 
@@ -18,8 +19,7 @@ class LocalModelTest {
             () ->
                 LocalModel.start(
                     choice,
-                    new LlamaLocator(Map.of(), null),
-                    Path.of("/missing"),
+                    new ServerChoice(new LlamaLocator(Map.of(), null, ""), Path.of("/missing")),
                     resources,
                     _ -> {}))
         .hasMessageStartingWith("Resource exhausted: memory\n");

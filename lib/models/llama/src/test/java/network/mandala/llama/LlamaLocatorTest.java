@@ -1,4 +1,4 @@
-package network.mandala.peer.model;
+package network.mandala.llama;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -15,7 +15,9 @@ class LlamaLocatorTest {
 
   @Test
   void theOptionComesFirstThenThePathThenTheCheckout() throws IOException {
-    var locator = new LlamaLocator(Map.of("PATH", folder.resolve("bin").toString()), folder);
+    var locator =
+        new LlamaLocator(
+            Map.of("PATH", folder.resolve("bin").toString()), folder, "--llama-server");
     assertThatThrownBy(() -> locator.locate(null))
         .hasMessageContainingAll("there is no llama-server", "Install llama.cpp");
     assertThatThrownBy(() -> locator.locate(folder)).hasMessageContaining("is no program");

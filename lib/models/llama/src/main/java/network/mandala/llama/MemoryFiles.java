@@ -1,6 +1,8 @@
-package network.mandala.peer.load;
+package network.mandala.llama;
 
+import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,8 +14,8 @@ import java.util.Optional;
  * Reads memory from /proc and from cgroups of both versions. Java's own figure of free memory
  * counts the page cache as used, so it is near zero on any machine that has run for a while.
  */
-record MemoryFiles(Path root) {
-  record Memory(long totalBytes, long availableBytes) {}
+public record MemoryFiles(Path root) {
+  public record Memory(long totalBytes, long availableBytes) {}
 
   private record Layout(String mount, String limit, String usage, String statPrefix) {}
 
@@ -21,6 +23,17 @@ record MemoryFiles(Path root) {
       new Layout(
           "sys/fs/cgroup/memory", "memory.limit_in_bytes", "memory.usage_in_bytes", "total_");
   private static final Layout V2 = new Layout("sys/fs/cgroup", "memory.max", "memory.current", "");
+
+  /** Without /proc, all memory counts as available. */
+  public static Memory ofThisProcess() {
+    return new MemoryFiles(Path.of("/")).read().orElseGet(MemoryFiles::unknownUse);
+  }
+
+  private static Memory unknownUse() {
+    long total =
+        ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
+    return new Memory(total, total);
+  }
 
   /** Of the machine or the enclosing cgroup with the least left. Empty without /proc. */
   Optional<Memory> read() {

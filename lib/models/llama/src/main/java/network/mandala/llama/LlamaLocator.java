@@ -1,4 +1,4 @@
-package network.mandala.peer.model;
+package network.mandala.llama;
 
 import java.io.File;
 import java.io.IOException;
@@ -10,19 +10,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import network.mandala.llama.Gpu;
-import network.mandala.llama.LlamaProgram;
-import network.mandala.network.job.Capacity;
-import network.mandala.terminal.Failure;
-import network.mandala.terminal.file.Checkout;
 
 /**
  * Finds llama-server.
  *
+ * @param environment must hold no secrets, because the script that builds llama-server gets it all
  * @param home the checkout or package; null without one
+ * @param setting the option or variable that names the program, for messages
  */
-public record LlamaLocator(Map<String, String> environment, Path home) {
-  private static final double GIB = 1L << 30;
+public record LlamaLocator(Map<String, String> environment, Path home, String setting) {
+  private static final String MISSING = "ProgramMissing";
   private static final String SCRIPT = "cluster/llama-server.sh";
 
   /** What it needs to find its libraries and devices. LLAMA_ variables could undo our options. */
@@ -30,23 +27,26 @@ public record LlamaLocator(Map<String, String> environment, Path home) {
       Pattern.compile(
           "HOME|LANG|MANDALA_CACHE|XDG_CACHE_HOME|(DY)?LD_LIBRARY_PATH|(GGML|CUDA|HIP|HSA|VK)_.*");
 
-  public static LlamaLocator ofThisProcess() {
+  /** Looks in the checkout or package that this process was started from. */
+  public static LlamaLocator of(Map<String, String> environment, String setting) {
     var home = System.getProperty("mandala.home");
-    return new LlamaLocator(System.getenv(), home == null ? null : Path.of(home));
+    return new LlamaLocator(environment, home == null ? null : Path.of(home), setting);
   }
 
   /**
    * The given program, else the one on the PATH, else the checkout's script.
    *
    * @param given null if the settings name none
-   * @throws Failure if there is none
+   * @throws ModelLoadException if there is none
    */
   public Path locate(Path given) {
     if (given != null) {
       return Optional.of(given.toAbsolutePath())
           .filter(LlamaLocator::isProgram)
           .orElseThrow(
-              () -> ModelProblem.of("%s is no program; correct --llama-server".formatted(given)));
+              () ->
+                  new ModelLoadException(
+                      MISSING, "%s is no program; correct %s".formatted(given, setting)));
     }
     return Stream.concat(
             Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator))
@@ -60,39 +60,29 @@ public record LlamaLocator(Map<String, String> environment, Path home) {
         .orElseThrow(() -> missing("it is not on the PATH"));
   }
 
-  /**
-   * Runs the checkout's script once in the open if it has an image to make, which takes minutes.
-   */
+  /** The script shows its progress here, because its first run takes minutes to make an image. */
   LlamaProgram prepare(Path program, String apiKey) throws IOException, InterruptedException {
-    if (needsImage(program)) {
-      var first =
-          new ProcessBuilder(program.toString(), "--version")
-              .inheritIO()
-              .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-              .start();
-      if (first.waitFor() != 0) {
+    if (isScript(program)) {
+      var script = new ProcessBuilder(program.toString(), "--prepare").inheritIO();
+      script.environment().clear();
+      script.environment().putAll(environment);
+      if (script.start().waitFor() != 0) {
         throw missing(SCRIPT + " could not make it");
       }
     }
     var variables = passedOn();
     variables.put(LlamaProgram.API_KEY, apiKey);
-    return new LlamaProgram(List.of(program.toString()), variables).endingWithThisProcess();
+    return new LlamaProgram(List.of(program.toString()), variables);
   }
 
-  /** Whether it is the checkout's script, and has never run. */
-  public boolean needsImage(Path program) {
-    return program.endsWith(SCRIPT)
-        && !Files.isDirectory(Checkout.cacheOf(environment).resolve("llama-root"));
+  /** Whether the program is the script of a checkout or package. */
+  public static boolean isScript(Path program) {
+    return program.endsWith(SCRIPT);
   }
 
   /** The GPUs that the program finds. It uses them by itself. */
-  public List<Capacity.Gpu> findGpus(Path program) throws IOException, InterruptedException {
-    return Gpu.list(new LlamaProgram(List.of(program.toString()), passedOn())).stream()
-        .map(
-            gpu ->
-                new Capacity.Gpu(
-                    gpu.name(), gpu.vendor(), Math.round(gpu.totalBytes() / GIB * 10) / 10.0))
-        .toList();
+  public List<Gpu> findGpus(Path program) throws IOException, InterruptedException {
+    return Gpu.list(new LlamaProgram(List.of(program.toString()), passedOn()));
   }
 
   private Map<String, String> passedOn() {
@@ -101,10 +91,11 @@ public record LlamaLocator(Map<String, String> environment, Path home) {
     return variables;
   }
 
-  private static Failure missing(String why) {
-    return ModelProblem.of(
-        "there is no llama-server: %s\nInstall llama.cpp (brew install llama.cpp, or https://github.com/ggml-org/llama.cpp/releases), or name the program with --llama-server."
-            .formatted(why));
+  private ModelLoadException missing(String why) {
+    return new ModelLoadException(
+        MISSING,
+        "there is no llama-server: %s\nInstall llama.cpp (brew install llama.cpp, or https://github.com/ggml-org/llama.cpp/releases), or name the program with %s."
+            .formatted(why, setting));
   }
 
   private static boolean isProgram(Path file) {

@@ -1,11 +1,11 @@
-package network.mandala.peer.load;
+package network.mandala.llama;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import network.mandala.peer.load.MemoryFiles.Memory;
+import network.mandala.llama.MemoryFiles.Memory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
