@@ -20,4 +20,5 @@ train() { # work folder, flags...
 
 find_cache "$home/gateway" train
 # shellcheck disable=SC2086 # one word per flag
-exec "$java" "@$home/gateway/fedai-node.options" ${cache:+$CACHE_FLAGS} ${cache:+"-XX:AOTCache=$cache"} -cp "$home/gateway/*" $main "$@"
+exec "$java" "@$home/gateway/fedai-node.options" ${cache:+$CACHE_FLAGS} ${cache:+"-XX:AOTCache=$cache"} \
+  -Dmandala.home="$home" -cp "$home/gateway/*" $main "$@"

@@ -280,6 +280,8 @@ services/gateway:
   - lib/base/runtime
   - lib/base/text
   - lib/models/inference
+  - lib/models/llama
+  - lib/models/model-files
   - lib/money/accounting
   - lib/money/ledger
   - lib/money/lightning

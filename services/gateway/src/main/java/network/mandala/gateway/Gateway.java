@@ -3,6 +3,7 @@ package network.mandala.gateway;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.function.Function;
 import network.mandala.gateway.charging.PaidCalls;
 import network.mandala.gateway.cluster.ClusterPools;
 import network.mandala.gateway.config.GatewayConfig;
@@ -23,6 +24,7 @@ import network.mandala.gateway.telemetry.TracedCalls;
 import network.mandala.gateway.telemetry.Tracing;
 import network.mandala.identity.fedai.EnvelopePrivateKey;
 import network.mandala.identity.fedai.KeyProfile;
+import network.mandala.inference.client.ModelBackend;
 import network.mandala.inference.client.Runners;
 import network.mandala.ledger.database.LedgerUnavailable;
 import network.mandala.runtime.PeriodicTasks;
@@ -44,12 +46,14 @@ public final class Gateway implements AutoCloseable {
 
   /**
    * @param storage is closed with this object
+   * @param models opens what runs the models, usually with {@link #configuredPools}
    */
   public Gateway(
       GatewayConfig config,
       HttpSettings http,
       EnvelopePrivateKey key,
       Storage storage,
+      Function<Runners, Pools> models,
       PrometheusMeterRegistry registry,
       Tracing tracing,
       Clock clock) {
@@ -58,7 +62,7 @@ public final class Gateway implements AutoCloseable {
     // A key of the second generation has one name.
     var keyId = key.profile() == KeyProfile.SCHNORR ? key.publicKey().text() : config.keyId();
     var node = new NodeIdentity(config.nodeId(), keyId, key);
-    pools = pools(config, storage, new Runners(RunnerSpan.tracer(tracing, clock)), clock);
+    pools = models.apply(new Runners(RunnerSpan.tracer(tracing, clock)));
     var payments = new Payments(config.payments(), node.id(), keyId, key, storage.metering());
     var announced = payments.pricedInBtc(pools);
     var calls = new PaidCalls(node.id(), storage.metering(), metrics, clock);
@@ -108,14 +112,21 @@ public final class Gateway implements AutoCloseable {
     NetworkPresence.requireKey(config, key);
   }
 
-  /** What there is to run models. */
-  private static Pools pools(GatewayConfig config, Storage storage, Runners runners, Clock clock) {
+  /** The cluster's Runners, or the single runner that the configuration names. */
+  public static Pools configuredPools(
+      GatewayConfig config, Storage storage, Runners runners, Clock clock) {
     if (config.sharedProjects().isPresent()) {
       return ClusterPools.open(config.sharedProjects().get(), config.sandbox(), runners::open);
     }
+    return singlePool(config, storage, runners.open(config.runner()), clock);
+  }
+
+  /** One backend with the configured limits and prices. */
+  public static Pools singlePool(
+      GatewayConfig config, Storage storage, ModelBackend backend, Clock clock) {
     var runner = config.runner();
     return new StaticPools(
-        runners.open(runner),
+        backend,
         runner.contextWindow(),
         storage::prices,
         new ModelLimits(

@@ -60,7 +60,16 @@ public final class GatewayProcess implements Running {
 
   private synchronized Gateway serve() {
     var storage = new LedgerStorage(config, database, clock);
-    serving = new Gateway(config, config.http(), secrets.key(), storage, registry, tracing, clock);
+    serving =
+        new Gateway(
+            config,
+            config.http(),
+            secrets.key(),
+            storage,
+            runners -> Gateway.configuredPools(config, storage, runners, clock),
+            registry,
+            tracing,
+            clock);
     return serving;
   }
 

@@ -64,6 +64,8 @@ final class SetupCommand implements Runnable {
         # mock, http, llama_cpp, vllm or openai
         NODE_RUNNER=mock
         NODE_RUNNER_URL=http://localhost:8085
+        # With llama_cpp, the node can serve a GGUF file itself:
+        # NODE_MODEL_PATH=model.gguf
         """
             .formatted(
                 npub,

@@ -123,6 +123,7 @@ public final class Inference {
             request.estimatedInputTokens(),
             TokenCounts.atMost(request.promptBytes()),
             request.maxTokens());
+    pools.requireAvailable();
     var payer = payer(call, bounds);
     try {
       var paid = calls.begin(bounds, payer, () -> slot(call));

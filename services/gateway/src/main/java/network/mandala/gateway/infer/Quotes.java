@@ -46,6 +46,7 @@ public final class Quotes {
   /** Returns the signed quote as JSON, or throws {@link Refused}. */
   public String quote(String body) {
     var asked = verifier.admitQuote(body);
+    pools.requireAvailable();
     var request = asked.request();
     long latency =
         pools

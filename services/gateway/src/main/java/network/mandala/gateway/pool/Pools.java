@@ -31,6 +31,13 @@ public interface Pools extends AutoCloseable {
   }
 
   /**
+   * Runs before a caller is asked to pay.
+   *
+   * @throws Refused 503 {@code runner-unavailable} if it is known that no call can run
+   */
+  default void requireAvailable() {}
+
+  /**
    * Takes a slot, waiting at most for the model's timeout. Close it when the call ends.
    *
    * @throws Refused 404 {@code model-not-found} or 429 {@code capacity-exhausted}

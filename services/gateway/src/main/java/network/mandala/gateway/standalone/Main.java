@@ -10,10 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import network.mandala.gateway.telemetry.Tracing;
+import network.mandala.llama.ModelLoadException;
 import network.mandala.runtime.Program;
 import network.mandala.text.Dotenv;
 
-/** The program fedai-node. It exits with 2 if its settings are wrong. */
+/**
+ * The program fedai-node. It exits with 2 if its settings are wrong, and with 1 if it loses its
+ * model.
+ */
 public final class Main {
   private static final int WRONG_SETTINGS = 2;
   private static final int MAX_FILE_BYTES = 1 << 20;
@@ -33,12 +37,19 @@ public final class Main {
       var settings = NodeSettings.read(environment, file.isEmpty() ? "" : text(file));
       var clock = Clock.systemUTC();
       var process =
-          new NodeProcess(settings, Tracing.start("fedai-node", environment, clock), clock);
+          new NodeProcess(
+              settings, Tracing.start("fedai-node", environment, clock), clock, Main::giveUp);
       Program.run("fedai-node", _ -> process);
     } catch (IOException | IllegalArgumentException | Dotenv.Unreadable e) {
       e.getMessage().lines().forEach(problem -> System.err.println("fedai-node: " + problem));
       System.exit(WRONG_SETTINGS);
     }
+  }
+
+  @SuppressWarnings("SystemExitOutsideMain") // A service manager must see that the node has failed.
+  private static void giveUp(ModelLoadException problem) {
+    System.err.println("fedai-node: " + problem.getMessage());
+    System.exit(1);
   }
 
   /** The process's own variables win over those of the file. */
@@ -82,6 +93,7 @@ public final class Main {
                                 ? ""
                                 : " (default " + variable.fallback() + ")"))
             .collect(Collectors.joining())
-        + "\nFor the state folder, prices and payments, see docs/providers/fedai-node.md.\n";
+        + LlamaSettings.HELP
+        + "\nFor the state folder, prices and payments, see docs/reference/fedai-node.md.\n";
   }
 }

@@ -8,8 +8,12 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.FileSystemException;
 import java.time.Clock;
+import java.util.function.Consumer;
 import network.mandala.gateway.Gateway;
+import network.mandala.gateway.pool.Pools;
 import network.mandala.gateway.telemetry.Tracing;
+import network.mandala.inference.client.Runners;
+import network.mandala.llama.ModelLoadException;
 import network.mandala.runtime.Running;
 import network.mandala.runtime.http.HttpSettings;
 import org.slf4j.Logger;
@@ -23,12 +27,22 @@ final class NodeProcess implements Running {
   private final Tracing tracing;
   private final Clock clock;
   private final FolderStorage storage;
+
+  /** Null with an external runner. */
+  private final LoadedModel model;
+
   private Gateway gateway;
 
   /**
-   * @throws IOException naming the variable, if the address or the state folder cannot be used
+   * Loads the model, if the node has its own.
+   *
+   * @param giveUp called if llama-server has ended and cannot be started again
+   * @throws IOException naming the variable, if the address, the state folder or the model cannot
+   *     be used
    */
-  NodeProcess(NodeSettings settings, Tracing tracing, Clock clock) throws IOException {
+  NodeProcess(
+      NodeSettings settings, Tracing tracing, Clock clock, Consumer<ModelLoadException> giveUp)
+      throws IOException, InterruptedException {
     this.settings = settings;
     this.tracing = tracing;
     this.clock = clock;
@@ -44,6 +58,7 @@ final class NodeProcess implements Running {
       throw new IOException(
           "%s: cannot use %s: %s".formatted(NodeSettings.STATE, settings.stateFolder(), why), e);
     }
+    model = settings.llama() == null ? null : LoadedModel.load(settings.llama(), giveUp);
   }
 
   /** The web server would fail with a stack trace, after the first heartbeat. */
@@ -64,7 +79,14 @@ final class NodeProcess implements Running {
     new JvmMemoryMetrics().bindTo(registry);
     gateway =
         new Gateway(
-            settings.gateway(), settings.http(), settings.key(), storage, registry, tracing, clock);
+            settings.gateway(),
+            settings.http(),
+            settings.key(),
+            storage,
+            this::pools,
+            registry,
+            tracing,
+            clock);
     log.info(
         "Listening on port {} as {}, with its state in {}",
         gateway.port(),
@@ -73,10 +95,23 @@ final class NodeProcess implements Running {
     settings.warnings().forEach(log::warn);
   }
 
+  private Pools pools(Runners runners) {
+    var config = settings.gateway();
+    if (model == null) {
+      return Gateway.configuredPools(config, storage, runners, clock);
+    }
+    var backend = new SupervisedBackend(model, runners, config.runner().timeout());
+    return new SupervisedPools(Gateway.singlePool(config, storage, backend, clock), backend);
+  }
+
+  /** The model stops after the gateway, so that calls in progress can finish. */
   @Override
   public synchronized void close() {
     if (gateway != null) {
       gateway.close();
+    }
+    if (model != null) {
+      model.llama().close();
     }
     tracing.close();
   }

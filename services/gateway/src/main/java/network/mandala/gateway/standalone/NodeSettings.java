@@ -27,6 +27,7 @@ import network.mandala.runtime.http.HttpSettings;
  * The configuration of fedai-node.
  *
  * @param http the gateway's settings, with the node's address
+ * @param llama null unless the node runs llama-server itself
  * @param warnings about settings that do not keep it from starting
  */
 record NodeSettings(
@@ -36,6 +37,7 @@ record NodeSettings(
     Access access,
     Rates rates,
     Path stateFolder,
+    LlamaSettings llama,
     List<String> warnings) {
   static final String HOST = "NODE_HOST";
   static final String STATE = "NODE_STATE_DIR";
@@ -63,10 +65,16 @@ record NodeSettings(
     if (!hasRouter) {
       keys.set("router.endpoint", "");
     }
+    boolean runsLlama = LlamaSettings.isWanted(given);
+    if (runsLlama) {
+      // This list is about external servers. The list of runners still applies.
+      keys.set("sandbox.allowedEndpoints", "");
+    }
     var in = new Variables(given, "");
     var identity = NodeKeys.read(settings, problems);
     var rates = Rates.ofTokens(price(in, INPUT_PRICE, problems), price(in, OUTPUT_PRICE, problems));
     var config = gateway(keys, yaml, problems);
+    var llama = runsLlama ? LlamaSettings.read(given, config, problems) : null;
     problems.failIfAny();
     var access = allowing(config.access(), identity.routers());
     return new NodeSettings(
@@ -76,6 +84,7 @@ record NodeSettings(
         access,
         rates,
         Path.of(in.text(STATE, defaultFolder(in))),
+        llama,
         warnings(given, config, identity.key(), access));
   }
 
@@ -152,6 +161,9 @@ record NodeSettings(
     unread.removeIf(name -> !name.matches("(NODE|ROUTER)_.*") || name.matches(OF_NODE_JS));
     GatewayKeys.VARIABLES.forEach(variable -> unread.remove(variable.name()));
     unread.removeAll(Set.of(HOST, STATE, INPUT_PRICE, OUTPUT_PRICE));
+    if (LlamaSettings.isWanted(given)) {
+      unread.removeAll(LlamaSettings.NAMES);
+    }
     var warnings = new ArrayList<String>();
     if (!unread.isEmpty()) {
       warnings.add("These variables have no effect: " + String.join(", ", unread));

@@ -127,6 +127,12 @@ class NodeSettingsTest {
       NODE_SANDBOX_MODE=restricted NODE_SANDBOX_ALLOWED_RUNNERS=http NODE_RUNNER=http NODE_SANDBOX_ALLOWED_ENDPOINTS=http://localhost:808 | | sandbox-endpoint-not-allowed
       NODE_ID=a | runner: {kind: cluster} | needs the ledger
       NODE_ID=a | router: {projects: {a: b}} | router.projects: needs the ledger
+      NODE_MODEL_PATH=a.gguf | | NODE_MODEL_PATH: needs NODE_RUNNER=llama_cpp
+      NODE_MODEL_PATH=a.gguf NODE_RUNNER=llama_cpp NODE_LLAMA_CPP_URL=http://l | | names an external one
+      NODE_MODEL_PATH=a.gguf NODE_RUNNER=llama_cpp NODE_CAPACITY_MAX=257 | | NODE_CAPACITY_MAX: must be at most 256
+      NODE_MODEL_PATH=a.gguf NODE_RUNNER=llama_cpp NODE_LLAMA_THREADS=0 | | NODE_LLAMA_THREADS: must be an integer
+      NODE_MODEL_PATH=a.gguf NODE_RUNNER=llama_cpp NODE_LLAMA_MEMORY_MIB=2G | | NODE_LLAMA_MEMORY_MIB: must be an integer
+      NODE_MODEL_PATH=a.gguf NODE_RUNNER=llama_cpp NODE_SANDBOX_MODE=restricted NODE_SANDBOX_ALLOWED_RUNNERS=vllm | | sandbox-runner-not-allowed
       NODE_ID=a | [ | is not YAML
       """)
   void settingsThatCannotWorkAreRefused(String variables, String yaml, String problem) {
@@ -138,6 +144,21 @@ class NodeSettingsTest {
   void aVariableWithoutEffectIsNamed() {
     assertThat(read("NODE_TLS_CERT_PATH=a NODE_ENV=production NODE_ID=a", "").warnings())
         .contains("These variables have no effect: NODE_TLS_CERT_PATH");
+  }
+
+  @Test
+  void onlyAModelFileMakesTheNodeStartLlamaServer() {
+    var external = read("NODE_RUNNER=llama_cpp NODE_LLAMA_THREADS=2", "");
+    var own =
+        read(
+            "NODE_RUNNER=llama_cpp NODE_MODEL_PATH=/m/Qwen.1.GGUF NODE_RUNNER_URL=http://localhost:8085 HOME=/h",
+            "sandbox: {mode: restricted, allowedRunners: llama_cpp, allowedEndpoints: 'http://a'}");
+
+    assertThat(external.llama()).isNull();
+    assertThat(external.warnings()).contains("These variables have no effect: NODE_LLAMA_THREADS");
+    assertThat(own.llama().modelId()).isEqualTo("Qwen.1");
+    assertThat(own.llama().environment()).containsOnlyKeys("HOME");
+    assertThat(own.warnings()).noneMatch(warning -> warning.contains("no effect"));
   }
 
   private static NodeSettings read(String variables, String yaml) {

@@ -62,6 +62,14 @@ public final class StandaloneNode implements AutoCloseable {
   /** Starts one that is expected to refuse, and returns its exit code. */
   public int exitCode(String... arguments) throws IOException {
     launch(arguments);
+    return awaitExit();
+  }
+
+  public ProcessHandle handle() {
+    return process.toHandle();
+  }
+
+  public int awaitExit() {
     await().atMost(PATIENCE).until(() -> !process.isAlive());
     return process.exitValue();
   }
@@ -73,6 +81,7 @@ public final class StandaloneNode implements AutoCloseable {
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "@../../services/gateway/fedai-node.options",
             "-Dlogback.configurationFile=../../services/gateway/src/main/resources/logback.xml",
+            "-Dmandala.home=" + Path.of("../..").toRealPath(),
             "-cp",
             System.getProperty("java.class.path"),
             "network.mandala.gateway.standalone.Main");
