@@ -32,15 +32,21 @@ final class AttestCommand implements Runnable {
 
   @Option(
       names = "--key",
-      required = true,
       paramLabel = "FILE",
       description = "The key file that signed the bundle.")
   private Path keyFile;
 
+  @Mixin private SignOptions signing;
+
   @Override
   public void run() {
+    signing.require(
+        signing.hasCommand() == (keyFile == null), "give either --key or --sign-command");
     var bundle = source.bundle();
-    var key = new SigningKeyFile(keyFile).read();
+    var key =
+        signing.hasCommand()
+            ? signing.signer(bundle.spore().signer())
+            : new SigningKeyFile(keyFile).read();
     if (!key.publicKey().equals(bundle.spore().signer())) {
       throw new Failure(
           "%s is signed with %s, and its SBOM must be too: check --key"

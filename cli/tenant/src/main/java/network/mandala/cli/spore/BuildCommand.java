@@ -59,6 +59,19 @@ public final class BuildCommand implements Runnable {
           "Signing key file (default: private.key in the --out folder, created if missing).")
   private String key;
 
+  @Mixin private SignOptions signing;
+
+  @Option(
+      names = "--public-key",
+      paramLabel = "KEY",
+      description = "The public key of --sign-command, in base64 or PEM.")
+  private String publicKey;
+
+  @Option(
+      names = "--no-sbom",
+      description = "Writes no SBOM, for a signer that takes only short messages.")
+  private boolean noSbom;
+
   @Option(
       names = "--created-at",
       paramLabel = "TIME",
@@ -69,12 +82,18 @@ public final class BuildCommand implements Runnable {
 
   @Override
   public void run() {
+    signing.require(!signing.hasCommand() || key.isEmpty(), "give either --key or --sign-command");
+    signing.require(
+        signing.hasCommand() == (publicKey != null),
+        "give --sign-command and --public-key together");
     var console = output.console();
     var draft = draft();
     var build = new SporeBuild(binary, folder);
     build.require(draft);
     build.findWarning().ifPresent(console::progress);
-    var bundle = build.run(draft, key(console));
+    var signer =
+        signing.hasCommand() ? signing.signer(PublicKeyArgument.parse(publicKey)) : key(console);
+    var bundle = noSbom ? build.runWithoutSbom(draft, signer) : build.run(draft, signer);
     var view = SporeView.of(bundle);
     console.answer(view::built, view);
   }

@@ -6,14 +6,14 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import network.mandala.identity.spore.InvalidSbom;
 import network.mandala.identity.spore.SbomAttestation;
-import network.mandala.identity.spore.SporeKey;
+import network.mandala.identity.spore.SporeSigner;
 import network.mandala.terminal.Failure;
 
 /** The SBOM beside a bundle: as it is, and signed. */
 record SbomFiles(BundleFile bundle) {
 
   /** Writes both, or neither if the SBOM is refused. Returns the signed one. */
-  Path write(byte[] sbom, SporeKey key) throws IOException {
+  Path write(byte[] sbom, SporeSigner key) throws IOException {
     try {
       var signed = SbomAttestation.sign(sbom, bundle.digest(), key);
       Files.write(path(Attachment.SBOM), sbom);

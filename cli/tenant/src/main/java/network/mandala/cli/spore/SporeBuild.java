@@ -9,8 +9,8 @@ import java.util.Optional;
 import network.mandala.identity.spore.BinaryFormat;
 import network.mandala.identity.spore.BundleWriter;
 import network.mandala.identity.spore.InvalidSpore;
-import network.mandala.identity.spore.SporeKey;
 import network.mandala.identity.spore.SporeManifest;
+import network.mandala.identity.spore.SporeSigner;
 import network.mandala.registry.sbom.Packages;
 import network.mandala.registry.sbom.Sbom;
 import network.mandala.terminal.Failure;
@@ -27,22 +27,37 @@ final class SporeBuild {
   }
 
   /** The bundle, read again and checked. What was there under its name is replaced at once. */
-  BundleFile run(SporeManifest draft, SporeKey key) {
+  BundleFile run(SporeManifest draft, SporeSigner key) {
+    return write(draft, key, bundle -> writeSbom(bundle, key));
+  }
+
+  BundleFile runWithoutSbom(SporeManifest draft, SporeSigner key) {
+    return write(draft, key, _ -> {});
+  }
+
+  private interface SbomWriter {
+    void write(BundleFile bundle) throws IOException;
+  }
+
+  /** The bundle gets its name last, so a signer that fails on the SBOM replaces nothing. */
+  private BundleFile write(SporeManifest draft, SporeSigner key, SbomWriter sbom) {
     require(draft);
     try {
       Files.createDirectories(folder);
       var target = folder.resolve(fileName(draft));
       var work = Files.createTempFile(folder, ".mandala-", ".spore");
+      work.toFile().deleteOnExit(); // The user may interrupt a signer that waits.
       try {
         try (var out = new BufferedOutputStream(Files.newOutputStream(work))) {
           BundleWriter.write(draft, key, () -> Files.newInputStream(binary), out);
         }
         var checked = BundleFile.check(work);
+        var bundle = new BundleFile(target, checked.spore(), checked.digest());
+        sbom.write(bundle);
+        writeProvenance(bundle);
         FileModes.set(work, "rw-r--r--");
         Files.move(
             work, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        var bundle = new BundleFile(target, checked.spore(), checked.digest());
-        describe(bundle, key);
         return bundle;
       } finally {
         Files.deleteIfExists(work);
@@ -78,7 +93,7 @@ final class SporeBuild {
     }
   }
 
-  private void describe(BundleFile bundle, SporeKey key) throws IOException {
+  private void writeSbom(BundleFile bundle, SporeSigner key) throws IOException {
     var manifest = bundle.spore().manifest();
     var sbom =
         Sbom.ofProgram(
@@ -86,7 +101,18 @@ final class SporeBuild {
             manifest.version(),
             manifest.binarySha256(),
             Packages.inProgram(binary));
-    new SbomFiles(bundle).write(sbom.json(), key);
+    try {
+      new SbomFiles(bundle).write(sbom.json(), key);
+    } catch (Failure e) {
+      throw new Failure(
+          e.getMessage()
+              + "\nThe spore was not written, because its SBOM could not be signed. To build it without one, add --no-sbom.",
+          e);
+    }
+  }
+
+  private void writeProvenance(BundleFile bundle) throws IOException {
+    var manifest = bundle.spore().manifest();
     Files.write(
         Attachment.PROVENANCE.in(folder, bundle.digest()),
         SporeProvenance.of(manifest, bundle.path().getFileName().toString(), bundle.digest()));

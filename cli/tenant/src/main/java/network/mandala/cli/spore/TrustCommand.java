@@ -3,9 +3,6 @@ package network.mandala.cli.spore;
 import java.util.List;
 import network.mandala.cli.connection.TargetOption;
 import network.mandala.crds.project.TrustedSigner;
-import network.mandala.identity.InvalidKey;
-import network.mandala.identity.spore.SporePublicKey;
-import network.mandala.terminal.Failure;
 import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -46,7 +43,14 @@ final class TrustCommand implements Runnable {
   @Override
   public void run() {
     var signer =
-        new TrustedSigner(name, checked(key), apps, null, null, null, requireSbom ? true : null);
+        new TrustedSigner(
+            name,
+            PublicKeyArgument.parse(key).base64(),
+            apps,
+            null,
+            null,
+            null,
+            requireSbom ? true : null);
     try (var at = target.open()) {
       var projectName = project.name(at);
       at.project(projectName).projects().trust(signer);
@@ -55,14 +59,6 @@ final class TrustCommand implements Runnable {
           .answer(
               () -> "project %s trusts %s: %s".formatted(projectName, name, signer.publicKey()),
               signer);
-    }
-  }
-
-  private static String checked(String key) {
-    try {
-      return SporePublicKey.parse(key).base64();
-    } catch (InvalidKey e) {
-      throw new Failure("--public-key is invalid: " + e.getMessage(), e);
     }
   }
 }

@@ -1,8 +1,6 @@
 package network.mandala.cli.spore;
 
 import java.util.Map;
-import network.mandala.identity.InvalidKey;
-import network.mandala.identity.spore.SporePublicKey;
 import network.mandala.terminal.Failure;
 import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
@@ -33,7 +31,7 @@ final class VerifyCommand implements Runnable {
 
   @Override
   public void run() {
-    var expected = trusted == null ? null : parse(trusted);
+    var expected = trusted == null ? null : PublicKeyArgument.parse(trusted);
     var bundle = source.bundle();
     var signer = bundle.spore().signer();
     if (expected != null && !expected.equals(signer)) {
@@ -53,13 +51,5 @@ final class VerifyCommand implements Runnable {
         .answer(
             () -> "Digest: %s%nGood, signed by %s".formatted(bundle.digest(), by),
             Map.of("digest", bundle.digest(), "publicKey", signer.base64()));
-  }
-
-  private static SporePublicKey parse(String key) {
-    try {
-      return SporePublicKey.parse(key);
-    } catch (InvalidKey e) {
-      throw new Failure("--public-key is invalid: " + e.getMessage(), e);
-    }
   }
 }

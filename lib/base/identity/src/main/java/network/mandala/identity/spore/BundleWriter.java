@@ -37,7 +37,7 @@ public final class BundleWriter {
    * @throws InvalidSpore if no bundle can be made of the manifest
    */
   public static SporeManifest write(
-      SporeManifest draft, SporeKey key, Binary binary, OutputStream out) throws IOException {
+      SporeManifest draft, SporeSigner key, Binary binary, OutputStream out) throws IOException {
     var program = Summary.of(binary, OutputStream.nullOutputStream());
     if (program.size > BundleLayout.LARGEST) {
       throw new InvalidSpore(BundlePart.BINARY, "it is larger than 4 GiB");

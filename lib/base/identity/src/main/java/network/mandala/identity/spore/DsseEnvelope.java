@@ -16,7 +16,7 @@ final class DsseEnvelope {
 
   private DsseEnvelope() {}
 
-  static byte[] sign(byte[] statement, SporeKey key) {
+  static byte[] sign(byte[] statement, SporeSigner key) {
     var base64 = Base64.getEncoder();
     return "{\"payloadType\":\"%s\",\"payload\":\"%s\",\"signatures\":[{\"sig\":\"%s\"}]}"
         .formatted(

@@ -32,7 +32,7 @@ public final class SbomAttestation {
    * @param digest SHA-256 of the bundle's file, in lowercase hexadecimal digits
    * @throws InvalidSbom if it is not CycloneDX in JSON, or too large
    */
-  public static byte[] sign(byte[] sbom, String digest, SporeKey key) {
+  public static byte[] sign(byte[] sbom, String digest, SporeSigner key) {
     if (!digest.matches("[0-9a-f]{64}")) {
       throw new IllegalArgumentException("a digest is 64 lowercase hexadecimal digits");
     }

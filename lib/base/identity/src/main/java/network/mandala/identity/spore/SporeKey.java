@@ -16,7 +16,7 @@ import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
  *
  * <p>Immutable and safe for any number of threads.
  */
-public final class SporeKey {
+public final class SporeKey implements SporeSigner {
   /** The length of {@link #bytes()}. */
   public static final int BYTES = 64;
 
@@ -58,6 +58,7 @@ public final class SporeKey {
   }
 
   /** What others know it by. */
+  @Override
   public SporePublicKey publicKey() {
     return publicKey;
   }
@@ -69,7 +70,8 @@ public final class SporeKey {
     return bytes;
   }
 
-  byte[] sign(byte[] message) {
+  @Override
+  public byte[] sign(byte[] message) {
     try {
       var encoded = Arrays.copyOf(PKCS8, PKCS8.length + SEED);
       System.arraycopy(seed, 0, encoded, PKCS8.length, SEED);

@@ -57,6 +57,18 @@ public final class SporePublicKey {
     return of(raw);
   }
 
+  /**
+   * Also reads a SubjectPublicKeyInfo in PEM or base64, as OpenSSL and key services export it.
+   *
+   * @throws InvalidKey as {@link #parse} does
+   */
+  public static SporePublicKey parseExported(String text) {
+    var base64 = text.replaceAll("-----(BEGIN|END) PUBLIC KEY-----|\\s", "");
+    // The twelve bytes before the key are whole groups of base64.
+    var prefix = Base64.getEncoder().encodeToString(SPKI);
+    return parse(base64.startsWith(prefix) ? base64.substring(prefix.length()) : base64);
+  }
+
   static SporePublicKey of(byte[] raw) {
     refuseWeak(raw);
     try {
@@ -82,7 +94,8 @@ public final class SporePublicKey {
     }
   }
 
-  boolean verify(byte[] message, byte[] signature) {
+  /** Whether this key has signed the message. */
+  public boolean verify(byte[] message, byte[] signature) {
     try {
       var check = Signature.getInstance("Ed25519");
       check.initVerify(key);

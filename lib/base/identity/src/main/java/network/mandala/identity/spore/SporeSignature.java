@@ -25,7 +25,7 @@ final class SporeSignature {
     return Sha256.of(both);
   }
 
-  static SporeManifest sign(SporeManifest unsigned, SporeKey key) {
+  static SporeManifest sign(SporeManifest unsigned, SporeSigner key) {
     var signature = key.sign(message(unsigned, GoEscapes.SINCE_1_22));
     return unsigned.signed(Base64.getEncoder().encodeToString(signature));
   }
