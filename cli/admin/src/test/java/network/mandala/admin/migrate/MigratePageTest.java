@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** The page's tables of variables are made from the code's; {@code -Ddocs.write} rewrites them. */
 class MigratePageTest {
-  private static final Path PAGE = Path.of("../..", "docs", "migrate.md");
+  private static final Path PAGE = Path.of("../..", "docs", "reference", "compatibility.md");
 
   @Test
   void thePageMapsEveryVariableAsTheCodeDoes() throws IOException {
@@ -48,16 +48,15 @@ class MigratePageTest {
   }
 
   private static String table(List<Variable<?>> variables) {
-    return "| Variable | Form | Default there | Chart value | Note |\n|---|---|---|---|---|\n"
+    return "| Variable | Default there | Chart value | Note |\n|---|---|---|---|\n"
         + variables.stream().map(MigratePageTest::row).collect(joining());
   }
 
   private static String row(Variable<?> variable) {
     var value = variable.isSecret() ? "A Secret, named in `%s`" : "`%s`";
-    return "| `%s` | %s | %s | %s | %s |\n"
+    return "| `%s` | %s | %s | %s |\n"
         .formatted(
             variable.name(),
-            variable.form().description(),
             variable.fallback().isEmpty()
                 ? ""
                 : "`" + variable.fallback().replace(",", "`, `") + "`",

@@ -184,7 +184,7 @@ class PeerConfigTest {
 
   @Test
   void theManualListsEverySetting() throws IOException {
-    var manual = Files.readString(Path.of("../../docs/providers/mvp-node.md"));
+    var manual = Files.readString(Path.of("../../docs/reference/mvp-node.md"));
 
     for (var setting : Setting.values()) {
       var row =
