@@ -6,8 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
-import io.fabric8.kubernetes.api.model.Namespace;
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -25,7 +23,7 @@ class ApiServerIT {
 
   @Test
   void remembersEverythingOverACrash() {
-    api.client().resource(namespace("remembered")).create();
+    api.client().resource(TestResources.namespace("remembered")).create();
 
     api.stop();
 
@@ -39,7 +37,7 @@ class ApiServerIT {
 
   @Test
   void controllersCollectWhatAnOwnerLeaves() {
-    api.client().resource(namespace("collected")).create();
+    api.client().resource(TestResources.namespace("collected")).create();
     var owner = api.client().resource(configMap("owner", null)).create();
     api.client().resource(configMap("owned", owner)).create();
 
@@ -60,10 +58,6 @@ class ApiServerIT {
           .isInstanceOfSatisfying(
               KubernetesClientException.class, e -> assertThat(e.getCode()).isEqualTo(403));
     }
-  }
-
-  private static Namespace namespace(String name) {
-    return new NamespaceBuilder().withNewMetadata().withName(name).endMetadata().build();
   }
 
   private static ConfigMap configMap(String name, ConfigMap owner) {

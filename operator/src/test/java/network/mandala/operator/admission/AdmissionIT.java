@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +15,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLSocket;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.crds.testing.Kubectl;
+import network.mandala.crds.testing.TestResources;
 import network.mandala.domain.DomainProof;
 import network.mandala.domain.testing.TestNameServer;
 import network.mandala.operator.spore.Publisher;
@@ -316,16 +316,7 @@ class AdmissionIT {
             Files.readString(folder.resolve("tls.crt")),
             "tls.key",
             Files.readString(folder.resolve("tls.key")));
-    client
-        .resource(
-            new SecretBuilder()
-                .withNewMetadata()
-                .withNamespace("default")
-                .withName("issued")
-                .endMetadata()
-                .withStringData(pem)
-                .build())
-        .create();
+    client.resource(TestResources.secret("default", "issued", pem)).create();
     var certificate = new ProvidedCertificate(client, "default", "issued");
     certificate.refresh();
 

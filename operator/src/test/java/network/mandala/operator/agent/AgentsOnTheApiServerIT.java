@@ -573,13 +573,6 @@ class AgentsOnTheApiServerIT {
   }
 
   private static int replicas(String agent) {
-    return api.client()
-        .apps()
-        .deployments()
-        .inNamespace(tenant.namespace())
-        .withName(agent)
-        .get()
-        .getSpec()
-        .getReplicas();
+    return tenant.deployment(agent).getSpec().getReplicas();
   }
 }

@@ -4,14 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Condition;
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -31,6 +27,7 @@ import network.mandala.crds.condition.StatusConditions;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.crds.testing.Kubectl;
+import network.mandala.crds.testing.TestResources;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.kubernetes.agent.AgentClaim;
 import network.mandala.ledger.apikey.KeyLimits;
@@ -42,6 +39,7 @@ import network.mandala.operator.registry.RegistryGrants;
 import network.mandala.operator.registry.TokenKey;
 import network.mandala.operator.registry.Usage;
 import network.mandala.operator.testing.RegistryClient;
+import network.mandala.operator.testing.TestInstallation;
 import network.mandala.operator.testing.TestKeys;
 import network.mandala.operator.testing.TestOperator;
 import network.mandala.operator.testing.TestRegistry;
@@ -68,53 +66,24 @@ class BoundsOnTheApiServerIT {
 
   @BeforeAll
   static void start() throws IOException {
-    var secret = Files.createDirectory(folder.resolve("ledger"));
-    Files.writeString(secret.resolve("url"), mysql.settings().jdbcUrl());
-    Files.writeString(secret.resolve("user"), mysql.settings().user());
-    Files.writeString(secret.resolve("password"), mysql.settings().password());
+    var secret = TestInstallation.ledgerSecret(folder, mysql.settings());
     TestKeys.write(folder);
-    int tokenPort = TestRegistry.lastingPort();
-    registry = TestRegistry.start(folder, tokenPort);
-    api.client()
-        .resource(
-            new NamespaceBuilder()
-                .withNewMetadata()
-                .withName("mandala-system")
-                .endMetadata()
-                .build())
-        .serverSideApply();
-    api.client()
-        .resource(
-            new ServiceBuilder()
-                .withNewMetadata()
-                .withName(ActivatorAddress.SERVICE)
-                .withNamespace("mandala-system")
-                .endMetadata()
-                .withNewSpec()
-                .addNewPort()
-                .withPort(80)
-                .endPort()
-                .endSpec()
-                .build())
-        .serverSideApply();
+    registry = TestRegistry.start(folder, TestRegistry.lastingPort());
+    api.client().resource(TestResources.namespace("mandala-system")).serverSideApply();
+    api.client().resource(TestActivator.service()).serverSideApply();
     var settings =
-        Map.of(
-            "MANDALA_CONFIG_REGISTRY_HOST",
-            registry.host(),
-            "MANDALA_CONFIG_REGISTRY_REALM",
-            "http://127.0.0.1:" + tokenPort + "/token",
-            "MANDALA_CONFIG_HTTP_TOKEN_PORT",
-            String.valueOf(tokenPort),
-            "MANDALA_CONFIG_ACTIVATOR_ENABLED",
-            "true",
-            "MANDALA_CONFIG_LEDGER_FOLDER",
-            secret.toString(),
-            "MANDALA_CONFIG_FUNDING_POLL_INTERVAL",
-            "200ms",
-            "MANDALA_CONFIG_FUNDING_WELCOME_SATOSHIS",
-            "5000",
-            "MANDALA_CONFIG_DISK_LIMITS_ENFORCE",
-            "true");
+        registry.operatorSettings(
+            Map.of(
+                "MANDALA_CONFIG_ACTIVATOR_ENABLED",
+                "true",
+                "MANDALA_CONFIG_LEDGER_FOLDER",
+                secret.toString(),
+                "MANDALA_CONFIG_FUNDING_POLL_INTERVAL",
+                "200ms",
+                "MANDALA_CONFIG_FUNDING_WELCOME_SATOSHIS",
+                "5000",
+                "MANDALA_CONFIG_DISK_LIMITS_ENFORCE",
+                "true"));
     operator = TestOperator.start(api, folder, settings, Writes.unlimited());
   }
 
@@ -161,7 +130,7 @@ class BoundsOnTheApiServerIT {
     tenant.serveUntilReady("shop");
     await().atMost(SOON).until(() -> state(key).equals("USABLE") && reachesTheInternet(tenant));
     assertThat(tenant.get("shop").getStatus().release()).isEqualTo(release);
-    assertThat(claim(tenant, "shop-data").isMarkedForDeletion()).isFalse();
+    assertThat(tenant.claim("shop-data").isMarkedForDeletion()).isFalse();
     assertThat(push("spam", "1", "x")).isEqualTo(201);
   }
 
@@ -190,7 +159,7 @@ class BoundsOnTheApiServerIT {
                     .equals(project("held").getMetadata().getGeneration()));
 
     assertThat(condition("held", "Funded").getReason()).isEqualTo("BalanceExhausted");
-    assertThat(claim(tenant, "shop-data").isMarkedForDeletion()).isFalse();
+    assertThat(tenant.claim("shop-data").isMarkedForDeletion()).isFalse();
   }
 
   @Test
@@ -322,7 +291,7 @@ class BoundsOnTheApiServerIT {
           .contains("mandala agent set shop databases.redis.size=4Gi")
           .doesNotContain("agent run");
       api.client()
-          .resource(claim(tenant, "shop-redis"))
+          .resource(tenant.claim("shop-redis"))
           .subresource("status")
           .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"status\": {\"phase\": \"Bound\"}}");
       runWithDatabase(tenant, "shop", spec.formatted("4Gi"));
@@ -342,7 +311,7 @@ class BoundsOnTheApiServerIT {
   }
 
   private static String size(Tenant tenant, String name) {
-    return new AgentClaim(claim(tenant, name)).size().toString();
+    return new AgentClaim(tenant.claim(name)).size().toString();
   }
 
   private static void runWithDatabase(Tenant tenant, String agent, String spec) {
@@ -393,7 +362,7 @@ class BoundsOnTheApiServerIT {
 
   private static void measure(Tenant tenant, String claim, int mebibytes) {
     FieldManager.CLI.merge(
-        api.client().resource(claim(tenant, claim)),
+        api.client().resource(tenant.claim(claim)),
         Map.of(
             "metadata",
             Map.of("annotations", Map.of("mandala.network/used-mib", String.valueOf(mebibytes)))));
@@ -453,22 +422,7 @@ class BoundsOnTheApiServerIT {
     return StatusConditions.find(project(name).getStatus().conditions(), type).orElseThrow();
   }
 
-  private static PersistentVolumeClaim claim(Tenant tenant, String name) {
-    return api.client()
-        .persistentVolumeClaims()
-        .inNamespace(tenant.namespace())
-        .withName(name)
-        .get();
-  }
-
   private static int replicas(Tenant tenant, String name) {
-    return api.client()
-        .apps()
-        .deployments()
-        .inNamespace(tenant.namespace())
-        .withName(name)
-        .get()
-        .getSpec()
-        .getReplicas();
+    return tenant.deployment(name).getSpec().getReplicas();
   }
 }

@@ -185,13 +185,8 @@ class CertificatesOnTheApiServerIT {
 
   private static Map<String, String> tlsOf(String agent) {
     var secrets = new HashMap<String, String>();
-    api.client()
-        .network()
-        .v1()
-        .ingresses()
-        .inNamespace(tenant.namespace())
-        .withName(agent)
-        .get()
+    tenant
+        .ingress(agent)
         .getSpec()
         .getTls()
         .forEach(tls -> tls.getHosts().forEach(host -> secrets.put(host, tls.getSecretName())));

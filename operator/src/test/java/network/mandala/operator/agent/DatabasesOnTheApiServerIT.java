@@ -568,12 +568,6 @@ class DatabasesOnTheApiServerIT {
   }
 
   private static String volume(String name) {
-    return api.client()
-        .persistentVolumeClaims()
-        .inNamespace(tenant.namespace())
-        .withName(name)
-        .get()
-        .getMetadata()
-        .getUid();
+    return tenant.claim(name).getMetadata().getUid();
   }
 }

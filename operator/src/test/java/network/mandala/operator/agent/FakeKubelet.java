@@ -1,16 +1,14 @@
 package network.mandala.operator.agent;
 
+import static network.mandala.operator.testing.PodReports.container;
+import static network.mandala.operator.testing.PodReports.running;
+import static network.mandala.operator.testing.PodReports.waiting;
+
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateBuilder;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
-import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodConditionBuilder;
-import io.fabric8.kubernetes.api.model.PodStatus;
-import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import network.mandala.operator.reconcile.Labels;
+import network.mandala.operator.testing.PodReports;
 import org.awaitility.Awaitility;
 
 /** Writes pod status as a kubelet would: the test API server has no nodes. */
@@ -152,13 +151,7 @@ final class FakeKubelet {
   /** The container of each pod waits for a reason. */
   void wait(String agent, String reason, String message) {
     for (var pod : await(agent, Labels.COMPONENT_AGENT)) {
-      var state =
-          new ContainerStateBuilder()
-              .withNewWaiting()
-              .withReason(reason)
-              .withMessage(message)
-              .endWaiting()
-              .build();
+      var state = waiting(reason, message);
       write(pod, "Pending", "False", List.of(), List.of(container("agent", state).build()));
     }
   }
@@ -197,12 +190,7 @@ final class FakeKubelet {
 
   private void crash(List<Pod> pods, int exitCode, String lastLines) {
     for (var pod : pods) {
-      var waiting =
-          new ContainerStateBuilder()
-              .withNewWaiting()
-              .withReason("CrashLoopBackOff")
-              .endWaiting()
-              .build();
+      var waiting = waiting("CrashLoopBackOff", null);
       write(
           pod,
           "Running",
@@ -286,56 +274,11 @@ final class FakeKubelet {
       List<ContainerStatus> initContainers,
       List<ContainerStatus> containers) {
     var status =
-        new PodStatusBuilder()
-            .withPhase(phase)
-            .withStartTime(Instant.now().toString())
-            .withConditions(
-                new PodConditionBuilder()
-                    .withType("Ready")
-                    .withStatus(ready)
-                    .withLastTransitionTime(Instant.now().toString())
-                    .build())
+        PodReports.status(phase, ready)
             .withInitContainerStatuses(initContainers)
             .withContainerStatuses(containers)
             .build();
-    Awaitility.await().atMost(SOON).until(() -> isWritten(pod, status));
-  }
-
-  /** The controllers may change the pod, or delete it, while this is written. */
-  private boolean isWritten(Pod pod, PodStatus status) {
-    var live = client.resource(pod).get();
-    if (live == null) {
-      return true;
-    }
-    live.setStatus(status);
-    try {
-      client.resource(live).updateStatus();
-      return true;
-    } catch (KubernetesClientException e) {
-      return switch (e.getCode()) {
-        case HttpURLConnection.HTTP_NOT_FOUND -> true;
-        case HttpURLConnection.HTTP_CONFLICT -> false;
-        default -> throw e;
-      };
-    }
-  }
-
-  private static ContainerStatusBuilder container(String name, ContainerState state) {
-    return new ContainerStatusBuilder()
-        .withName(name)
-        .withImage("")
-        .withImageID("")
-        .withReady(false)
-        .withRestartCount(0)
-        .withState(state);
-  }
-
-  private static ContainerState running() {
-    return new ContainerStateBuilder()
-        .withNewRunning()
-        .withStartedAt(Instant.now().toString())
-        .endRunning()
-        .build();
+    PodReports.write(client, pod, status);
   }
 
   private static ContainerState terminated(int exitCode, String message) {

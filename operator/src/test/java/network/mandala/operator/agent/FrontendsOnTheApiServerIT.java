@@ -225,12 +225,7 @@ class FrontendsOnTheApiServerIT {
   }
 
   private static Deployment deployment(String agent) {
-    return api.client()
-        .apps()
-        .deployments()
-        .inNamespace(tenant.namespace())
-        .withName(agent + "-frontend")
-        .get();
+    return tenant.deployment(agent + "-frontend");
   }
 
   /** Without its digest, which is known once a pod has run. */

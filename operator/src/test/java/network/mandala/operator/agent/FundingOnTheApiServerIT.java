@@ -4,15 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Condition;
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -42,6 +38,7 @@ import network.mandala.crds.project.Funding;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectSpec;
 import network.mandala.crds.testing.ApiServer;
+import network.mandala.crds.testing.TestResources;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.kubernetes.tenant.ProjectBlock;
 import network.mandala.ledger.Ledger;
@@ -55,6 +52,7 @@ import network.mandala.ledger.testing.MySqlServer;
 import network.mandala.operator.project.ProjectGate;
 import network.mandala.operator.reconcile.WorkloadKind;
 import network.mandala.operator.testing.RecordedEvents;
+import network.mandala.operator.testing.TestInstallation;
 import network.mandala.operator.testing.TestKeys;
 import network.mandala.operator.testing.TestOperator;
 import network.mandala.operator.testing.TestRegistry;
@@ -91,56 +89,26 @@ class FundingOnTheApiServerIT {
   @BeforeAll
   static void start() throws IOException {
     ledger = mysql.ledger();
-    var secret = Files.createDirectory(folder.resolve("ledger"));
-    Files.writeString(secret.resolve("url"), mysql.settings().jdbcUrl() + "\n");
-    Files.writeString(secret.resolve("user"), mysql.settings().user());
-    Files.writeString(secret.resolve("password"), mysql.settings().password());
+    var secret = TestInstallation.ledgerSecret(folder, mysql.settings());
     TestKeys.write(folder);
-    int tokenPort = TestRegistry.lastingPort();
-    registry = TestRegistry.start(folder, tokenPort);
+    registry = TestRegistry.start(folder, TestRegistry.lastingPort());
     settings =
-        Map.of(
-            "MANDALA_CONFIG_REGISTRY_HOST",
-            registry.host(),
-            "MANDALA_CONFIG_REGISTRY_REALM",
-            "http://127.0.0.1:" + tokenPort + "/token",
-            "MANDALA_CONFIG_HTTP_TOKEN_PORT",
-            String.valueOf(tokenPort),
-            "MANDALA_CONFIG_ACTIVATOR_ENABLED",
-            "true",
-            "MANDALA_CONFIG_INFERENCE_AGENTS_URL",
-            "http://gateway.test/v1",
-            "MANDALA_CONFIG_LEDGER_FOLDER",
-            secret.toString(),
-            "MANDALA_CONFIG_FUNDING_POLL_INTERVAL",
-            "200ms",
-            "MANDALA_CONFIG_FUNDING_WELCOME_SATOSHIS",
-            String.valueOf(WELCOME),
-            "MANDALA_CONFIG_FUNDING_TOP_UP_URL",
-            "https://pay.example.org/{project}");
-    api.client()
-        .resource(
-            new NamespaceBuilder()
-                .withNewMetadata()
-                .withName("mandala-system")
-                .endMetadata()
-                .build())
-        .serverSideApply();
-    activator =
-        api.client()
-            .resource(
-                new ServiceBuilder()
-                    .withNewMetadata()
-                    .withName(ActivatorAddress.SERVICE)
-                    .withNamespace("mandala-system")
-                    .endMetadata()
-                    .withNewSpec()
-                    .addNewPort()
-                    .withPort(80)
-                    .endPort()
-                    .endSpec()
-                    .build())
-            .serverSideApply();
+        registry.operatorSettings(
+            Map.of(
+                "MANDALA_CONFIG_ACTIVATOR_ENABLED",
+                "true",
+                "MANDALA_CONFIG_INFERENCE_AGENTS_URL",
+                "http://gateway.test/v1",
+                "MANDALA_CONFIG_LEDGER_FOLDER",
+                secret.toString(),
+                "MANDALA_CONFIG_FUNDING_POLL_INTERVAL",
+                "200ms",
+                "MANDALA_CONFIG_FUNDING_WELCOME_SATOSHIS",
+                String.valueOf(WELCOME),
+                "MANDALA_CONFIG_FUNDING_TOP_UP_URL",
+                "https://pay.example.org/{project}"));
+    api.client().resource(TestResources.namespace("mandala-system")).serverSideApply();
+    activator = api.client().resource(TestActivator.service()).serverSideApply();
   }
 
   @AfterAll
@@ -461,21 +429,21 @@ class FundingOnTheApiServerIT {
     var spec = with(ProjectSpec.standard(), new Funding(null, "3s", null, null));
     var tenant = Tenant.withProject(api.client(), "gone", spec);
     tenant.run("keeps", "{source: {image: a}, storage: {size: 1Gi, retain: keep}}");
-    assertThat(claim(tenant, "keeps-data")).isNotNull();
+    assertThat(tenant.claim("keeps-data")).isNotNull();
 
     adjust("gone", -WELCOME - 1);
 
     await().atMost(SOON).until(() -> tenant.deleted("keeps-data"));
     // The test cluster has no controller that removes the claim's protection finalizer.
     api.client()
-        .resource(claim(tenant, "keeps-data"))
+        .resource(tenant.claim("keeps-data"))
         .unlock()
         .edit(
             claim -> {
               claim.getMetadata().setFinalizers(List.of());
               return claim;
             });
-    await().atMost(SOON).until(() -> claim(tenant, "keeps-data") == null);
+    await().atMost(SOON).until(() -> tenant.claim("keeps-data") == null);
     awaitProjectEvents("gone", "BalanceExhausted", "Reclaimed", "VolumesReclaimed");
     assertThat(funded("gone").getReason()).isEqualTo("Reclaimed");
     assertThat(tenant.awaitReason("keeps", AgentReason.PROJECT_SUSPENDED))
@@ -483,7 +451,7 @@ class FundingOnTheApiServerIT {
 
     credit("gone", 50_000);
     tenant.serveUntilReady("keeps");
-    assertThat(claim(tenant, "keeps-data").isMarkedForDeletion()).isFalse();
+    assertThat(tenant.claim("keeps-data").isMarkedForDeletion()).isFalse();
     tenant.leave();
   }
 
@@ -833,23 +801,8 @@ class FundingOnTheApiServerIT {
         spec.trustedSigners());
   }
 
-  private static PersistentVolumeClaim claim(Tenant tenant, String name) {
-    return api.client()
-        .persistentVolumeClaims()
-        .inNamespace(tenant.namespace())
-        .withName(name)
-        .get();
-  }
-
   private static String backend(Tenant tenant, String agent) {
-    var ingress =
-        api.client()
-            .network()
-            .v1()
-            .ingresses()
-            .inNamespace(tenant.namespace())
-            .withName(agent)
-            .get();
+    var ingress = tenant.ingress(agent);
     return ingress == null
         ? ""
         : ingress
@@ -865,13 +818,6 @@ class FundingOnTheApiServerIT {
   }
 
   private static int replicas(Tenant tenant, String deployment) {
-    return api.client()
-        .apps()
-        .deployments()
-        .inNamespace(tenant.namespace())
-        .withName(deployment)
-        .get()
-        .getSpec()
-        .getReplicas();
+    return tenant.deployment(deployment).getSpec().getReplicas();
   }
 }

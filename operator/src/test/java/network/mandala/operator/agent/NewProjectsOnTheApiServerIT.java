@@ -5,10 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Namespace;
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -22,11 +20,13 @@ import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectSpec;
 import network.mandala.crds.testing.ApiServer;
+import network.mandala.crds.testing.TestResources;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.kubernetes.tenant.FirstDeposit;
 import network.mandala.ledger.testing.MySqlServer;
 import network.mandala.operator.project.ProjectGate;
 import network.mandala.operator.reconcile.WorkloadKind;
+import network.mandala.operator.testing.TestInstallation;
 import network.mandala.operator.testing.TestKeys;
 import network.mandala.operator.testing.TestOperator;
 import network.mandala.operator.testing.TestRegistry;
@@ -50,37 +50,21 @@ class NewProjectsOnTheApiServerIT {
 
   @BeforeAll
   static void start() throws IOException {
-    var secret = Files.createDirectory(folder.resolve("ledger"));
-    Files.writeString(secret.resolve("url"), MYSQL.settings().jdbcUrl());
-    Files.writeString(secret.resolve("user"), MYSQL.settings().user());
-    Files.writeString(secret.resolve("password"), MYSQL.settings().password());
+    var secret = TestInstallation.ledgerSecret(folder, MYSQL.settings());
     TestKeys.write(folder);
-    int tokenPort = TestRegistry.lastingPort();
-    registry = TestRegistry.start(folder, tokenPort);
-    API.client()
-        .resource(
-            new NamespaceBuilder()
-                .withNewMetadata()
-                .withName("mandala-system")
-                .endMetadata()
-                .build())
-        .serverSideApply();
+    registry = TestRegistry.start(folder, TestRegistry.lastingPort());
+    API.client().resource(TestResources.namespace("mandala-system")).serverSideApply();
     var settings =
-        Map.of(
-            "MANDALA_CONFIG_REGISTRY_HOST",
-            registry.host(),
-            "MANDALA_CONFIG_REGISTRY_REALM",
-            "http://127.0.0.1:" + tokenPort + "/token",
-            "MANDALA_CONFIG_HTTP_TOKEN_PORT",
-            String.valueOf(tokenPort),
-            "MANDALA_CONFIG_LEDGER_FOLDER",
-            secret.toString(),
-            "MANDALA_CONFIG_FUNDING_POLL_INTERVAL",
-            "200ms",
-            "MANDALA_CONFIG_FUNDING_WELCOME_SATOSHIS",
-            "5000",
-            "MANDALA_CONFIG_NETWORK_MAIL",
-            "closed");
+        registry.operatorSettings(
+            Map.of(
+                "MANDALA_CONFIG_LEDGER_FOLDER",
+                secret.toString(),
+                "MANDALA_CONFIG_FUNDING_POLL_INTERVAL",
+                "200ms",
+                "MANDALA_CONFIG_FUNDING_WELCOME_SATOSHIS",
+                "5000",
+                "MANDALA_CONFIG_NETWORK_MAIL",
+                "closed"));
     operator = TestOperator.start(API, folder, new HashMap<>(settings), Writes.unlimited());
   }
 

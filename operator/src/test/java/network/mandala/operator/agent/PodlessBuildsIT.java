@@ -60,18 +60,10 @@ class PodlessBuildsIT {
   @BeforeAll
   static void start() throws IOException {
     TestKeys.write(folder);
-    int tokenPort = TestRegistry.lastingPort();
-    registry = TestRegistry.start(folder, tokenPort);
+    registry = TestRegistry.start(folder, TestRegistry.lastingPort());
     var settings =
-        Map.of(
-            "MANDALA_CONFIG_REGISTRY_HOST",
-            registry.host(),
-            "MANDALA_CONFIG_REGISTRY_REALM",
-            "http://127.0.0.1:" + tokenPort + "/token",
-            "MANDALA_CONFIG_HTTP_TOKEN_PORT",
-            String.valueOf(tokenPort),
-            "MANDALA_CONFIG_IMAGES_NODE",
-            registry.host() + "/mandala/node:1");
+        registry.operatorSettings(
+            Map.of("MANDALA_CONFIG_IMAGES_NODE", registry.host() + "/mandala/node:1"));
     operator = TestOperator.start(api, folder, settings, Writes.unlimited());
     tenant = Tenant.withProject(api.client(), PROJECT);
     var uid = api.client().resources(Project.class).withName(PROJECT).get().getMetadata().getUid();

@@ -225,12 +225,7 @@ class PreviewsOnTheApiServerIT {
   }
 
   private static Deployment frontend(String agent) {
-    return API.client()
-        .apps()
-        .deployments()
-        .inNamespace(tenant.namespace())
-        .withName(AgentNames.frontendOf(agent))
-        .get();
+    return tenant.deployment(AgentNames.frontendOf(agent));
   }
 
   private static Resource<Agent> agent(String name) {

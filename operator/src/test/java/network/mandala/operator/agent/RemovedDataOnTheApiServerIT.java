@@ -329,18 +329,7 @@ class RemovedDataOnTheApiServerIT {
   }
 
   private static List<String> mounted(String agent) {
-    return API
-        .client()
-        .apps()
-        .deployments()
-        .inNamespace(tenant.namespace())
-        .withName(agent)
-        .get()
-        .getSpec()
-        .getTemplate()
-        .getSpec()
-        .getVolumes()
-        .stream()
+    return tenant.deployment(agent).getSpec().getTemplate().getSpec().getVolumes().stream()
         .filter(volume -> volume.getPersistentVolumeClaim() != null)
         .map(volume -> volume.getPersistentVolumeClaim().getClaimName())
         .toList();

@@ -3,9 +3,7 @@ package network.mandala.operator.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.nio.file.Path;
@@ -17,6 +15,7 @@ import java.util.Map;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.condition.StatusConditions;
 import network.mandala.crds.testing.ApiServer;
+import network.mandala.crds.testing.TestResources;
 import network.mandala.operator.testing.TestOperator;
 import network.mandala.operator.testing.Writes;
 import org.junit.jupiter.api.AfterAll;
@@ -45,29 +44,8 @@ class SleepOnTheApiServerIT {
 
   @BeforeAll
   static void start() {
-    api.client()
-        .resource(
-            new NamespaceBuilder()
-                .withNewMetadata()
-                .withName("mandala-system")
-                .endMetadata()
-                .build())
-        .serverSideApply();
-    activator =
-        api.client()
-            .resource(
-                new ServiceBuilder()
-                    .withNewMetadata()
-                    .withName(ActivatorAddress.SERVICE)
-                    .withNamespace("mandala-system")
-                    .endMetadata()
-                    .withNewSpec()
-                    .addNewPort()
-                    .withPort(80)
-                    .endPort()
-                    .endSpec()
-                    .build())
-            .serverSideApply();
+    api.client().resource(TestResources.namespace("mandala-system")).serverSideApply();
+    activator = api.client().resource(TestActivator.service()).serverSideApply();
     operator = TestOperator.start(api, folder, WITH_ACTIVATOR, Writes.unlimited());
     tenant = Tenant.withProject(api.client(), "sleep");
   }
@@ -148,13 +126,8 @@ class SleepOnTheApiServerIT {
   }
 
   private static String backend(String agent) {
-    return api.client()
-        .network()
-        .v1()
-        .ingresses()
-        .inNamespace(tenant.namespace())
-        .withName(agent)
-        .get()
+    return tenant
+        .ingress(agent)
         .getSpec()
         .getRules()
         .getFirst()
@@ -167,13 +140,6 @@ class SleepOnTheApiServerIT {
   }
 
   private static int replicas(String agent) {
-    return api.client()
-        .apps()
-        .deployments()
-        .inNamespace(tenant.namespace())
-        .withName(agent)
-        .get()
-        .getSpec()
-        .getReplicas();
+    return tenant.deployment(agent).getSpec().getReplicas();
   }
 }

@@ -7,11 +7,13 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KubernetesResourceList;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
+import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.MixedOperation;
 import java.time.Duration;
@@ -191,18 +193,7 @@ final class Tenant {
 
   /** The hosts that lead to an agent. */
   List<String> hosts(String name) {
-    return client
-        .network()
-        .v1()
-        .ingresses()
-        .inNamespace(namespace)
-        .withName(name)
-        .get()
-        .getSpec()
-        .getRules()
-        .stream()
-        .map(rule -> rule.getHost())
-        .toList();
+    return ingress(name).getSpec().getRules().stream().map(rule -> rule.getHost()).toList();
   }
 
   /** Whether a claim is kept only until a date. */
@@ -215,7 +206,7 @@ final class Tenant {
 
   /** Whether a claim is gone, or going. */
   boolean deleted(String claim) {
-    var live = client.persistentVolumeClaims().inNamespace(namespace).withName(claim).get();
+    var live = claim(claim);
     return live == null || live.isMarkedForDeletion();
   }
 
@@ -234,6 +225,18 @@ final class Tenant {
 
   Agent get(String name) {
     return client.resources(Agent.class).inNamespace(namespace()).withName(name).get();
+  }
+
+  Deployment deployment(String name) {
+    return client.apps().deployments().inNamespace(namespace).withName(name).get();
+  }
+
+  Ingress ingress(String name) {
+    return client.network().v1().ingresses().inNamespace(namespace).withName(name).get();
+  }
+
+  PersistentVolumeClaim claim(String name) {
+    return client.persistentVolumeClaims().inNamespace(namespace).withName(name).get();
   }
 
   void delete(String name) {

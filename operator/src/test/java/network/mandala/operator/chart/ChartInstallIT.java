@@ -28,6 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.crds.testing.Kubectl;
+import network.mandala.crds.testing.TestResources;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.webhook.certificate.SelfManagedCertificate;
 import org.junit.jupiter.api.BeforeAll;
@@ -437,14 +438,7 @@ class ChartInstallIT {
   }
 
   private static void bind(KubernetesClient client, String role, String user) {
-    client
-        .resource(
-            new NamespaceBuilder()
-                .withNewMetadata()
-                .withName("mandala-project-demo")
-                .endMetadata()
-                .build())
-        .serverSideApply();
+    client.resource(TestResources.namespace("mandala-project-demo")).serverSideApply();
     client
         .resource(
             new RoleBindingBuilder()

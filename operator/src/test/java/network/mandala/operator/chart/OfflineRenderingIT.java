@@ -6,13 +6,13 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import network.mandala.crds.testing.ApiServer;
+import network.mandala.crds.testing.TestResources;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -35,10 +35,7 @@ class OfflineRenderingIT {
   static void install() throws Exception {
     first = Helm.objects("--namespace", NAMESPACE, "--set", VALUES);
     second = Helm.objects("--namespace", NAMESPACE, "--set", VALUES);
-    API.client()
-        .resource(
-            new NamespaceBuilder().withNewMetadata().withName(NAMESPACE).endMetadata().build())
-        .serverSideApply();
+    API.client().resource(TestResources.namespace(NAMESPACE)).serverSideApply();
     resource(Helm.named(first, "ValidatingAdmissionPolicy", "mandala-keys")).serverSideApply();
     resource(Helm.named(first, "ValidatingAdmissionPolicyBinding", "mandala-keys"))
         .serverSideApply();

@@ -10,7 +10,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.SimpleFileServer;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
@@ -28,6 +27,7 @@ import network.mandala.crds.runner.Runner;
 import network.mandala.crds.runner.RunnerSpec;
 import network.mandala.crds.runner.RunnerStatus;
 import network.mandala.crds.testing.ApiServer;
+import network.mandala.crds.testing.TestResources;
 import network.mandala.fixtures.Ports;
 import network.mandala.identity.fedai.Ed25519PrivateKey;
 import network.mandala.identity.job.JobReceipt;
@@ -37,6 +37,7 @@ import network.mandala.ledger.Ledger;
 import network.mandala.ledger.testing.MySqlServer;
 import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.testing.PlayedPods;
+import network.mandala.operator.testing.TestInstallation;
 import network.mandala.operator.testing.TestKeys;
 import network.mandala.operator.testing.TestOperator;
 import network.mandala.operator.testing.TestRegistry;
@@ -75,34 +76,25 @@ class JobsOnTheApiServerIT {
   @BeforeAll
   static void start() throws IOException {
     Ledger ledger = mysql.ledger();
-    var secret = Files.createDirectory(folder.resolve("ledger"));
-    Files.writeString(secret.resolve("url"), mysql.settings().jdbcUrl());
-    Files.writeString(secret.resolve("user"), mysql.settings().user());
-    Files.writeString(secret.resolve("password"), mysql.settings().password());
+    var secret = TestInstallation.ledgerSecret(folder, mysql.settings());
     Files.writeString(folder.resolve("receipts"), "09".repeat(32));
     TestKeys.write(folder);
-    int tokenPort = Ports.free();
-    registry = TestRegistry.start(folder, tokenPort);
+    registry = TestRegistry.start(folder, Ports.free());
     settings =
-        Map.of(
-            "MANDALA_CONFIG_REGISTRY_HOST",
-            registry.host(),
-            "MANDALA_CONFIG_REGISTRY_REALM",
-            "http://127.0.0.1:" + tokenPort + "/token",
-            "MANDALA_CONFIG_HTTP_TOKEN_PORT",
-            String.valueOf(tokenPort),
-            "MANDALA_CONFIG_JOBS_RECEIPT_KEY_FILE",
-            folder.resolve("receipts").toString(),
-            "MANDALA_CONFIG_JOBS_PREEMPTION",
-            "true",
-            "MANDALA_CONFIG_INFERENCE_SHARED_PROJECTS",
-            "[models]",
-            "MANDALA_CONFIG_LEDGER_FOLDER",
-            secret.toString(),
-            "MANDALA_CONFIG_FUNDING_POLL_INTERVAL",
-            "200ms",
-            "MANDALA_CONFIG_FUNDING_WELCOME_SATOSHIS",
-            String.valueOf(WELCOME));
+        registry.operatorSettings(
+            Map.of(
+                "MANDALA_CONFIG_JOBS_RECEIPT_KEY_FILE",
+                folder.resolve("receipts").toString(),
+                "MANDALA_CONFIG_JOBS_PREEMPTION",
+                "true",
+                "MANDALA_CONFIG_INFERENCE_SHARED_PROJECTS",
+                "[models]",
+                "MANDALA_CONFIG_LEDGER_FOLDER",
+                secret.toString(),
+                "MANDALA_CONFIG_FUNDING_POLL_INTERVAL",
+                "200ms",
+                "MANDALA_CONFIG_FUNDING_WELCOME_SATOSHIS",
+                String.valueOf(WELCOME)));
     runner = new PlayedRunner();
     operator = TestOperator.start(api, folder, settings, Writes.unlimited());
     ada = JobTenant.withProject(api.client(), ledger, "ada");
@@ -301,14 +293,7 @@ class JobsOnTheApiServerIT {
     ada.credit(100_000);
     ada.apply("stingy", "say thanks", ", budgetSatoshis: 1000");
     api.client()
-        .resource(
-            new SecretBuilder()
-                .withNewMetadata()
-                .withName("prompt")
-                .withNamespace(ada.namespace())
-                .endMetadata()
-                .withStringData(Map.of("text", "say secret"))
-                .build())
+        .resource(TestResources.secret(ada.namespace(), "prompt", Map.of("text", "say secret")))
         .create();
 
     ada.await("poor", InferenceJobReason.COMPLETED);

@@ -43,17 +43,9 @@ class ProjectRemovalIT {
   static void start() {
     client = api.client();
     TestKeys.write(folder);
-    int tokenPort = TestRegistry.lastingPort();
-    registry = TestRegistry.start(folder, tokenPort);
+    registry = TestRegistry.start(folder, TestRegistry.lastingPort());
     operator =
-        TestOperator.start(
-            api,
-            folder,
-            Map.of(
-                "MANDALA_CONFIG_REGISTRY_HOST", registry.host(),
-                "MANDALA_CONFIG_REGISTRY_REALM", "http://127.0.0.1:" + tokenPort + "/token",
-                "MANDALA_CONFIG_HTTP_TOKEN_PORT", String.valueOf(tokenPort)),
-            Writes.unlimited());
+        TestOperator.start(api, folder, registry.operatorSettings(Map.of()), Writes.unlimited());
   }
 
   @AfterAll

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Condition;
-import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyEgressRule;
@@ -23,6 +22,7 @@ import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectSpec;
 import network.mandala.crds.project.Quota;
 import network.mandala.crds.testing.ApiServer;
+import network.mandala.crds.testing.TestResources;
 import network.mandala.fixtures.Ports;
 import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.testing.TestKeys;
@@ -255,13 +255,7 @@ class ProjectsOnTheApiServerIT {
     create("occupied", ProjectSpec.standard());
     awaitReady("occupied");
     var stranger =
-        new ConfigMapBuilder()
-            .withNewMetadata()
-            .withName("mandala-trust")
-            .withNamespace("mandala-project-occupied")
-            .endMetadata()
-            .addToData("mine", "yes")
-            .build();
+        TestResources.configMap("mandala-project-occupied", "mandala-trust", Map.of("mine", "yes"));
     client.resource(stranger).create();
 
     restart(trusting, Writes.unlimited());
@@ -298,12 +292,7 @@ class ProjectsOnTheApiServerIT {
 
   @Test
   void aNamespaceThatIsNotOursIsNeverTaken() {
-    var namespace =
-        new NamespaceBuilder()
-            .withNewMetadata()
-            .withName("mandala-project-taken")
-            .endMetadata()
-            .build();
+    var namespace = TestResources.namespace("mandala-project-taken");
     client.resource(namespace).create();
 
     create("taken", ProjectSpec.standard());

@@ -2,7 +2,6 @@ package network.mandala.operator.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +17,7 @@ import java.util.stream.Stream;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.testing.ApiServer;
+import network.mandala.crds.testing.TestResources;
 import network.mandala.http.Json;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.kubernetes.tenant.PruneRequest;
@@ -58,10 +58,7 @@ class ModelPruneIT {
   void createProject() {
     FieldManager.CLI.apply(API.client(), Project.class, null, project, Map.of());
     var namespace = Namespaces.ofProject(project);
-    API.client()
-        .resource(
-            new NamespaceBuilder().withNewMetadata().withName(namespace).endMetadata().build())
-        .create();
+    API.client().resource(TestResources.namespace(namespace)).create();
   }
 
   @Test

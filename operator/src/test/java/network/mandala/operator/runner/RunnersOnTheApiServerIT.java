@@ -5,10 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.nio.file.Path;
@@ -22,6 +20,7 @@ import network.mandala.crds.runner.RunnerLabels;
 import network.mandala.crds.runner.RunnerReason;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.crds.testing.Kubectl;
+import network.mandala.crds.testing.TestResources;
 import network.mandala.operator.reconcile.Conditions;
 import network.mandala.operator.testing.PlayedPods;
 import network.mandala.operator.testing.TestKeys;
@@ -54,24 +53,18 @@ class RunnersOnTheApiServerIT {
   @BeforeAll
   static void start() {
     TestKeys.write(folder);
-    int tokenPort = TestRegistry.lastingPort();
-    registry = TestRegistry.start(folder, tokenPort);
+    registry = TestRegistry.start(folder, TestRegistry.lastingPort());
     settings =
-        Map.of(
-            "MANDALA_CONFIG_IMAGES_RUNNER",
-            registry.host() + "/mandala/runner:1",
-            "MANDALA_CONFIG_IMAGES_RUNNER_GPU",
-            registry.host() + "/mandala/runner:1",
-            "MANDALA_CONFIG_IMAGES_VLLM",
-            "vllm.example/vllm:1",
-            "MANDALA_CONFIG_INFERENCE_ALLOW_MOCK",
-            "true",
-            "MANDALA_CONFIG_REGISTRY_HOST",
-            registry.host(),
-            "MANDALA_CONFIG_REGISTRY_REALM",
-            "http://127.0.0.1:" + tokenPort + "/token",
-            "MANDALA_CONFIG_HTTP_TOKEN_PORT",
-            String.valueOf(tokenPort));
+        registry.operatorSettings(
+            Map.of(
+                "MANDALA_CONFIG_IMAGES_RUNNER",
+                registry.host() + "/mandala/runner:1",
+                "MANDALA_CONFIG_IMAGES_RUNNER_GPU",
+                registry.host() + "/mandala/runner:1",
+                "MANDALA_CONFIG_IMAGES_VLLM",
+                "vllm.example/vllm:1",
+                "MANDALA_CONFIG_INFERENCE_ALLOW_MOCK",
+                "true"));
     answers = PlayedAnswers.start();
     kubelet = new PlayedPods(api.client(), answers.address());
     writes = Writes.unlimited();
@@ -270,28 +263,14 @@ class RunnersOnTheApiServerIT {
 
   @Test
   void theApiKeyOfAServerElsewhereIsHandedToTheGatewayAndTakenBack() {
-    api.client()
-        .resource(
-            new NamespaceBuilder()
-                .withNewMetadata()
-                .withName("mandala-system")
-                .endMetadata()
-                .build())
-        .serverSideApply();
+    api.client().resource(TestResources.namespace("mandala-system")).serverSideApply();
     tenant.apply(
         "keyed",
         "backend: http, model: {id: a}, endpoint: 'https://a.example', apiKey: {name: own, key:"
             + " k}");
     assertThat(tenant.awaitReason("keyed", RunnerReason.API_KEY_MISSING)).contains("Secret own");
 
-    var secret =
-        new SecretBuilder()
-            .withNewMetadata()
-            .withName("own")
-            .withNamespace(tenant.namespace())
-            .endMetadata()
-            .withStringData(Map.of("k", "sk-1"))
-            .build();
+    var secret = TestResources.secret(tenant.namespace(), "own", Map.of("k", "sk-1"));
     api.client().resource(secret).create();
     // A change of the Runner saves the wait.
     tenant.apply(

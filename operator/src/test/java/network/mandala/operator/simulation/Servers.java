@@ -16,6 +16,7 @@ import network.mandala.ledger.Ledger;
 import network.mandala.ledger.database.DatabaseSettings;
 import network.mandala.operator.config.OperatorConfig;
 import network.mandala.operator.registry.TokenKey;
+import network.mandala.operator.testing.TestInstallation;
 import network.mandala.operator.testing.TestOperator;
 import org.slf4j.LoggerFactory;
 
@@ -35,10 +36,7 @@ record Servers(
 
   static Servers start(KubernetesClient real, DatabaseSettings mysql, Path folder)
       throws IOException {
-    var secret = Files.createDirectory(folder.resolve("ledger"));
-    Files.writeString(secret.resolve("url"), mysql.jdbcUrl());
-    Files.writeString(secret.resolve("user"), mysql.user());
-    Files.writeString(secret.resolve("password"), mysql.password());
+    var secret = TestInstallation.ledgerSecret(folder, mysql);
     var config =
         TestOperator.config(
             folder,

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import network.mandala.crds.project.TrustedSigner;
@@ -43,12 +42,8 @@ class SporeCrashesIT {
   @BeforeAll
   static void start() {
     TestKeys.write(folder);
-    int tokenPort = Ports.free();
-    registry = TestRegistry.start(folder, tokenPort);
-    settings = new HashMap<>();
-    settings.put("MANDALA_CONFIG_REGISTRY_HOST", registry.host());
-    settings.put("MANDALA_CONFIG_REGISTRY_REALM", "http://127.0.0.1:" + tokenPort + "/token");
-    settings.put("MANDALA_CONFIG_HTTP_TOKEN_PORT", String.valueOf(tokenPort));
+    registry = TestRegistry.start(folder, Ports.free());
+    settings = registry.operatorSettings(Map.of());
     publisher = new Publisher(api.client(), "spore-crashes");
     try (var operator = TestOperator.start(api, folder, settings, Writes.unlimited())) {
       assertThat(operator.process().healthPort()).isPositive();

@@ -51,8 +51,7 @@ class SporesOnTheApiServerIT {
   @BeforeAll
   static void start() {
     TestKeys.write(folder);
-    int tokenPort = Ports.free();
-    registry = TestRegistry.start(folder, tokenPort);
+    registry = TestRegistry.start(folder, Ports.free());
     var measured = Map.of("cpu_usage", "1.5", "memory", "6291456", "answer", "0.25");
     prometheus = StandInPrometheus.start("mandala-project-spores", "billing", measured);
     writes = Writes.unlimited();
@@ -60,11 +59,7 @@ class SporesOnTheApiServerIT {
         TestOperator.start(
             api,
             folder,
-            Map.of(
-                "MANDALA_CONFIG_PROMETHEUS_URL", prometheus.url(),
-                "MANDALA_CONFIG_REGISTRY_HOST", registry.host(),
-                "MANDALA_CONFIG_REGISTRY_REALM", "http://127.0.0.1:" + tokenPort + "/token",
-                "MANDALA_CONFIG_HTTP_TOKEN_PORT", String.valueOf(tokenPort)),
+            registry.operatorSettings(Map.of("MANDALA_CONFIG_PROMETHEUS_URL", prometheus.url())),
             writes);
     publisher = new Publisher(api.client(), "spores");
     tenant = SporeTenant.withProject(api.client(), "spores", signer("acme", publisher.publicKey()));

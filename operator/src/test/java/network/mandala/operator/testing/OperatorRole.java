@@ -2,7 +2,6 @@ package network.mandala.operator.testing;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.Config;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import network.mandala.crds.testing.ApiServer;
+import network.mandala.crds.testing.TestResources;
 import network.mandala.operator.chart.Helm;
 
 /**
@@ -44,10 +44,7 @@ final class OperatorRole {
       return;
     }
     var client = api.client();
-    client
-        .resource(
-            new NamespaceBuilder().withNewMetadata().withName(NAMESPACE).endMetadata().build())
-        .serverSideApply();
+    client.resource(TestResources.namespace(NAMESPACE)).serverSideApply();
     for (var object : objects()) {
       var resource =
           client.getKubernetesSerialization().convertValue(object, GenericKubernetesResource.class);

@@ -8,7 +8,9 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import network.mandala.crds.testing.RunningProgram;
 import network.mandala.fixtures.Ports;
@@ -19,11 +21,13 @@ public final class TestRegistry implements AutoCloseable {
 
   private final Path folder;
   private final int port;
+  private final int realmPort;
   private RunningProgram program;
 
-  private TestRegistry(Path folder, int port) {
+  private TestRegistry(Path folder, int port, int realmPort) {
     this.folder = folder;
     this.port = port;
+    this.realmPort = realmPort;
   }
 
   /**
@@ -33,7 +37,7 @@ public final class TestRegistry implements AutoCloseable {
    * @param realmPort port of the token endpoint
    */
   public static TestRegistry start(Path folder, int realmPort) {
-    var registry = new TestRegistry(folder, Ports.free());
+    var registry = new TestRegistry(folder, Ports.free(), realmPort);
     try {
       Files.writeString(
           folder.resolve("registry.yml"),
@@ -77,6 +81,15 @@ public final class TestRegistry implements AutoCloseable {
 
   public void stop() {
     program.close();
+  }
+
+  /** Adds the settings with which an operator uses this registry and issues its tokens. */
+  public Map<String, String> operatorSettings(Map<String, String> others) {
+    var settings = new HashMap<>(others);
+    settings.put("MANDALA_CONFIG_REGISTRY_HOST", host());
+    settings.put("MANDALA_CONFIG_REGISTRY_REALM", "http://127.0.0.1:" + realmPort + "/token");
+    settings.put("MANDALA_CONFIG_HTTP_TOKEN_PORT", String.valueOf(realmPort));
+    return settings;
   }
 
   /** As in image references. */

@@ -2,7 +2,6 @@ package network.mandala.admin.abuse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.PrintWriter;
@@ -14,6 +13,7 @@ import network.mandala.cli.Main;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.testing.ApiServer;
+import network.mandala.crds.testing.TestResources;
 import network.mandala.kubernetes.FieldManager;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -65,10 +65,7 @@ class AbuseCommandsIT {
   private static void agent(String project, String domainState) {
     var namespace = "mandala-project-" + project;
     var client = API.client();
-    client
-        .resource(
-            new NamespaceBuilder().withNewMetadata().withName(namespace).endMetadata().build())
-        .create();
+    client.resource(TestResources.namespace(namespace)).create();
     FieldManager.CLI.apply(
         client, Agent.class, namespace, "shop", Map.of("source", Map.of("image", "a")));
     client

@@ -2,10 +2,10 @@ package network.mandala.admin.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.util.Map;
 import network.mandala.crds.testing.ApiServer;
+import network.mandala.crds.testing.TestResources;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -36,10 +36,7 @@ class IdentityKeysIT {
   private static IdentityKeys install(
       String namespace, Map<String, String> annotations, Map<String, String> data) {
     var client = API.client();
-    client
-        .resource(
-            new NamespaceBuilder().withNewMetadata().withName(namespace).endMetadata().build())
-        .create();
+    client.resource(TestResources.namespace(namespace)).create();
     for (var name : new String[] {"mandala-ledger", "mandala-node-key"}) {
       client
           .resource(

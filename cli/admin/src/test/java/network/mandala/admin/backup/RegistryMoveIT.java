@@ -7,7 +7,6 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import network.mandala.cli.CommandRun;
 import network.mandala.crds.testing.ApiServer;
+import network.mandala.crds.testing.TestResources;
 import network.mandala.http.Json;
 import network.mandala.identity.fedai.Ed25519PrivateKey;
 import network.mandala.identity.job.JobReceipt;
@@ -104,14 +104,7 @@ class RegistryMoveIT {
         JobReceipt.sign(
             Map.of("image", artifact.toString()), Ed25519PrivateKey.generate(new SecureRandom()));
     OLD.client()
-        .resource(
-            new SecretBuilder()
-                .withNewMetadata()
-                .withName("receipt")
-                .withNamespace(TENANT)
-                .endMetadata()
-                .addToStringData("receipt.json", receipt.json())
-                .build())
+        .resource(TestResources.secret(TENANT, "receipt", Map.of("receipt.json", receipt.json())))
         .create();
     return artifact;
   }

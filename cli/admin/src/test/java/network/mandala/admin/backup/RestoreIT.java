@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
 import java.io.IOException;
 import java.net.URI;
@@ -26,6 +25,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import network.mandala.cli.CommandRun;
+import network.mandala.cli.TestLedgerSecret;
 import network.mandala.crds.agent.Access;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.project.Project;
@@ -216,16 +216,7 @@ class RestoreIT {
     restore().ok();
 
     var settings = MYSQL.settings();
-    var ledger =
-        new SecretBuilder()
-            .withNewMetadata()
-            .withName("mandala-ledger")
-            .withNamespace(ScheduledChart.NAMESPACE)
-            .endMetadata()
-            .addToStringData("url", settings.jdbcUrl())
-            .addToStringData("user", settings.user())
-            .addToStringData("password", settings.password())
-            .build();
+    var ledger = TestLedgerSecret.of(ScheduledChart.NAMESPACE, settings);
     API.client().resource(ledger).create();
     try {
       assertThat(command("project changes audited").ok()).contains("own").doesNotContain("earlier");

@@ -2,8 +2,6 @@ package network.mandala.admin.code;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +9,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import network.mandala.bridge.testing.SignUpRig;
 import network.mandala.cli.CommandRun;
+import network.mandala.cli.TestLedgerSecret;
 import network.mandala.crds.testing.ApiServer;
+import network.mandala.crds.testing.TestResources;
 import network.mandala.http.Json;
 import network.mandala.ledger.testing.MySqlServer;
 import org.junit.jupiter.api.BeforeAll;
@@ -31,28 +31,9 @@ class CodeCommandsIT {
   @BeforeAll
   static void installTheLedger() {
     var client = API.client();
-    client
-        .resource(
-            new NamespaceBuilder().withNewMetadata().withName(NAMESPACE).endMetadata().build())
-        .serverSideApply();
+    client.resource(TestResources.namespace(NAMESPACE)).serverSideApply();
     var settings = MYSQL.settings();
-    client
-        .resource(
-            new SecretBuilder()
-                .withNewMetadata()
-                .withName("mandala-ledger")
-                .withNamespace(NAMESPACE)
-                .endMetadata()
-                .withStringData(
-                    Map.of(
-                        "url",
-                        settings.jdbcUrl(),
-                        "user",
-                        settings.user(),
-                        "password",
-                        settings.password()))
-                .build())
-        .serverSideApply();
+    client.resource(TestLedgerSecret.of(NAMESPACE, settings)).serverSideApply();
   }
 
   @Test

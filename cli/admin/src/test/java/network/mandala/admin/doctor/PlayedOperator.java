@@ -1,8 +1,6 @@
 package network.mandala.admin.doctor;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -23,6 +21,7 @@ import network.mandala.crds.job.InferenceJob;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.runner.Runner;
+import network.mandala.crds.testing.TestResources;
 import network.mandala.http.Json;
 import network.mandala.ledger.Fixtures;
 import network.mandala.ledger.Ledger;
@@ -69,20 +68,13 @@ final class PlayedOperator implements AutoCloseable {
         .projects()
         .register(
             new LedgerProject(name, name, namespace, name, Network.MAIN, List.of(), Contacts.NONE));
+    client.resource(TestResources.namespace(namespace)).create();
     client
         .resource(
-            new NamespaceBuilder().withNewMetadata().withName(namespace).endMetadata().build())
-        .create();
-    client
-        .resource(
-            new SecretBuilder()
-                .withNewMetadata()
-                .withNamespace(namespace)
-                .withName(PushAccess.SECRET)
-                .endMetadata()
-                .withStringData(
-                    Map.of("host", registry, "insecure", "true", "username", "u", "password", "p"))
-                .build())
+            TestResources.secret(
+                namespace,
+                PushAccess.SECRET,
+                Map.of("host", registry, "insecure", "true", "username", "u", "password", "p")))
         .create();
     status(
         project,

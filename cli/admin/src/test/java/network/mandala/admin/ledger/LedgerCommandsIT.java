@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -25,6 +24,7 @@ import network.mandala.accounting.usage.Reading;
 import network.mandala.accounting.usage.Window;
 import network.mandala.cli.Main;
 import network.mandala.crds.testing.ApiServer;
+import network.mandala.crds.testing.TestResources;
 import network.mandala.identity.PrivateKey;
 import network.mandala.ledger.debit.DebitWindow;
 import network.mandala.ledger.project.Contacts;
@@ -62,10 +62,7 @@ class LedgerCommandsIT {
 
   @BeforeAll
   static void installTheLedger() {
-    API.client()
-        .resource(
-            new NamespaceBuilder().withNewMetadata().withName(NAMESPACE).endMetadata().build())
-        .serverSideApply();
+    API.client().resource(TestResources.namespace(NAMESPACE)).serverSideApply();
     var settings = MYSQL.settings();
     // As with a database elsewhere: user and password are in a Secret of the provider's own.
     secret(

@@ -2,12 +2,12 @@ package network.mandala.admin.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.time.Duration;
 import java.util.List;
 import network.mandala.cli.CommandRun;
 import network.mandala.crds.testing.ApiServer;
+import network.mandala.crds.testing.TestResources;
 import network.mandala.ledger.deposit.JdbiPaymentChecks;
 import network.mandala.ledger.deposit.PaymentFinding;
 import network.mandala.ledger.deposit.PaymentFinding.Result;
@@ -31,9 +31,7 @@ class PaymentsCheckCommandIT {
   @BeforeAll
   static void installTheLedger() {
     checks = new JdbiPaymentChecks(MYSQL.ledger().database());
-    API.client()
-        .resource(new NamespaceBuilder().withNewMetadata().withName(NAMESPACE).and().build())
-        .serverSideApply();
+    API.client().resource(TestResources.namespace(NAMESPACE)).serverSideApply();
     API.client()
         .resource(
             new SecretBuilder()

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -29,6 +28,7 @@ import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectSpec;
 import network.mandala.crds.project.Role;
 import network.mandala.crds.testing.ApiServer;
+import network.mandala.crds.testing.TestResources;
 import network.mandala.identity.HexId;
 import network.mandala.identity.bsv.WalletKey;
 import network.mandala.ledger.journal.EntryQuery;
@@ -67,14 +67,10 @@ class MandalaNodeImportIT {
     API.client().resource(namespace.build()).serverSideApply();
     API.client()
         .resource(
-            new SecretBuilder()
-                .withNewMetadata()
-                .withNamespace("mandala-system")
-                .withName("mandala-ledger")
-                .and()
-                .withStringData(
-                    Map.of("url", MYSQL.settings().jdbcUrl(), "user", "root", "password", ""))
-                .build())
+            TestResources.secret(
+                "mandala-system",
+                "mandala-ledger",
+                Map.of("url", MYSQL.settings().jdbcUrl(), "user", "root", "password", "")))
         .create();
   }
 

@@ -4,8 +4,6 @@ import static network.mandala.p2p.testing.Hosts.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,6 +29,7 @@ import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectStatus;
 import network.mandala.crds.project.Role;
 import network.mandala.crds.testing.ApiServer;
+import network.mandala.crds.testing.TestResources;
 import network.mandala.http.Json;
 import network.mandala.identity.bsv.WalletKey;
 import network.mandala.ledger.Ledger;
@@ -158,21 +157,10 @@ class ProviderPushIT {
     var id = project.getMetadata().getName();
     var namespace = Namespaces.ofProject(id);
     var client = cluster.client();
-    client
-        .resource(new NamespaceBuilder().withNewMetadata().withName(namespace).and().build())
-        .create();
+    client.resource(TestResources.namespace(namespace)).create();
     var access =
         Map.of("host", registry.host(), "insecure", "true", "username", "u", "password", "p");
-    client
-        .resource(
-            new SecretBuilder()
-                .withNewMetadata()
-                .withName(PushAccess.SECRET)
-                .withNamespace(namespace)
-                .and()
-                .withStringData(access)
-                .build())
-        .create();
+    client.resource(TestResources.secret(namespace, PushAccess.SECRET, access)).create();
     ledger
         .projects()
         .register(

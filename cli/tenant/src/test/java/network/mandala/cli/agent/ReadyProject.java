@@ -1,7 +1,6 @@
 package network.mandala.cli.agent;
 
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.util.List;
 import network.mandala.cli.CommandRun;
@@ -9,6 +8,7 @@ import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectStatus;
 import network.mandala.crds.testing.ApiServer;
+import network.mandala.crds.testing.TestResources;
 
 /** A project as the operator would leave it, at an API server without one. */
 final class ReadyProject {
@@ -20,10 +20,7 @@ final class ReadyProject {
     CommandRun.of(
             project, "project create --wait=false", project, "--kubeconfig=" + api.kubeconfig())
         .ok();
-    client
-        .resource(
-            new NamespaceBuilder().withNewMetadata().withName(namespace).endMetadata().build())
-        .create();
+    client.resource(TestResources.namespace(namespace)).create();
     client
         .secrets()
         .inNamespace(namespace)

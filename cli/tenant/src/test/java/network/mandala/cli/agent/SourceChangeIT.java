@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -24,6 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSource;
 import network.mandala.crds.testing.ApiServer;
+import network.mandala.crds.testing.TestResources;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.kubernetes.agent.SetFields;
 import network.mandala.tenant.service.data.AgentUpdate;
@@ -48,9 +48,7 @@ class SourceChangeIT {
 
   @BeforeEach
   void followARepository() {
-    API.client()
-        .resource(new NamespaceBuilder().withNewMetadata().withName(namespace).and().build())
-        .create();
+    API.client().resource(TestResources.namespace(namespace)).create();
     push("{source: {git: {url: 'https://git.test/ada/shop'}}, databases: {redis: {size: 1Gi}}}");
     merge(
         new FieldManager("operator"),

@@ -3,7 +3,6 @@ package network.mandala.cli.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +16,7 @@ import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectSpec;
 import network.mandala.crds.project.Role;
 import network.mandala.crds.testing.ApiServer;
+import network.mandala.crds.testing.TestResources;
 import network.mandala.http.Json;
 import network.mandala.identity.bsv.WalletKey;
 import network.mandala.ledger.testing.MySqlServer;
@@ -38,9 +38,7 @@ class ConsoleCommandIT {
   static void start() {
     bridge = RunningBridge.start(api, mysql, Map.of("CONSOLE_URL", "https://console.node.test"));
     var client = api.client();
-    client
-        .resource(new NamespaceBuilder().withNewMetadata().withName("installed").and().build())
-        .create();
+    client.resource(TestResources.namespace("installed")).create();
     client
         .configMaps()
         .inNamespace("installed")

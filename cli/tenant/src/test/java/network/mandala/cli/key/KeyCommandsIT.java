@@ -2,15 +2,15 @@ package network.mandala.cli.key;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
 import network.mandala.accounting.money.Network;
 import network.mandala.cli.Main;
+import network.mandala.cli.TestLedgerSecret;
 import network.mandala.crds.testing.ApiServer;
+import network.mandala.crds.testing.TestResources;
 import network.mandala.ledger.apikey.ApiKey;
 import network.mandala.ledger.apikey.ApiKeySecret;
 import network.mandala.ledger.project.Contacts;
@@ -76,23 +76,9 @@ class KeyCommandsIT {
   }
 
   private static void install() {
-    API.client()
-        .resource(
-            new NamespaceBuilder().withNewMetadata().withName(NAMESPACE).endMetadata().build())
-        .serverSideApply();
+    API.client().resource(TestResources.namespace(NAMESPACE)).serverSideApply();
     var settings = MYSQL.settings();
-    API.client()
-        .resource(
-            new SecretBuilder()
-                .withNewMetadata()
-                .withName("mandala-ledger")
-                .withNamespace(NAMESPACE)
-                .endMetadata()
-                .addToStringData("url", settings.jdbcUrl())
-                .addToStringData("user", settings.user())
-                .addToStringData("password", settings.password())
-                .build())
-        .serverSideApply();
+    API.client().resource(TestLedgerSecret.of(NAMESPACE, settings)).serverSideApply();
     MYSQL
         .ledger()
         .projects()

@@ -1,9 +1,6 @@
 package network.mandala.cli.payment;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +16,9 @@ import network.mandala.bridge.config.BridgeConfig;
 import network.mandala.bridge.config.BridgeSecrets;
 import network.mandala.bridge.session.SessionKeys;
 import network.mandala.cli.CommandRun;
+import network.mandala.cli.TestLedgerSecret;
 import network.mandala.crds.testing.ApiServer;
+import network.mandala.crds.testing.TestResources;
 import network.mandala.http.Json;
 import network.mandala.identity.bsv.WalletKey;
 import network.mandala.kubernetes.tenant.ProjectCopy;
@@ -43,23 +42,7 @@ public final class Provider implements AutoCloseable {
     this.database = database;
     ledger = Ledger.open(database);
     createNamespace(namespace);
-    api.client()
-        .resource(
-            new SecretBuilder()
-                .withNewMetadata()
-                .withName("mandala-ledger")
-                .withNamespace(namespace)
-                .endMetadata()
-                .withStringData(
-                    Map.of(
-                        "url",
-                        database.jdbcUrl(),
-                        "user",
-                        database.user(),
-                        "password",
-                        database.password()))
-                .build())
-        .create();
+    api.client().resource(TestLedgerSecret.of(namespace, database)).create();
   }
 
   /** With these lines of configuration. */
@@ -111,13 +94,7 @@ public final class Provider implements AutoCloseable {
     createNamespace(own);
     api.client()
         .resource(
-            new ConfigMapBuilder()
-                .withNewMetadata()
-                .withName(ProjectCopy.NAME)
-                .withNamespace(own)
-                .endMetadata()
-                .addToData(ProjectCopy.BRIDGE_URL, url())
-                .build())
+            TestResources.configMap(own, ProjectCopy.NAME, Map.of(ProjectCopy.BRIDGE_URL, url())))
         .create();
     return id;
   }
@@ -144,9 +121,7 @@ public final class Provider implements AutoCloseable {
   }
 
   private void createNamespace(String name) {
-    api.client()
-        .resource(new NamespaceBuilder().withNewMetadata().withName(name).endMetadata().build())
-        .create();
+    api.client().resource(TestResources.namespace(name)).create();
   }
 
   @Override

@@ -2,13 +2,12 @@ package network.mandala.cli.project;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.util.List;
-import java.util.Map;
 import network.mandala.accounting.money.Network;
 import network.mandala.cli.CommandRun;
+import network.mandala.cli.TestLedgerSecret;
 import network.mandala.crds.testing.ApiServer;
+import network.mandala.crds.testing.TestResources;
 import network.mandala.ledger.project.Contacts;
 import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.testing.MySqlServer;
@@ -56,27 +55,8 @@ class LimitCommandIT {
   }
 
   private static void installTheLedger() {
-    API.client()
-        .resource(
-            new NamespaceBuilder().withNewMetadata().withName(NAMESPACE).endMetadata().build())
-        .serverSideApply();
+    API.client().resource(TestResources.namespace(NAMESPACE)).serverSideApply();
     var settings = MYSQL.settings();
-    API.client()
-        .resource(
-            new SecretBuilder()
-                .withNewMetadata()
-                .withName("mandala-ledger")
-                .withNamespace(NAMESPACE)
-                .endMetadata()
-                .withStringData(
-                    Map.of(
-                        "url",
-                        settings.jdbcUrl(),
-                        "user",
-                        settings.user(),
-                        "password",
-                        settings.password()))
-                .build())
-        .serverSideApply();
+    API.client().resource(TestLedgerSecret.of(NAMESPACE, settings)).serverSideApply();
   }
 }

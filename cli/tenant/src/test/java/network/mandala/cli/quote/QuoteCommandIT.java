@@ -3,8 +3,6 @@ package network.mandala.cli.quote;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -26,6 +24,7 @@ import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectSpec;
 import network.mandala.crds.project.ProjectStatus;
 import network.mandala.crds.testing.ApiServer;
+import network.mandala.crds.testing.TestResources;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -69,13 +68,10 @@ class QuoteCommandIT {
     namespace(NAMESPACE);
     API.client()
         .resource(
-            new ConfigMapBuilder()
-                .withNewMetadata()
-                .withName(PriceListJson.CONFIG_MAP)
-                .withNamespace(NAMESPACE)
-                .endMetadata()
-                .addToData(PriceListJson.KEY, PriceListJson.write(PRICES))
-                .build())
+            TestResources.configMap(
+                NAMESPACE,
+                PriceListJson.CONFIG_MAP,
+                Map.of(PriceListJson.KEY, PriceListJson.write(PRICES))))
         .serverSideApply();
   }
 
@@ -225,9 +221,7 @@ class QuoteCommandIT {
   }
 
   private static void namespace(String name) {
-    API.client()
-        .resource(new NamespaceBuilder().withNewMetadata().withName(name).endMetadata().build())
-        .serverSideApply();
+    API.client().resource(TestResources.namespace(name)).serverSideApply();
   }
 
   private static void project(String name, long balance) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -34,6 +33,7 @@ import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectStatus;
 import network.mandala.crds.project.Role;
 import network.mandala.crds.testing.ApiServer;
+import network.mandala.crds.testing.TestResources;
 import network.mandala.domain.DomainProof;
 import network.mandala.domain.testing.TestNameServer;
 import network.mandala.identity.bsv.WalletKey;
@@ -253,10 +253,7 @@ class RemoteCommandsIT {
 
   /** As the operator leaves it, with two releases. */
   private static void anAgent(String project, String namespace) {
-    api.client()
-        .resource(
-            new NamespaceBuilder().withNewMetadata().withName(namespace).endMetadata().build())
-        .create();
+    api.client().resource(TestResources.namespace(namespace)).create();
     var resource = api.client().resources(Project.class).withName(project).get();
     resource.setStatus(new ProjectStatus(1L, project, namespace, null, null, null, List.of()));
     api.client().resource(resource).updateStatus();

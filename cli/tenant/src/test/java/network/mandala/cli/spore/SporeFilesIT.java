@@ -2,7 +2,6 @@ package network.mandala.cli.spore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.io.IOException;
@@ -16,6 +15,7 @@ import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.spore.Spore;
 import network.mandala.crds.spore.SporeSpec;
 import network.mandala.crds.testing.ApiServer;
+import network.mandala.crds.testing.TestResources;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,10 +33,7 @@ class SporeFilesIT {
 
   @BeforeEach
   void aProjectsNamespace() throws IOException {
-    api.client()
-        .resource(
-            new NamespaceBuilder().withNewMetadata().withName(namespace).endMetadata().build())
-        .create();
+    api.client().resource(TestResources.namespace(namespace)).create();
     api.client()
         .resource(
             new SecretBuilder()

@@ -2,28 +2,22 @@ package network.mandala.network;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import network.mandala.network.job.Capacity;
 import network.mandala.network.job.Job;
-import network.mandala.network.job.JobExecutor;
 import network.mandala.network.job.JobKey;
 import network.mandala.network.job.JobRefused;
 import network.mandala.network.job.JobRequest;
 import network.mandala.network.job.JobState;
-import network.mandala.network.job.OutputPage;
 import network.mandala.network.job.Quote;
 import network.mandala.network.job.Terms;
 import network.mandala.network.job.Usage;
 import network.mandala.network.message.Receipt;
+import network.mandala.network.testing.InMemoryExecutor;
 
 /** An executor whose jobs run until the test ends them. */
-final class ScriptedExecutor implements JobExecutor {
-  final Map<JobKey, Job> jobs = new ConcurrentHashMap<>();
-  private final Map<JobKey, String> outputs = new ConcurrentHashMap<>();
+final class ScriptedExecutor extends InMemoryExecutor {
   private final Quote quote;
 
   /** Called for each new job, with its input. */
@@ -94,37 +88,11 @@ final class ScriptedExecutor implements JobExecutor {
 
   @Override
   public Job submit(JobRequest request, String input) throws JobRefused {
-    var job =
-        new Job(
-            request,
-            quote(request).terms(),
-            JobState.RUNNING,
-            Instant.now(),
-            Instant.now(),
-            null,
-            List.of(),
-            null,
-            null,
-            false);
+    var job = unfinished(request, quote(request).terms(), JobState.RUNNING, Instant.now());
     if (jobs.putIfAbsent(request.key(), job) == null) {
       onSubmit.accept(request.key(), input);
     }
     return jobs.get(request.key());
-  }
-
-  @Override
-  public Optional<Job> find(JobKey key) {
-    return Optional.ofNullable(jobs.get(key));
-  }
-
-  @Override
-  public List<Job> jobs() {
-    return List.copyOf(jobs.values());
-  }
-
-  @Override
-  public OutputPage output(JobKey key, long offset, int maxLength) {
-    return OutputPage.of(outputs.getOrDefault(key, ""), offset, maxLength);
   }
 
   @Override
@@ -134,23 +102,5 @@ final class ScriptedExecutor implements JobExecutor {
       finish(key, JobState.CANCELLED, "", null);
     }
     return isRunning;
-  }
-
-  @Override
-  public void markPublished(JobKey key) {
-    jobs.compute(
-        key,
-        (_, it) ->
-            new Job(
-                it.request(),
-                it.terms(),
-                it.state(),
-                it.submittedAt(),
-                it.startedAt(),
-                it.completedAt(),
-                it.windows(),
-                it.usage(),
-                it.error(),
-                true));
   }
 }
