@@ -29,21 +29,18 @@ final class JdbiJournalReader {
   /** The key of a capture or a release has its hold's ID, or a negative number of a paid call. */
   private static final String MOVEMENTS =
       """
-      select e.project_id, e.id, e.kind, e.balance_after, e.at, calls.held, calls.newest,
+      select e.id, e.kind, e.balance_after, e.at,
+        (select max(id) from entry where project_id = :project) as newest,
+        (select coalesce(sum(amount), 0) from hold
+          where project_id = :project and state = 'OPEN' and payee_id is not null) as held,
         e.tenant_funds + e.holds * case
           when e.holds = 0 or e.idempotency_key like 'capture:-%' then true
           when e.kind = 'HOLD' then e.idempotency_key like 'hold:call:%'
           else exists (select 1 from hold h where h.payee_id is not null
             and h.id = cast(substring_index(substring(e.idempotency_key, 9), ':', 1) as signed))
         end as moved
-      from alert_cursor c
-        join lateral (select coalesce(sum(amount), 0) as held,
-            (select id from entry force index (by_project) where project_id = c.project_id
-              order by project_id desc, id desc limit 1) as newest
-          from hold where project_id = c.project_id and state = 'OPEN' and payee_id is not null) calls
-        join entry e on e.project_id = c.project_id and e.id > c.entry_id
-      where c.project_id in (<ids>)
-      order by e.project_id, e.id limit :most
+      from entry e force index (by_project)
+      where e.project_id = :project and e.id > :after order by e.id limit :most
       """;
 
   private final LedgerDatabase database;
@@ -185,18 +182,23 @@ final class JdbiJournalReader {
   private LinkedHashMap<String, List<BalanceChange>> movements(
       Handle tx, Map<String, Cursor> cursors) {
     var movements = new LinkedHashMap<String, List<BalanceChange>>();
-    tx.createQuery(MOVEMENTS)
-        .bindList("ids", cursors.keySet())
-        .bind("most", mostEntries)
-        .map(
-            (row, _) -> {
-              var id = row.getString("project_id");
-              var read = movements.computeIfAbsent(id, _ -> new ArrayList<>());
-              var before =
-                  read.isEmpty() ? cursors.get(id).balance() : read.getLast().balanceAfter();
-              return read.add(movement(row, before));
-            })
-        .list();
+    int left = mostEntries;
+    // In a join with the cursors, MySQL would also scan the entries that were read before.
+    for (var id : cursors.keySet()) {
+      var cursor = cursors.get(id);
+      var read = new ArrayList<BalanceChange>();
+      tx.createQuery(MOVEMENTS)
+          .bindMap(Map.of("project", id, "after", cursor.entryId(), "most", left))
+          .map(
+              (row, _) ->
+                  movement(row, read.isEmpty() ? cursor.balance() : read.getLast().balanceAfter()))
+          .forEach(read::add);
+      movements.put(id, read);
+      left -= read.size();
+      if (left == 0) {
+        break;
+      }
+    }
     return movements;
   }
 

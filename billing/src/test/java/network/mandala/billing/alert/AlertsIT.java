@@ -148,6 +148,19 @@ class AlertsIT {
   }
 
   @Test
+  void aCrossingIsToldAlthoughTheEntryThatMadeItWasNeverRead() {
+    register(List.of(100L), List.of("ops@tenant.io"));
+    fund(150);
+    move(-60);
+    sql("update alert_cursor set entry_id = (select max(id) from entry)");
+    move(-1);
+
+    round().readJournal();
+
+    assertThat(states()).isEqualTo(Map.of("WAITING", 1L));
+  }
+
+  @Test
   void cleanupSparesWaitingAndRecentDeliveries() {
     register(List.of(100L), List.of("old@tenant.io", "recent@tenant.io", "waits@tenant.io"));
     fund(150);
