@@ -30,9 +30,10 @@ maven_problem() { # log: what went wrong, for a person
 }
 
 jars_of() { # module: its own jar, then those that it needs
-  local module
+  local module version
+  version=$(sed -n 's|^  <version>\(.*\)</version>|\1|p' "$REPOSITORY/pom.xml") # The folder may still hold the jar of another version.
   for module in "$REPOSITORY"/{services/,dev/,}"$1"; do [ ! -f "$module/pom.xml" ] || break; done
-  find "$module/target/packaged" -maxdepth 1 -name "mandala-$1-*.jar" ! -name '*-tests.jar'
+  echo "$module/target/packaged/mandala-$1-$version.jar"
   tr ':' '\n' <"$module/target/packaged/class-path.txt"; echo
 }
 
