@@ -55,11 +55,22 @@ final class LlamaProcess implements AutoCloseable {
     return address;
   }
 
+  /** A start that failed, because the server either hung or exited. */
+  record FailedStart(boolean hung, String description) {
+    /** A server listens before it reads the model, so its silence is not the model's fault. */
+    ModelLoadException toException() {
+      return hung
+          ? new ModelLoadException("CrashLooping", "llama-server " + description)
+          : new ModelLoadException(
+              "ModelInvalid", "llama.cpp cannot load the model: " + description);
+    }
+  }
+
   /**
    * Waits until the model is loaded, or else says why it was not. A server that loads responds with
    * 503 and may take any time, but a silent one is killed.
    */
-  Optional<String> awaitLoad(Duration maxSilence) throws InterruptedException {
+  Optional<FailedStart> awaitLoad(Duration maxSilence) throws InterruptedException {
     long heard = System.nanoTime();
     while (process.isAlive()) {
       int status = status("/health", SHORT);
@@ -70,12 +81,14 @@ final class LlamaProcess implements AutoCloseable {
       if (status != NO_RESPONSE) {
         heard = System.nanoTime();
       } else if (System.nanoTime() - heard > maxSilence.toNanos()) {
+        // The log comes first, because a kill closes the output.
+        var description = withLogTail(silence(maxSilence));
         kill();
-        return Optional.of(silence(maxSilence));
+        return Optional.of(new FailedStart(true, description));
       }
       process.waitFor(POLL.toMillis(), TimeUnit.MILLISECONDS);
     }
-    return Optional.of(ending());
+    return Optional.of(new FailedStart(false, ending()));
   }
 
   private static String silence(Duration length) {
@@ -94,9 +107,12 @@ final class LlamaProcess implements AutoCloseable {
 
   /** The exit code and the last log lines. */
   private String ending() throws InterruptedException {
-    int code = process.exitValue();
+    return withLogTail("ended with exit code " + process.exitValue());
+  }
+
+  private String withLogTail(String event) throws InterruptedException {
     var words = output.finalText();
-    return "ended with exit code " + code + (words.isEmpty() ? "" : ": " + words);
+    return event + (words.isEmpty() ? "" : ": " + words);
   }
 
   private int status(String path, Duration max) throws InterruptedException {

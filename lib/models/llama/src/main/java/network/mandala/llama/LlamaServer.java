@@ -55,8 +55,7 @@ public final class LlamaServer implements AutoCloseable {
   public void start() throws IOException, InterruptedException {
     var failure = launch();
     if (failure.isPresent()) {
-      throw new ModelLoadException(
-          "ModelInvalid", "llama.cpp cannot load the model: " + failure.get());
+      throw failure.get().toException();
     }
     supervisor = Thread.ofVirtual().name("llama-keeper").start(this::keep);
   }
@@ -80,7 +79,7 @@ public final class LlamaServer implements AutoCloseable {
   }
 
   /** Returns why the server did not start, if it did not. */
-  private Optional<String> launch() throws IOException, InterruptedException {
+  private Optional<LlamaProcess.FailedStart> launch() throws IOException, InterruptedException {
     synchronized (this) {
       if (closed) {
         throw new InterruptedException("is ending");
@@ -129,9 +128,9 @@ public final class LlamaServer implements AutoCloseable {
     for (int failed = 1; failure.isPresent(); failed++) {
       if (failed == MAX_FAILED_STARTS) {
         throw new ModelLoadException(
-            "CrashLooping", "llama-server failed to restart: " + failure.get());
+            "CrashLooping", "llama-server failed to restart: " + failure.get().description());
       }
-      log.warn("llama-server {}; trying again", failure.get());
+      log.warn("llama-server {}; trying again", failure.get().description());
       Thread.sleep(BACKOFF.delay(failed));
       failure = launch();
     }

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,7 +22,7 @@ public record LocalLlama(LlamaServer server, String apiKey) implements AutoClose
   /**
    * The memory for a model.
    *
-   * @param availableBytes must hold the model and the contexts of all its callers
+   * @param availableBytes with the GPUs' memory, must hold the model and all its contexts
    * @param limitMebibytes what the server may allocate besides mapped files; 0 sets no limit
    */
   public record Memory(long availableBytes, int limitMebibytes) {}
@@ -40,8 +41,11 @@ public record LocalLlama(LlamaServer server, String apiKey) implements AutoClose
       Memory memory,
       Consumer<ModelLoadException> giveUp)
       throws IOException, InterruptedException {
-    long cacheBytes = load.model().cacheBytesPerToken() * load.contextWindow() * load.callers();
-    MemoryBudget.ofMachine(Math.max(0, memory.availableBytes() - cacheBytes)).require(load.model());
+    if (!MemoryBudget.ofMachine(memory.availableBytes(), List.of()).holds(load)) {
+      // Drivers can take seconds to answer, so only now are they asked. The script uses no GPU.
+      var gpus = LlamaLocator.isScript(program) ? List.<Gpu>of() : locator.findGpus(program);
+      MemoryBudget.ofMachine(memory.availableBytes(), gpus).requireWithContexts(load);
+    }
     var secret = new byte[16];
     new SecureRandom().nextBytes(secret);
     var apiKey = HexFormat.of().formatHex(secret);

@@ -23,8 +23,11 @@ public record MemoryBudget(String owner, long bytes) {
     return new MemoryBudget("the pod has", bytes);
   }
 
-  public static MemoryBudget ofMachine(long availableBytes) {
-    return new MemoryBudget("this machine has available", availableBytes);
+  /** Outside a cluster, llama.cpp divides a model between the GPUs and the machine's memory. */
+  static MemoryBudget ofMachine(long availableBytes, List<Gpu> gpus) {
+    return new MemoryBudget(
+        gpus.isEmpty() ? "this machine has" : "this machine and its GPUs have",
+        availableBytes + of(gpus).bytes());
   }
 
   /** With GPUs, the pod's own memory hardly matters. */
@@ -43,6 +46,32 @@ public record MemoryBudget(String owner, long bytes) {
           "the model needs %d MiB of memory, plus some for each concurrent call; %s %d MiB"
               .formatted(needed / MIB + 1, owner, bytes / MIB));
     }
+  }
+
+  boolean holds(LlamaProgram.Load load) {
+    return neededBytes(load) <= bytes;
+  }
+
+  /** Rejects a model that does not fit together with the contexts of all its callers. */
+  void requireWithContexts(LlamaProgram.Load load) {
+    if (!holds(load)) {
+      throw new ModelLoadException(
+          "ModelTooLarge",
+          "the model needs %d MiB of memory, of which %d MiB are for contexts; %s %d MiB available"
+              .formatted(
+                  Math.ceilDiv(neededBytes(load), MIB),
+                  contextBytes(load) / MIB,
+                  owner,
+                  bytes / MIB));
+    }
+  }
+
+  private static long neededBytes(LlamaProgram.Load load) {
+    return load.model().sizeBytes() + OVERHEAD_BYTES + contextBytes(load);
+  }
+
+  private static long contextBytes(LlamaProgram.Load load) {
+    return load.model().cacheBytesPerToken() * load.contextWindow() * load.callers();
   }
 
   /**

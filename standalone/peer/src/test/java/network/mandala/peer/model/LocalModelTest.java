@@ -19,7 +19,8 @@ class LocalModelTest {
             () ->
                 LocalModel.start(
                     choice,
-                    new ServerChoice(new LlamaLocator(Map.of(), null, ""), Path.of("/missing")),
+                    new ServerChoice(
+                        new LlamaLocator(Map.of(), null, ""), Path.of("/usr/bin/false")),
                     resources,
                     _ -> {}))
         .hasMessageStartingWith("Resource exhausted: memory\n");
