@@ -38,7 +38,7 @@ final class AccessCommand implements Runnable {
               ? project.agents().get(reference.name())
               : change(project, choice, console);
       var now = AccessChoice.of(agent.getSpec());
-      AccessText.advice(agent, AgentText.project(agent)).ifPresent(console::progress);
+      AccessText.advice(agent, reference.project()).ifPresent(console::progress);
       console.answer(() -> String.join("\n", AccessText.lines(now)), now);
     }
   }

@@ -10,6 +10,7 @@ import network.mandala.crds.agent.Access;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.agent.AgentStatus;
+import network.mandala.crds.project.Namespaces;
 import network.mandala.tenant.api.request.AccessChoice;
 
 /** Who may call an agent, as text for a person. */
@@ -59,7 +60,11 @@ final class AccessText {
                         sum.month()));
   }
 
-  /** How to call it, or why to close it. Empty for an ordinary public agent. */
+  /**
+   * How to call it, or why to close it. Empty for an ordinary public agent.
+   *
+   * @param project as the user named it. Other tenants know it only by its namespace.
+   */
   static Optional<String> advice(Agent agent, String project) {
     var spec = agent.getSpec();
     var choice = AccessChoice.of(spec);
@@ -83,7 +88,12 @@ final class AccessText {
     if (choice.hasPrice()) {
       return Optional.of(
           "a call costs %s: others pay by BRC-105, or send 'Authorization: Bearer KEY' with a key from 'mandala key create --max-price %d --agent %s/%s' of their own project%s"
-              .formatted(prices(choice), highest(choice), project, name, open));
+              .formatted(
+                  prices(choice),
+                  highest(choice),
+                  agent.getMetadata().getNamespace().substring(Namespaces.PREFIX.length()),
+                  name,
+                  open));
     }
     return spec.models() != null && spec.access() == null && !choice.restricts()
         ? Optional.of(

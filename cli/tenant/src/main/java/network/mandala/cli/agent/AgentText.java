@@ -131,7 +131,7 @@ final class AgentText {
     return StatusConditions.describe(condition).lines().findFirst().orElse("");
   }
 
-  static String project(Agent agent) {
+  private static String project(Agent agent) {
     return agent.getMetadata().getNamespace().replaceFirst("^" + Namespaces.PREFIX, "");
   }
 

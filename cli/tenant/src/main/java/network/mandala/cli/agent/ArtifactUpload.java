@@ -99,9 +99,10 @@ public record ArtifactUpload(ProjectApi project, Console console) {
       var packed = written.packed();
       var artifact = store(written.blob(), archive.path(), Map.of());
       console.progress(
-          "pushed %d files, %s packed%s"
+          "pushed %d %s, %s packed%s"
               .formatted(
                   packed.files(),
+                  packed.files() == 1 ? "file" : "files",
                   TransferProgress.size(packed.packedBytes()),
                   packed.leftOut().isEmpty()
                       ? ""

@@ -200,13 +200,16 @@ final class PushCommand implements Runnable {
   private void deploy(
       String chosen, BiFunction<Target, Console, List<Agent>> steps, Console console) {
     BiFunction<Target, Console, List<Agent>> push =
-        (at, progress) -> advised(steps.apply(at, progress), progress);
+        (at, progress) -> advised(steps.apply(at, progress), chosen, progress);
     var providers = place.providers();
     if (!providers.isEmpty()) {
       new ProviderPush(
               network.providers(console), place.providerLogin(), timeout.duration(), console)
           .run(
-              providers, chosen, push, (agent, provider) -> text(agent, " --provider " + provider));
+              providers,
+              chosen,
+              push,
+              (agent, provider) -> text(agent, chosen, " --provider " + provider));
       return;
     }
     try (var at = place.open()) {
@@ -215,17 +218,18 @@ final class PushCommand implements Runnable {
         pushed.forEach(agent -> AgentProgress.volumeNote(agent).ifPresent(console::progress));
       }
       console.answer(
-          () -> pushed.stream().map(agent -> text(agent, "")).collect(Collectors.joining("\n")),
+          () ->
+              pushed.stream()
+                  .map(agent -> text(agent, chosen, ""))
+                  .collect(Collectors.joining("\n")),
           pushed.size() == 1 ? pushed.getFirst() : pushed);
     }
   }
 
-  private static List<Agent> advised(List<Agent> pushed, Console console) {
+  private static List<Agent> advised(List<Agent> pushed, String chosen, Console console) {
     for (var agent : pushed) {
       var label = pushed.size() > 1 ? agent.getMetadata().getName() + ": " : "";
-      AccessText.advice(agent, AgentText.project(agent))
-          .map(label::concat)
-          .ifPresent(console::progress);
+      AccessText.advice(agent, chosen).map(label::concat).ifPresent(console::progress);
     }
     return pushed;
   }
@@ -250,14 +254,14 @@ final class PushCommand implements Runnable {
         egress.choice());
   }
 
-  private String text(Agent agent, String targetOptions) {
+  private String text(Agent agent, String chosen, String targetOptions) {
     return wait
         ? AgentText.urls(agent)
         : "agent %s is applied; follow it: mandala agent status %s --project %s%s"
             .formatted(
                 agent.getMetadata().getName(),
                 agent.getMetadata().getName(),
-                AgentText.project(agent),
+                chosen,
                 targetOptions);
   }
 }

@@ -45,6 +45,11 @@ record TerminalSteps(
   }
 
   @Override
+  public boolean announcesWorkers() {
+    return true;
+  }
+
+  @Override
   public void note(String label, String line) {
     labeled(label).progress(line);
   }

@@ -84,10 +84,11 @@ record VerifiedAnswer(
                 : "signed by " + signer);
   }
 
+  /** The usage record does not say whether anybody was charged. */
   private String cost() {
     return costMsat < 0
         ? ""
-        : ", for %d.%03d sat".formatted(costMsat / PER_SATOSHI, costMsat % PER_SATOSHI);
+        : ", list price %d.%03d sat".formatted(costMsat / PER_SATOSHI, costMsat % PER_SATOSHI);
   }
 
   Map<String, Object> view() {

@@ -39,6 +39,17 @@ class AgentTextTest {
     assertThat(AgentText.status(agent)).contains("\nsecrets  KEY, TOKEN\n");
   }
 
+  @Test
+  void adviceForOtherTenantsNamesTheProjectAsTheyKnowIt() {
+    var agent = agent("{}");
+    agent.setSpec(
+        new KubernetesSerialization()
+            .unmarshal(
+                "---\n{source: {image: a}, ports: [80], price: {satoshis: 5}}", AgentSpec.class));
+
+    assertThat(AccessText.advice(agent, "shop").orElseThrow()).contains("--agent p/a'");
+  }
+
   private static Agent agent(String status) {
     var agent = new Agent();
     agent.setSpec(

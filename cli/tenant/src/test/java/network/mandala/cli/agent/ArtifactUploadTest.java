@@ -3,10 +3,13 @@ package network.mandala.cli.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -16,9 +19,11 @@ import network.mandala.tenant.api.TenantApi;
 import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.request.Blob;
+import network.mandala.tenant.service.folder.SourceFolder;
 import network.mandala.terminal.Console;
 import network.mandala.terminal.OutputFormat;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ArtifactUploadTest {
 
@@ -49,8 +54,26 @@ class ArtifactUploadTest {
         .doesNotContain("does not answer");
   }
 
-  /** The provider gives these answers to its calls, in order. */
+  @Test
+  void oneFileIsCountedInTheSingular(@TempDir Path folder) throws IOException {
+    for (var file : List.of("a.js", "b.js")) {
+      Files.writeString(folder.resolve(file), "");
+      upload("reference").source(SourceFolder.of(folder), "shop");
+    }
+
+    assertThat(shown.toString()).contains("pushed 1 file,", "pushed 2 files,");
+  }
+
   private String store(Object... answers) {
+    return upload(answers)
+        .store(
+            new Blob(Blob.Kind.SOURCE, "shop", "a".repeat(64), 1),
+            InputStream::nullInputStream,
+            Map.of());
+  }
+
+  /** The provider gives these answers to its calls, in order. */
+  private ArtifactUpload upload(Object... answers) {
     var next = List.of(answers).iterator();
     var api =
         (TenantApi)
@@ -66,11 +89,6 @@ class ArtifactUploadTest {
                 });
     var out = new PrintWriter(shown, true);
     return new ArtifactUpload(
-            new ProjectApi(api, "demo"),
-            new Console(out, out, OutputFormat.TEXT, Clock.systemUTC()))
-        .store(
-            new Blob(Blob.Kind.SOURCE, "shop", "a".repeat(64), 1),
-            InputStream::nullInputStream,
-            Map.of());
+        new ProjectApi(api, "demo"), new Console(out, out, OutputFormat.TEXT, Clock.systemUTC()));
   }
 }

@@ -121,14 +121,16 @@ class ProviderPushIT {
       var push =
           cli.start(
               "",
-              "agent push ../../examples/hello-node --project twice --no-wait --provider north --provider south",
+              "agent push ../../examples/hello-node --project twice --access members --no-wait --provider north --provider south",
               "--bootstrap=" + network.address());
       var atNorth = fundProject(api, mysql.ledger(), northRegistry);
       var atSouth = fundProject(otherApi, southLedger, southRegistry);
 
-      assertThat(push.end().ok().lines())
+      var run = push.end();
+      assertThat(run.err()).contains("token create --role caller --project twice'");
+      assertThat(run.ok().lines())
           .satisfiesExactly(
-              line -> assertThat(line).endsWith("--provider north"),
+              line -> assertThat(line).endsWith("--project twice --provider north"),
               line -> assertThat(line).endsWith("--provider south"));
       assertThat(source(api, atNorth)).startsWith(northRegistry.host());
       assertThat(source(otherApi, atSouth)).startsWith(southRegistry.host());

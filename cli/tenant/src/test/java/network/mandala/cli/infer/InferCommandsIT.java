@@ -74,7 +74,7 @@ class InferCommandsIT {
       assertThat(text.exitCode()).as(text.err()).isZero();
       assertThat(text.out()).isEqualToNormalizingNewlines("mock-response:hello\n");
       assertThat(text.err())
-          .contains("1 tokens read, 16 written")
+          .contains("1 tokens read, 16 written", " ms, list price 0.000 sat;")
           .contains("signed by " + Calls.NODE.publicKey().text());
       assertThat(json(json).path("output").asText()).isEqualTo("mock-response:hello");
       assertThat(json(json).path("costMsat").asLong()).isZero();

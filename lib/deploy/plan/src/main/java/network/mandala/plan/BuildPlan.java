@@ -63,6 +63,27 @@ public record BuildPlan(
     }
   }
 
+  /** The same plan for an agent without a port. */
+  public BuildPlan asWorker() {
+    var workers =
+        processes.stream()
+            .map(
+                it ->
+                    it.listens() ? new Process(Process.WORKER, it.command(), false, it.from()) : it)
+            .toList();
+    return new BuildPlan(
+        language,
+        version,
+        packageManager,
+        steps,
+        workers,
+        site,
+        environment,
+        port,
+        healthCheck,
+        notes);
+  }
+
   /** None for a worker; empty if it listens where it is told to. */
   public Optional<List<Integer>> ports() {
     return processes.isEmpty() || processes.getFirst().listens()

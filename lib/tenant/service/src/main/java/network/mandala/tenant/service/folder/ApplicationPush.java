@@ -45,7 +45,7 @@ record ApplicationPush(ProjectApi project, PushRequest request, PushSteps steps)
     var program = request.flags().program().or(earlier.kept(remembered));
     var given = request.flags().after(earlier.kept(deployed), request.deleteData());
     var plan = withoutIdleProcesses(name, request.source().plan(name, program, given));
-    describe(plan, program);
+    describe(name, plan, program);
     EarlierOptions.of(file, plan.mainService())
         .overruling(request.flags().run())
         .forEach(option -> steps.note("", "%s wins over %s.".formatted(option, file.path())));
@@ -133,11 +133,11 @@ record ApplicationPush(ProjectApi project, PushRequest request, PushSteps steps)
     return idle ? plan.withServices(others) : plan;
   }
 
-  private void describe(ApplicationPlan plan, ProgramChoice program) {
+  private void describe(String main, ApplicationPlan plan, ProgramChoice program) {
     for (var service : plan.services()) {
       var label = labelOf(plan, service);
       if (service.build() != null) {
-        SourcePush.describe(service.build(), program, steps, label);
+        SourcePush.describe(service.build(), program, service.name().equals(main), steps, label);
       }
       PlanLines.additions(service)
           .forEach(

@@ -24,6 +24,11 @@ public interface PushSteps {
   /** What the source's files say. */
   void found(String label, String line);
 
+  /** Whether {@link #found} calls an agent without a port a worker. JSON keeps the plan's names. */
+  default boolean announcesWorkers() {
+    return false;
+  }
+
   /** What a person should know. */
   void note(String label, String line);
 

@@ -135,10 +135,16 @@ public record SourcePush(ProjectApi project, PushSteps steps) {
         .orElse(List.of());
   }
 
-  static void describe(BuildPlan plan, ProgramChoice program, PushSteps steps, String label) {
+  /** The choice of ports concerns only an application's main agent. */
+  static void describe(
+      BuildPlan plan, ProgramChoice program, boolean isMain, PushSteps steps, String label) {
+    var shown =
+        steps.announcesWorkers() && isMain && List.of().equals(program.ports())
+            ? plan.asWorker()
+            : plan;
     steps.found(
         label,
-        "".equals(program.runtimeVersion()) ? PlanText.withoutVersion(plan) : PlanText.of(plan));
+        "".equals(program.runtimeVersion()) ? PlanText.withoutVersion(shown) : PlanText.of(shown));
     plan.notes().forEach(note -> steps.note(label, note));
   }
 
@@ -160,7 +166,7 @@ public record SourcePush(ProjectApi project, PushSteps steps) {
     var program = flags.program().or(ofManifest);
     var plan = service.isBuilt() ? source.plan(program, service) : null;
     if (plan != null) {
-      describe(plan, program, steps, "");
+      describe(plan, program, true, steps, "");
     }
     var artifact = service.needsSource() ? steps.store(source, name) : null;
 
