@@ -110,7 +110,8 @@ groups:
   - name: console
     about: A newcomer and the provider in Chromium, with axe and passkeys
     minutes: 20
-    sources: [services/console, services/bridge, lib/tenant/api, lib/tenant/service]
+    sources: [services/console, services/bridge, lib/tenant/api, lib/tenant/service,
+      docs/README.md, docs/concepts.md, docs/concepts.svg, docs/tenants/console.md, docs/reference/credentials.md]
     prepare: [cluster/packages.sh chromium]
     script: services/console/test.sh
     cluster: installed

@@ -74,7 +74,7 @@ spec:
         [[before, after].map(version, version.schema.openAPIV3Schema)].all(p0,
         {{- include "mandala.downgrade.keepsFields" 0 | nindent 8 }})))
       reason: Forbidden
-      message: this CRD lacks fields of the installed one, which every resource would lose. Keep the newer CRD, as docs/providers/upgrade.md says
+      message: this CRD lacks fields of the installed one, which every resource would lose. Keep the newer CRD, and see docs/reference/upgrades.md#helm-alone-cannot-go-back
 {{- range list "mandala-downgrade" "mandala-crd-fields" }}
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -34,7 +34,7 @@ record ReleaseHistory(List<HelmRevision> applied, List<HelmRevision> refused) {
     }
     if (applied.isEmpty()) {
       throw new Failure(
-          "Helm has no release mandala in namespace %s: check --context and --namespace. If another tool installed it, see docs/providers/upgrade.md"
+          "Helm has no release mandala in namespace %s: check --context and --namespace. If another tool installed it, see docs/reference/upgrades.md#helm-alone-cannot-go-back"
               .formatted(namespace));
     }
     return new ReleaseHistory(applied, refused);

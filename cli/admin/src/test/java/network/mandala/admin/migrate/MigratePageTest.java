@@ -48,15 +48,16 @@ class MigratePageTest {
   }
 
   private static String table(List<Variable<?>> variables) {
-    return "| Variable | Default there | Chart value | Note |\n|---|---|---|---|\n"
+    return "| Variable | Form | Default there | Chart value | Note |\n|---|---|---|---|---|\n"
         + variables.stream().map(MigratePageTest::row).collect(joining());
   }
 
   private static String row(Variable<?> variable) {
     var value = variable.isSecret() ? "A Secret, named in `%s`" : "`%s`";
-    return "| `%s` | %s | %s | %s |\n"
+    return "| `%s` | %s | %s | %s | %s |\n"
         .formatted(
             variable.name(),
+            variable.form().description(),
             variable.fallback().isEmpty()
                 ? ""
                 : "`" + variable.fallback().replace(",", "`, `") + "`",

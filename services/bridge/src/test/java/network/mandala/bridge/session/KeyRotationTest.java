@@ -9,7 +9,7 @@ import network.mandala.identity.bsv.WalletKey;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** How the key of sessions is renewed, as docs/providers/bridge.md says it, seen by callers. */
+/** How the key of sessions is renewed, as docs/providers/keys.md says it, seen by callers. */
 class KeyRotationTest {
   private static final WalletKey KEY = WalletKey.parse("22".repeat(32));
   private static final String OLD = "aa".repeat(32);
