@@ -3,6 +3,7 @@ package network.mandala.admin.install;
 import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import network.mandala.admin.preflight.ChartValues;
 import network.mandala.registry.Progress;
 import network.mandala.registry.PushAccess;
@@ -35,11 +36,19 @@ record ImageDelivery(ImageLayout layout, String prefix, String ownPrefix, Consol
                 values.put(
                     "images." + OwnImages.valueOf(OwnImages.nameOf(image)),
                     renamed(image).toString()));
-    OwnImages.GPU_IMAGES.values().stream()
-        .map(name -> "images." + name)
-        .filter(path -> !given.text(path).isEmpty())
-        .forEach(values::remove);
+    OwnImages.GPU_IMAGES.forEach(
+        (image, value) -> {
+          if (isProvidersChoice(image, given.text("images." + value))) {
+            values.remove("images." + value);
+          }
+        });
     return values;
+  }
+
+  /** Values from a backup or from Helm also name an earlier package's images, tagged by hash. */
+  private boolean isProvidersChoice(String image, String reference) {
+    return !reference.isEmpty()
+        && !reference.matches(Pattern.quote(ownPrefix + "/" + image) + ":[0-9a-f]{12}");
   }
 
   /** Pushes the images that are named after the installation's own registry. */
