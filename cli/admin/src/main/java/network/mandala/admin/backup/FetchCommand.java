@@ -2,7 +2,10 @@ package network.mandala.admin.backup;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Function;
+import network.mandala.admin.backup.BackupSource.Entry;
 import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,6 +46,8 @@ final class FetchCommand implements Runnable {
     var console = output.console();
     var backups = stored.apply(source.series());
     var backup = backups.get(name);
+    var doubts =
+        name.equals(BackupSource.LATEST) ? otherInstallations(backup, backups.list()) : List.<String>of();
     var folder = BackupFolder.create(path);
     console.progress("copying " + backup.name());
     var manifest = backups.fetch(backup, folder);
@@ -62,7 +67,28 @@ final class FetchCommand implements Runnable {
       }
     }
     manifest.warnings().forEach(warning -> console.progress("Warning: " + warning));
+    doubts.forEach(doubt -> console.progress("Warning: " + doubt));
     console.answer(
         () -> manifest.verdict("fetched and verified") + " " + manifest.summary(), manifest);
+  }
+
+  /**
+   * Warns of each other installation's newest backup. It is no error, because they stay after a
+   * restore, and scripts must still be able to fetch the latest.
+   */
+  static List<String> otherInstallations(Entry latest, List<Entry> oldestFirst) {
+    var newest = new ArrayList<>(List.of(latest));
+    for (var entry : oldestFirst.reversed()) {
+      if (newest.stream().noneMatch(seen -> Retention.isSameInstallation(seen.name(), entry.name()))) {
+        newest.add(entry);
+      }
+    }
+    return newest.stream()
+        .skip(1)
+        .map(
+            other ->
+                "latest is %s, but another installation's newest backup is %s (%s). To restore that installation, fetch that name with --later-ledger"
+                    .formatted(latest.name(), other.name(), other.content().isEmpty() ? "unreadable" : other.content()))
+        .toList();
   }
 }
