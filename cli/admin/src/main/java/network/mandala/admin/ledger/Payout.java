@@ -26,7 +26,7 @@ final class Payout {
       names = "--key",
       paramLabel = "KEY",
       description =
-          "Idempotency key. Without one, the same command within a day shows the first payment.")
+          "Idempotency key. Without one, the same amount within a day is paid once, and a repeat without an amount pays again once the first payment is mined.")
   private String key;
 
   @Option(names = "--no-wait", description = "Do not wait until the network has accepted it.")
@@ -85,10 +85,10 @@ final class Payout {
     };
   }
 
-  private static String text(Withdrawal withdrawal) {
+  static String text(Withdrawal withdrawal) {
     return switch (withdrawal.state()) {
       case WAITING, SIGNED, FAILED ->
-          "the bridge will pay %s: repeat this command to follow it"
+          "the bridge will pay %s: follow it with 'mandala ledger spends'"
               .formatted(withdrawal.address());
       case SENT, CONFIRMED ->
           "paid %d sat to %s in transaction %s (fee %d sat)"
