@@ -827,7 +827,7 @@ bridge:
     feePerKilobyte: 100
     # Satoshis paid once to a project key; 0 disables it.
     funding: 500
-    # Deposit polling interval.
+    # How often the wallet collects deposits, funds project keys and sweeps.
     every: 1m
   service:
     clusterIP: ""

@@ -47,7 +47,9 @@ final class FetchCommand implements Runnable {
     var backups = stored.apply(source.series());
     var backup = backups.get(name);
     var doubts =
-        name.equals(BackupSource.LATEST) ? otherInstallations(backup, backups.list()) : List.<String>of();
+        name.equals(BackupSource.LATEST)
+            ? otherInstallations(backup, backups.list())
+            : List.<String>of();
     var folder = BackupFolder.create(path);
     console.progress("copying " + backup.name());
     var manifest = backups.fetch(backup, folder);
@@ -79,7 +81,8 @@ final class FetchCommand implements Runnable {
   static List<String> otherInstallations(Entry latest, List<Entry> oldestFirst) {
     var newest = new ArrayList<>(List.of(latest));
     for (var entry : oldestFirst.reversed()) {
-      if (newest.stream().noneMatch(seen -> Retention.isSameInstallation(seen.name(), entry.name()))) {
+      if (newest.stream()
+          .noneMatch(seen -> Retention.isSameInstallation(seen.name(), entry.name()))) {
         newest.add(entry);
       }
     }
@@ -88,7 +91,10 @@ final class FetchCommand implements Runnable {
         .map(
             other ->
                 "latest is %s, but another installation's newest backup is %s (%s). To restore that installation, fetch that name with --later-ledger"
-                    .formatted(latest.name(), other.name(), other.content().isEmpty() ? "unreadable" : other.content()))
+                    .formatted(
+                        latest.name(),
+                        other.name(),
+                        other.content().isEmpty() ? "unreadable" : other.content()))
         .toList();
   }
 }

@@ -56,7 +56,8 @@ class ImageDeliveryTest {
         {"manifests": [{"annotations": {"io.containerd.image.name": "package/mandala/runner-gpu:3"}}]}
         """);
     var delivery =
-        new ImageDelivery(ImageLayout.load(folder), "images.example/m", "own.example/mandala", null);
+        new ImageDelivery(
+            ImageLayout.load(folder), "images.example/m", "own.example/mandala", null);
 
     var values = delivery.values(ChartValues.EMPTY.with(Map.of("images.runnerGpu", image)));
 

@@ -38,7 +38,7 @@ final class WalletSection {
             500,
             "satoshis paid once to a project's key, from the project's balance; 0 disables "
                 + "it"),
-        in.duration("wallet.every", Duration.ofMinutes(1), "how often to check deposits"));
+        in.duration("wallet.every", Duration.ofMinutes(1), "how often to fund keys and sweep"));
   }
 
   private static Destination destination(
