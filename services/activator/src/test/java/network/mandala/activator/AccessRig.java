@@ -56,6 +56,7 @@ final class AccessRig implements AutoCloseable, Upstream, PaymentStore {
   volatile Instant now = Instant.parse("2026-01-01T00:00:00Z");
   volatile Duration longestWait = Duration.ofSeconds(60);
   volatile Duration longestPaidAnswer = Duration.ofSeconds(60);
+  volatile Duration toDrain = Duration.ofSeconds(30);
   volatile int mostRequests = 1_000;
   ColdStartQueue waiting;
   volatile boolean storeIsDown;
@@ -127,7 +128,7 @@ final class AccessRig implements AutoCloseable, Upstream, PaymentStore {
               mostRequests,
               longestWait,
               longestPaidAnswer,
-              Duration.ofSeconds(30));
+              toDrain);
       InstantSource time = () -> now;
       proxy = new AccessProxy(settings, directory, this, metrics, time.withZone(ZoneOffset.UTC));
     }

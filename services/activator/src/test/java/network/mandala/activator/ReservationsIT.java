@@ -6,6 +6,7 @@ import static network.mandala.activator.AccessRig.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Promise;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -174,6 +175,46 @@ class ReservationsIT {
 
     assertThat(rig.bridge.earned).hasValue(10);
     assertThat(rig.bridge.balance).hasValue(990);
+  }
+
+  @Test
+  void callsBehindAStreamWaitForItUntilTheDrainBegins() throws Exception {
+    rig.toDrain = Duration.ofHours(1);
+    call(9);
+    var stream = openStream();
+    call(3);
+    endReservations();
+    until(() -> rig.bridge.balance.get() == 987 && rig.bridge.earned.get() >= 9);
+    assertThat(rig.bridge.earned).hasValue(9);
+
+    var closing = Thread.startVirtualThread(rig.proxy()::close);
+
+    assertSettled(13);
+    stream.close();
+    closing.join();
+  }
+
+  @Test
+  void aLoneEndlessStreamKeepsItsHoldUntilItIsCharged() throws Exception {
+    openStream();
+    // The charge of the last of these shows that all reservations were looked at.
+    call(8);
+    endReservations();
+    until(() -> rig.bridge.earned.get() >= 8);
+    assertThat(rig.bridge.earned).hasValue(8);
+
+    rig.now = rig.now.plusSeconds(90);
+
+    assertSettled(9);
+  }
+
+  private WireClient openStream() throws Exception {
+    var usual = rig.program;
+    rig.program = request -> request.response().setChunked(true).writeHead();
+    var client = rig.connect().send("GET /", KEY);
+    client.head();
+    rig.program = usual;
+    return client;
   }
 
   private List<String> call(int times) throws Exception {

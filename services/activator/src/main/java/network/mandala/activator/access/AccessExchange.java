@@ -63,6 +63,11 @@ final class AccessExchange {
     refusedPayments = new RefusedPayments(vertx, stored, clock);
   }
 
+  /** Any thread may call it. */
+  void beginDrain() {
+    settlements.beginDrain();
+  }
+
   /** Charges what was answered and returns what is reserved. Any thread may call it. */
   Future<Void> settleAll() {
     return Future.future(

@@ -107,6 +107,7 @@ public final class AccessProxy implements AutoCloseable {
       return;
     }
     try (server) {
+      exchange.beginDrain();
       server.drain();
       settleAll();
     }

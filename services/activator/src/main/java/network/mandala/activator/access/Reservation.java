@@ -97,9 +97,13 @@ final class Reservation {
     return !now.isBefore(expiresAt);
   }
 
-  /** Gives up the calls that have no status yet, and waits for no answer's end. */
-  void abandon() {
+  /** Lets the answers that have begun be charged before their end. */
+  void stopWaitingForAnswers() {
     sending.clear();
+  }
+
+  /** Gives up the calls that have no status yet. */
+  void abandon() {
     receipts.clear();
   }
 

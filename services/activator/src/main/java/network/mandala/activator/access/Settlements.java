@@ -29,6 +29,8 @@ final class Settlements {
   /** Each has its latest report, so that only one is on its way. */
   private final Map<Reservation, Future<?>> open = new LinkedHashMap<>();
 
+  private volatile boolean draining;
+
   Settlements(Vertx vertx, Bridge bridge, Clock clock) {
     this.vertx = vertx;
     this.bridge = bridge;
@@ -68,7 +70,12 @@ final class Settlements {
     }
   }
 
-  /** Completes when the bridge knows everything. Calls that still run are not charged. */
+  /** Streams no longer delay charges: minutes of calls would be too many for {@link #settleAll}. */
+  void beginDrain() {
+    draining = true;
+  }
+
+  /** Ends the drain, and completes when the bridge knows all. Calls without a status are free. */
   Future<Void> settleAll() {
     open.keySet().forEach(Reservation::abandon);
     return Future.join(List.copyOf(open.keySet()).stream().map(this::report).toList())
@@ -86,6 +93,9 @@ final class Settlements {
 
   /** Closes the reservation. Never fails. */
   Future<?> report(Reservation reservation) {
+    if (draining) {
+      reservation.stopWaitingForAnswers();
+    }
     var latest = open.get(reservation);
     var report = reservation.close(clock.instant()).orElse(null);
     if (latest == null || !latest.isComplete() || report == null) {
