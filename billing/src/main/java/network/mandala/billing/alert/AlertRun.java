@@ -58,8 +58,9 @@ final class AlertRun {
                           known.put(
                               id,
                               new Payable(project, journal.findDepositAddress(id).orElse(null)))));
-      journal.read(changed, (id, unread) -> decide(known, id, unread)).forEach(this::tell);
-      before = changed;
+      var read = journal.read(changed, (id, unread) -> decide(known, id, unread));
+      read.alerts().forEach(this::tell);
+      before = read.hasMore() ? List.of() : changed;
     }
   }
 

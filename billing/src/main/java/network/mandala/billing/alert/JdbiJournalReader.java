@@ -79,11 +79,10 @@ final class JdbiJournalReader {
    * Projects that another replica reads at this moment are left to it.
    *
    * @param decide computes a project's alerts; must be pure, because it may be retried
-   * @return what was stored
    */
-  List<Alert> read(List<String> projectIds, BiFunction<String, UnreadChanges, List<Alert>> decide) {
+  Batch read(List<String> projectIds, BiFunction<String, UnreadChanges, List<Alert>> decide) {
     if (projectIds.isEmpty()) {
-      return List.of();
+      return new Batch(List.of(), false);
     }
     makeCursors(projectIds);
     return database.inTransaction(
@@ -91,7 +90,7 @@ final class JdbiJournalReader {
           var alerts = new ArrayList<Alert>();
           var cursors = lock(tx, projectIds);
           if (cursors.isEmpty()) {
-            return alerts;
+            return new Batch(alerts, false);
           }
           // Before the entries: what is posted in between is found the next time.
           var changes = changes(tx, cursors.keySet());
@@ -117,7 +116,7 @@ final class JdbiJournalReader {
                 cursor.getValue(),
                 projectId.equals(last) ? null : changes.get(projectId));
           }
-          return alerts;
+          return new Batch(alerts, !all);
         });
   }
 
@@ -125,6 +124,9 @@ final class JdbiJournalReader {
   Optional<String> findDepositAddress(String projectId) {
     return new JdbiDeposits(database).findAddress(projectId);
   }
+
+  /** What a read has stored, and whether it stopped at its limit of entries. */
+  record Batch(List<Alert> alerts, boolean hasMore) {}
 
   private record Cursor(long entryId, Satoshis balance) {}
 

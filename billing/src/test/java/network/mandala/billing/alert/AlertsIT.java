@@ -161,6 +161,17 @@ class AlertsIT {
   }
 
   @Test
+  void oneRoundReadsABacklogOfSeveralBatches() {
+    register(List.of(100L), List.of("ops@tenant.io"));
+    fund(106);
+    IntStream.range(0, 7).forEach(_ -> move(-1));
+
+    round(new JdbiJournalReader(mysql.ledger().database(), 2), Duration.ofDays(1)).readJournal();
+
+    assertThat(states()).isEqualTo(Map.of("WAITING", 1L));
+  }
+
+  @Test
   void cleanupSparesWaitingAndRecentDeliveries() {
     register(List.of(100L), List.of("old@tenant.io", "recent@tenant.io", "waits@tenant.io"));
     fund(150);
