@@ -32,11 +32,14 @@ final class JdbiJournalReader {
       select e.id, e.kind, e.balance_after, e.at,
         (select max(id) from entry where project_id = :project) as newest,
         (select coalesce(sum(amount), 0) from hold
-          where project_id = :project and state = 'OPEN' and payee_id is not null) as held,
+          where project_id = :project and state = 'OPEN'
+            and (payee_id is not null or idempotency_key like 'inference:%')) as held,
         e.tenant_funds + e.holds * case
           when e.holds = 0 or e.idempotency_key like 'capture:-%' then true
           when e.kind = 'HOLD' then e.idempotency_key like 'hold:call:%'
-          else exists (select 1 from hold h where h.payee_id is not null
+            or e.idempotency_key like 'hold:inference:%'
+          else exists (select 1 from hold h
+            where (h.payee_id is not null or h.idempotency_key like 'inference:%')
             and h.id = cast(substring_index(substring(e.idempotency_key, 9), ':', 1) as signed))
         end as moved
       from entry e force index (by_project)
@@ -205,7 +208,7 @@ final class JdbiJournalReader {
   }
 
   /**
-   * Money that is held for calls counts as balance. The newest entry takes it from the open holds,
+   * Money that is held for calls of agents and models counts as balance. The newest entry takes it from the open holds,
    * because a running sum misses entries that were archived, or read by an earlier release.
    */
   private static BalanceChange movement(ResultSet row, Satoshis before) throws SQLException {

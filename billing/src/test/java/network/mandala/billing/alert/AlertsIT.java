@@ -147,6 +147,28 @@ class AlertsIT {
     assertThat(sent).map(delivery -> delivery.notice().balance()).containsExactly(989L);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void modelCallsCrossAThresholdByTheirCostAndNotByTheirHolds(boolean readWhileHeld)
+      throws Exception {
+    register(List.of(990L), List.of("ops@tenant.io"));
+    fund(1000);
+    var holds = mysql.ledger().holds();
+    var until = Instant.now().plus(Duration.ofDays(1));
+
+    for (int i = 0; i < 4; i++) {
+      var hold = holds.reserve(projectId, new Satoshis(50), "inference:" + projectId + i, until);
+      if (readWhileHeld) {
+        round().readJournal();
+      }
+      holds.capture(hold.id(), new Satoshis(4), "test", "test");
+    }
+    round().readJournal();
+    deliveries().deliverAll();
+
+    assertThat(sent).map(delivery -> delivery.notice().balance()).containsExactly(988L);
+  }
+
   @Test
   void aCrossingIsToldAlthoughTheEntryThatMadeItWasNeverRead() {
     register(List.of(100L), List.of("ops@tenant.io"));
