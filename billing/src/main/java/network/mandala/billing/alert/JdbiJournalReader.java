@@ -208,8 +208,9 @@ final class JdbiJournalReader {
   }
 
   /**
-   * Money that is held for calls of agents and models counts as balance. The newest entry takes it from the open holds,
-   * because a running sum misses entries that were archived, or read by an earlier release.
+   * Money that is held for calls of agents and models counts as balance. The newest entry takes it
+   * from the open holds, because a running sum misses entries that were archived, or read by an
+   * earlier release.
    */
   private static BalanceChange movement(ResultSet row, Satoshis before) throws SQLException {
     long spendable = row.getLong("balance_after");
