@@ -164,6 +164,7 @@ lib/network/sightings:
 lib/tenant/api:
   - crds
   - lib/base/http
+  - lib/base/identity
   - lib/deploy/manifest
   - lib/deploy/plan
 

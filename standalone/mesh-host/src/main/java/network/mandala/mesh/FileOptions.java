@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import network.mandala.identity.spore.SporeFileRules;
 import network.mandala.mesh.files.AppFiles;
 import picocli.CommandLine.Option;
 
@@ -29,7 +30,7 @@ final class FileOptions {
       }
       try (var file = Files.newInputStream(Path.of(parts[1]))) {
         in.require(
-            contents.put(parts[0], file.readNBytes(AppFiles.MAX_BYTES + 1)) == null,
+            contents.put(parts[0], file.readNBytes(SporeFileRules.MAX_BYTES + 1)) == null,
             "-file names the path " + parts[0] + " twice");
       } catch (IOException | InvalidPathException _) {
         in.require(false, "-file for " + parts[0] + " must name a local file that you can read");

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import network.mandala.tenant.api.request.RequestedFiles;
+import network.mandala.identity.spore.SporeFileRules;
 import network.mandala.terminal.Failure;
 import picocli.CommandLine.Option;
 
@@ -39,7 +39,7 @@ final class FileOptions {
   /** One byte beyond the limit is enough for the request to refuse it. */
   private static byte[] read(Path file) {
     try (var in = Files.newInputStream(file)) {
-      return in.readNBytes(RequestedFiles.MAX_BYTES + 1);
+      return in.readNBytes(SporeFileRules.MAX_BYTES + 1);
     } catch (NoSuchFileException e) {
       throw new Failure("there is no file " + file + ": check --file", e);
     } catch (IOException e) {

@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import network.mandala.crds.spore.SporeFile;
+import network.mandala.identity.spore.SporeFileRules;
 import network.mandala.mesh.message.Issued;
 import network.mandala.mesh.message.Message;
-import network.mandala.tenant.api.request.RequestedFiles;
 import network.mandala.terminal.file.FileModes;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,14 +42,14 @@ class FileStoreTest {
   }
 
   @Test
-  void theRulesAreThoseOfACluster() {
-    assertThat(List.of(AppFiles.PATH, AppFiles.RESERVED_PATH, AppFiles.MAX_BYTES))
-        .isEqualTo(List.of(SporeFile.PATH, SporeFile.RESERVED_PATH, RequestedFiles.MAX_BYTES));
+  void theAllowedPathsAreThoseOfTheCrd() {
+    assertThat(List.of(SporeFileRules.PATH, SporeFileRules.RESERVED_PATH))
+        .isEqualTo(List.of(SporeFile.PATH, SporeFile.RESERVED_PATH));
   }
 
   @Test
   void theLargestFileIsPrivateAndComesBackByteForByte() throws Exception {
-    var content = new byte[AppFiles.MAX_BYTES];
+    var content = new byte[SporeFileRules.MAX_BYTES];
     new Random(1).nextBytes(content);
 
     store.save("app", new AppFiles(Map.of("/token", content)));
