@@ -15,7 +15,18 @@ cd "$work"
 
 peak_mib() { awk '/^VmHWM/ {sum += $2} END {printf "%d", sum / 1024}' "$@"; }
 
-instances() { grep -o '"pid":[0-9]*' run/status.json | sed 's|.*:\(.*\)|/proc/\1/status|'; }
+instances() { grep -o '"pid":[0-9]*' run/status.json | cut -d: -f2; }
+
+# Prints the status files of each program and of its sandbox's processes, which stand between it and the mesh.
+status_files() {
+  local process
+  for process in $(instances); do
+    while [ "$process" != "$pid" ] && [ "$process" -gt 1 ]; do
+      echo "/proc/$process/status"
+      process=$(awk '/^PPid/ {print $2}' "/proc/$process/status")
+    done
+  done
+}
 
 CGO_ENABLED=0 go build -trimpath -o billing "$CHECKOUT/examples/spores/billing/main.go"
 "$MESH" build -manifest "$CHECKOUT/examples/spores/billing/spore.json" -binary billing >/dev/null # a checkout also compiles what has changed
@@ -32,8 +43,8 @@ for run in $(seq "$RUNS"); do
   done
   took=$(($(milliseconds) - started)) first=$(peak_mib "/proc/$pid/status")
   answered=$(curl -s --noproxy '*' "$URL?[1-2000]" | grep -c 'Hello from billing')
-  mapfile -t programs < <(instances)
+  mapfile -t processes < <(status_files)
   echo "run $run: first answer after $took ms in $first MiB; $answered of 2000 answered, peak $(peak_mib "/proc/$pid/status") MiB" \
-    "and $(peak_mib "${programs[@]}") MiB in ${#programs[@]} instances"
+    "and $(peak_mib "${processes[@]}") MiB in $(instances | wc -l) instances (${#processes[@]} processes)"
   stop
 done

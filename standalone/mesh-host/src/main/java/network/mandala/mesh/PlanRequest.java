@@ -1,5 +1,6 @@
 package network.mandala.mesh;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -13,12 +14,16 @@ import java.util.List;
 import java.util.stream.Collectors;
 import network.mandala.mesh.agent.Launcher;
 import network.mandala.mesh.agent.Limits;
+import network.mandala.mesh.fabric.Peer;
 import network.mandala.mesh.files.FileStore;
 import network.mandala.mesh.log.Log;
+import network.mandala.mesh.message.Desired;
 import network.mandala.mesh.message.InvalidMessage;
 import network.mandala.mesh.message.Message;
 import network.mandala.mesh.message.Messages;
+import network.mandala.mesh.message.ScalingConsent;
 import network.mandala.mesh.sandbox.Isolation;
+import network.mandala.mesh.sandbox.Sandbox;
 import network.mandala.terminal.Failure;
 
 /**
@@ -38,11 +43,34 @@ record PlanRequest(RunSettings settings, RunFolder folder, Log log) {
     }
   }
 
-  /** Replaces the app's Plan, Budget and files, and keeps the other messages of its file. */
-  void write() throws IOException {
+  /**
+   * Saves it for a mesh that is starting.
+   *
+   * @param elsewhere what the other machines have issued
+   */
+  void save(Desired elsewhere) throws IOException {
     if (settings.request().isEmpty()) {
       return;
     }
+    if (elsewhere.hasFiles(plan().appName()) || hasOwnFiles()) {
+      warnIfWithoutFiles();
+    }
+    write();
+    consent().deleteOthers(plan());
+  }
+
+  private boolean hasOwnFiles() throws IOException {
+    return store().backUp(plan().appName()).length > 0;
+  }
+
+  private void warnIfWithoutFiles() {
+    if (settings.files().paths().isEmpty()) {
+      log.warn("%s: removing its files, because this command has no -file", plan().appName());
+    }
+  }
+
+  /** Replaces the app's Plan, Budget and files, and keeps the other messages of its file. */
+  private void write() throws IOException {
     var messages = new ArrayList<>(settings.request());
     for (var earlier : earlierMessages()) {
       if (earlier instanceof Message.Endpoint || !earlier.appName().equals(plan().appName())) {
@@ -51,12 +79,10 @@ record PlanRequest(RunSettings settings, RunFolder folder, Log log) {
     }
     var lines = messages.stream().map(it -> it.json() + "\n").collect(Collectors.joining());
     var earlierFiles = store().backUp(plan().appName());
-    if (earlierFiles.length > 0 && settings.files().paths().isEmpty()) {
-      log.warn("%s: removing its files, because this command has no -file", plan().appName());
-    }
     // The files come first, so that the new bundle never starts with the old ones.
     store().save(plan().appName(), settings.files());
     try {
+      consent().save(plan());
       RunFolder.replace(file(), lines.getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
       store().restore(plan().appName(), earlierFiles);
@@ -84,9 +110,15 @@ record PlanRequest(RunSettings settings, RunFolder folder, Log log) {
               .formatted(folder.path()));
     }
     verify();
-    if (settings.isolation() == Isolation.REQUIRE || !settings.files().paths().isEmpty()) {
-      requireCapableMesh();
+    var status = awaitStatus();
+    if (settings.isolation() == Isolation.REQUIRE || needsThisVersion()) {
+      requireCapableMesh(status.path("isolated"));
     }
+    if (status.path("apps").path(plan().appName()).path("hasFiles").asBoolean() || hasOwnFiles()) {
+      warnIfWithoutFiles();
+    }
+    status.path("machines").forEach(this::warnIfIncapable);
+    boolean addsConsent = consent().isMissing(plan());
     var earlierFiles = store().backUp(plan().appName());
     // A copy keeps the time, so that a Plan that comes back does not outrank later ones.
     var earlier = file().resolveSibling(".earlier-" + ProcessHandle.current().pid());
@@ -101,9 +133,13 @@ record PlanRequest(RunSettings settings, RunFolder folder, Log log) {
       write();
       var issuedAt = Files.getLastModifiedTime(file());
       try {
-        return await(issuedAt.toInstant());
+        var answer = await(issuedAt.toInstant());
+        consent().deleteOthers(plan());
+        return answer;
       } catch (Failure e) {
-        withdraw(issuedAt, earlier, earlierFiles);
+        if (withdraw(issuedAt, earlier, earlierFiles) && addsConsent) {
+          consent().delete(plan());
+        }
         throw new Failure(
             "the Plan for %s is withdrawn: %s".formatted(plan().appName(), e.getMessage()), e);
       }
@@ -113,15 +149,35 @@ record PlanRequest(RunSettings settings, RunFolder folder, Log log) {
   }
 
   /** A mesh that is still starting has no status yet. */
-  private void requireCapableMesh() throws IOException, InterruptedException {
+  private JsonNode awaitStatus() throws IOException, InterruptedException {
     long deadline = System.nanoTime() + TO_BE_READ.toNanos();
     while (!Files.exists(folder.status()) && System.nanoTime() - deadline < 0) {
-      Thread.sleep(PAUSE);
+      pauseWhileRunning();
     }
-    var isolated = StatusFile.load(folder.status()).path("isolated");
+    return StatusFile.load(folder.status());
+  }
+
+  private boolean needsThisVersion() {
+    return settings.hasChosenMax() || !settings.files().paths().isEmpty();
+  }
+
+  private void warnIfIncapable(JsonNode machine) {
+    var id = machine.path("id").asText();
+    if (!machine.has("isolated") && needsThisVersion()) {
+      log.warn("The machine %s %s", id, Peer.OLDER_IN_WORDS);
+    } else if (!machine.path("isolated").asBoolean()
+        && settings.files().paths().stream().anyMatch(Sandbox::isNeededFor)) {
+      log.warn(
+          "%s: the machine %s does not isolate spores, so it cannot mount these files, and keeps serving any"
+              + " earlier version with its old files. Restart it with bubblewrap, or use paths below /app",
+          plan().appName(), id);
+    }
+  }
+
+  private void requireCapableMesh(JsonNode isolated) {
     if (isolated.isMissingNode()) {
       throw new Failure(
-          "the mesh in %s runs an older version, without -file and -isolation: restart it"
+          "the mesh in %s runs an older version, without -file, -max-instances and -isolation: restart it"
               .formatted(folder.path()));
     }
     if (settings.isolation() == Isolation.REQUIRE && !isolated.asBoolean()) {
@@ -131,10 +187,11 @@ record PlanRequest(RunSettings settings, RunFolder folder, Log log) {
     }
   }
 
-  /** Leaves the file alone if somebody has saved it since. */
-  private void withdraw(FileTime issuedAt, Path earlier, byte[] earlierFiles) throws IOException {
+  /** Returns false, and leaves the file alone, if somebody has saved it since. */
+  private boolean withdraw(FileTime issuedAt, Path earlier, byte[] earlierFiles)
+      throws IOException {
     if (!Files.exists(file()) || !Files.getLastModifiedTime(file()).equals(issuedAt)) {
-      return;
+      return false;
     }
     if (Files.exists(earlier)) {
       Files.move(earlier, file(), StandardCopyOption.ATOMIC_MOVE);
@@ -142,6 +199,7 @@ record PlanRequest(RunSettings settings, RunFolder folder, Log log) {
       Files.delete(file());
     }
     store().restore(plan().appName(), earlierFiles);
+    return true;
   }
 
   private String await(Instant issuedAt) throws IOException, InterruptedException {
@@ -165,17 +223,25 @@ record PlanRequest(RunSettings settings, RunFolder folder, Log log) {
                 plan().digest(),
                 app.path("instances").size());
       }
-      Thread.sleep(PAUSE);
-      var lock = folder.tryLock();
-      if (lock.isPresent()) {
-        lock.get().close();
-        throw new Failure("the mesh has stopped");
-      }
+      pauseWhileRunning();
+    }
+  }
+
+  private void pauseWhileRunning() throws IOException, InterruptedException {
+    Thread.sleep(PAUSE);
+    var lock = folder.tryLock();
+    if (lock.isPresent()) {
+      lock.get().close();
+      throw new Failure("the mesh has stopped");
     }
   }
 
   private Message.Plan plan() {
     return (Message.Plan) settings.request().getFirst();
+  }
+
+  private ScalingConsent consent() {
+    return new ScalingConsent(folder.messages(), log);
   }
 
   private FileStore store() {

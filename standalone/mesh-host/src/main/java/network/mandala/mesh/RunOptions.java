@@ -55,7 +55,8 @@ final class RunOptions {
   @Option(
       names = {"--max-instances", "-max-instances"},
       paramLabel = "COUNT",
-      description = "Most instances under load (default: -instances times -nodes).")
+      description =
+          "Most instances under load (default: 1 for -instances 1, and otherwise -instances times -nodes).")
   private String maxInstances;
 
   @Mixin private FileOptions fileOptions;
@@ -172,6 +173,7 @@ final class RunOptions {
         "-file and -max-instances need -app and -digest");
     return new RunSettings(
         request,
+        maxInstances != null,
         files,
         new Repository(repository, signers(in)),
         edgeAddress,
@@ -212,8 +214,10 @@ final class RunOptions {
     in.require(
         digest != null && Messages.DIGEST.matcher(digest).matches(),
         "-digest must be " + Messages.DIGEST_IN_WORDS + ", as mesh publish prints them");
+    int planned = count == 1 && maxInstances == null ? 1 : max;
     return List.of(
-        new Message.Plan(app, digest, count, max, 0), new Message.Budget(app, max, cpu, memory));
+        new Message.Plan(app, digest, count, planned, 0),
+        new Message.Budget(app, max, cpu, memory));
   }
 
   private Set<SporePublicKey> signers(OptionReader in) {

@@ -17,6 +17,7 @@ import network.mandala.mesh.sandbox.Isolation;
  */
 record RunSettings(
     List<Message> request,
+    boolean hasChosenMax,
     AppFiles files,
     Repository repository,
     InetSocketAddress edge,

@@ -20,12 +20,14 @@ import network.mandala.mesh.edge.Edge;
 import network.mandala.mesh.edge.Routes;
 import network.mandala.mesh.fabric.Fabric;
 import network.mandala.mesh.fabric.GossipFabric;
+import network.mandala.mesh.fabric.Peer;
 import network.mandala.mesh.files.FileStore;
 import network.mandala.mesh.log.Log;
 import network.mandala.mesh.message.Desired;
 import network.mandala.mesh.message.Issued;
 import network.mandala.mesh.message.Message;
 import network.mandala.mesh.message.MessageFolder;
+import network.mandala.mesh.message.ScalingConsent;
 import network.mandala.mesh.sandbox.Sandbox;
 import network.mandala.terminal.Failure;
 
@@ -38,6 +40,7 @@ final class RunningMesh {
   private final RunFolder folder;
   private final Log log;
   private final MessageFolder messages;
+  private final ScalingConsent consent;
   private final FileStore files;
   private final Routes routes = new Routes();
   private final Semaphore wakeUps = new Semaphore(0);
@@ -49,6 +52,7 @@ final class RunningMesh {
     this.folder = folder;
     this.log = log;
     this.messages = new MessageFolder(folder.messages(), log, log.clock());
+    this.consent = new ScalingConsent(folder.messages(), log);
     this.files = new FileStore(folder.files());
   }
 
@@ -70,7 +74,7 @@ final class RunningMesh {
         var fabric = join(edge)) {
       var sandbox = settings.isolation().open(hiddenFromSpores(), log);
       sandbox.check(settings.files());
-      request.write();
+      request.save(Desired.of(fabric.messages()));
       var launcher = new Launcher(settings.repository(), files, fabric, cgroups, sandbox, log);
       var agents = new Agents(settings.agents(), launcher, log, wakeUps::release);
       try {
@@ -122,7 +126,7 @@ final class RunningMesh {
     var status = new StatusFile(folder.status(), url, sandbox, log);
     long reportedAt = System.nanoTime();
     while (!isStopping) {
-      reconcile(fabric, agents, status);
+      reconcile(fabric, agents, sandbox, status);
       if (System.nanoTime() - reportedAt > REPORT_INTERVAL.toNanos()) {
         reportedAt = System.nanoTime();
         edge.report();
@@ -133,8 +137,9 @@ final class RunningMesh {
     }
   }
 
-  private void reconcile(Fabric fabric, Agents agents, StatusFile status) throws IOException {
-    var own = files.attach(messages.load());
+  private void reconcile(Fabric fabric, Agents agents, Sandbox sandbox, StatusFile status)
+      throws IOException {
+    var own = files.attach(consent.apply(messages.load()));
     var desired = Desired.of(Stream.concat(own.stream(), fabric.messages().stream()).toList());
     desired.withoutBudget().stream()
         .filter(app -> !withoutBudget.contains(app))
@@ -146,8 +151,8 @@ final class RunningMesh {
     var backends = backends(apps, own, fabric);
     routes.replace(backends, fabric.addresses());
     agents.retireUnwanted();
-    fabric.announce(own, apps);
-    status.writeIfChanged(apps, backends);
+    fabric.announce(own, apps, sandbox.isolates() ? Peer.Kind.ISOLATING : Peer.Kind.NOT_ISOLATING);
+    status.writeIfChanged(desired, apps, backends, fabric.peers());
   }
 
   private static List<Backend> backends(List<AppStatus> apps, List<Issued> own, Fabric fabric) {

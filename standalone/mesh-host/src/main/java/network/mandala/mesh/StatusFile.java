@@ -10,7 +10,9 @@ import java.util.Locale;
 import network.mandala.http.Json;
 import network.mandala.mesh.agent.AppStatus;
 import network.mandala.mesh.edge.Backend;
+import network.mandala.mesh.fabric.Peer;
 import network.mandala.mesh.log.Log;
+import network.mandala.mesh.message.Desired;
 import network.mandala.mesh.sandbox.Sandbox;
 import network.mandala.terminal.Failure;
 
@@ -40,7 +42,8 @@ final class StatusFile {
   }
 
   /** A full disk does not stop the mesh. */
-  void writeIfChanged(List<AppStatus> apps, List<Backend> backends) {
+  void writeIfChanged(
+      Desired desired, List<AppStatus> apps, List<Backend> backends, List<Peer> peers) {
     var json = Json.object().put("edge", edgeUrl).put("isolated", sandbox.isolates());
     var byName = json.putObject("apps");
     for (var app : apps) {
@@ -51,6 +54,7 @@ final class StatusFile {
               .put("plannedAtMs", app.plannedAt().toEpochMilli())
               .put("state", app.state().name().toLowerCase(Locale.ROOT))
               .put("problem", app.problem())
+              .put("hasFiles", desired.hasFiles(app.name()))
               .putArray("instances");
       for (var it : app.serving()) {
         instances
@@ -61,6 +65,8 @@ final class StatusFile {
       }
     }
     json.putArray("endpoints").addAll(backends.stream().map(it -> it.endpoint().json()).toList());
+    var machines = json.putArray("machines");
+    peers.forEach(peer -> peer.kind().writeTo(machines.addObject().put("id", peer.id())));
     try {
       if (!json.equals(written)) {
         RunFolder.replace(file, Json.bytes(json));

@@ -144,18 +144,31 @@ class IsolationIT {
     assertThat(resumed.shell("probe", "cat /run/secrets/token")).contains("No such file");
   }
 
-  @Test
-  void aRunningMeshOfAnOlderVersionGetsNoAppWithFiles() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"-file /run/token=token", "-max-instances 2"})
+  void aRunningMeshOfAnOlderVersionGetsNoOptionThatItWouldIgnore(String option) throws Exception {
     var older = RunFolder.create(folder.resolve("run"));
     Files.writeString(
         older.status(), "{\"edge\":\"http://localhost:8080\",\"apps\":{},\"endpoints\":[]}");
 
     try (var _ = older.tryLock().orElseThrow()) {
-      assertThat(meshes.run("run", app + " -file /run/token=token").awaitExit(1))
+      assertThat(meshes.run("run", app + " " + option).awaitExit(1))
           .contains("runs an older version");
     }
 
     assertThat(older.messages()).isEmptyDirectory();
+  }
+
+  @Test
+  void theCommandNamesAnotherMachineThatWouldIgnoreItsFiles() throws Exception {
+    var running = RunFolder.create(folder.resolve("run"));
+    Files.writeString(running.status(), "{\"isolated\":true,\"machines\":[{\"id\":\"second\"}]}");
+
+    try (var _ = running.tryLock().orElseThrow()) {
+      meshes
+          .run("run", app + " -file /app/token=token")
+          .awaitOutput("The machine second runs an older version");
+    }
   }
 
   @Test

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
@@ -130,7 +131,8 @@ class OneMachineIT {
     try (visitors) {
       eventually().until(() -> !visitors.answers().isEmpty());
       assertThat(meshes.run("run", "-app probe -digest " + broken).awaitExit(1))
-          .contains("is withdrawn", "ended with status 1", "probe.log");
+          .contains(
+              "is withdrawn", "ended with status 1", "probe.log", "sandbox", "-isolation off");
       assertThat(mesh.pids("probe")).isEqualTo(old);
       assertThat(folder.resolve("run/messages/probe.json")).content().doesNotContain(broken);
       eventually().until(() -> mesh.status().at("/apps/probe/plannedAtMs").asLong() == planned);
@@ -167,6 +169,7 @@ class OneMachineIT {
         {"appName":"probe","maxInstances":3,"cpu_milli":10,"memory_mb":64}
         """
             .formatted(meshes.publish(probe, "one")));
+    Files.createFile(folder.resolve("run/messages/probe.max-9"));
     var mesh = meshes.start("run", "-cooldown 2s").awaitInstances("probe", 1);
     var working = mesh.workingFolders("probe").getFirst();
 
@@ -179,6 +182,62 @@ class OneMachineIT {
     assertThat(mesh.output())
         .contains("to 3 instances")
         .doesNotContainPattern("to [4-9] instances");
+  }
+
+  @Test
+  void aSingleInstanceOfAnEarlierReleaseGrowsOnlyAfterItsOwnerChoseAMax() throws Exception {
+    var digest = meshes.publish(probe, "one");
+    var messages = Files.createDirectories(folder.resolve("run/messages"));
+    var released =
+        """
+        {"appName":"probe","digest":"%s","min":1,"max":3,"port":0}
+        {"appName":"probe","maxInstances":3,"cpu_milli":10,"memory_mb":512}
+        """
+            .formatted(digest);
+    Files.writeString(messages.resolve("probe.json"), released);
+    var growing = " -instances 1 -max-instances 3 -cpu-milli 10 -digest ";
+    var mesh =
+        meshes
+            .start("run", "-cooldown 1s -app other" + growing + digest)
+            .awaitInstances("probe", 1)
+            .awaitInstances("other", 1);
+    meshes.run("run", "-app probe" + growing + meshes.publish(probe, "crash")).awaitExit(1);
+
+    mesh.shell("probe", MeshProcess.BURN);
+
+    // The other app grows and shrinks meanwhile, so the load has lasted long enough.
+    var working = mesh.workingFolders("other").getFirst();
+    mesh.shell("other", MeshProcess.BURN);
+    mesh.awaitInstances("other", 3);
+    Files.createFile(working.resolve("rest"));
+    mesh.awaitInstances("other", 1);
+    assertThat(mesh.output()).contains("probe: keeping a single").doesNotContain("probe: scaling");
+
+    meshes.run("run", "-app probe" + growing + digest).awaitExit(0);
+    mesh.awaitInstances("probe", 3);
+    assertThat(messages.resolve("probe.json")).hasContent(released);
+    meshes.run("run", "-app probe -instances 1 -digest " + digest).awaitExit(0);
+    assertThat(messages.toFile().list())
+        .containsExactlyInAnyOrder("probe.json", "other.json", "other.max-3");
+  }
+
+  @Test
+  void scalingUpDoesNotReportACrashFromWhichTheAppHasRecovered() throws Exception {
+    var options = "-cooldown 1s -instances 1 -max-instances 2 -cpu-milli 10 -app probe -digest ";
+    var mesh =
+        meshes.start("run", options + meshes.publish(probe, "one")).awaitInstances("probe", 1);
+    var first = mesh.pids("probe");
+    mesh.post("/probe/exit");
+    eventually().until(() -> mesh.pids("probe"), pids -> !pids.isEmpty() && !pids.equals(first));
+
+    mesh.shell("probe", MeshProcess.BURN);
+
+    eventually()
+        .pollInterval(Duration.ofMillis(5))
+        .failFast(
+            "it reports the old crash",
+            () -> mesh.status().at("/apps/probe/state").asText().equals("failed"))
+        .until(() -> mesh.pids("probe").size() == 2);
   }
 
   @Test

@@ -32,6 +32,14 @@ class RunOptionsTest {
     assertThat(settings.agents().warmup()).isEqualTo(Duration.ofSeconds(2));
   }
 
+  @ParameterizedTest
+  @CsvSource({"-instances 1, 1, 3", "-instances 1 -max-instances 4, 4, 4"})
+  void aSingleInstanceGrowsOnlyOnRequest(String options, int max, int budget) {
+    assertThat(read(options + " -app a -digest " + DIGEST).request())
+        .containsExactly(
+            new Message.Plan("a", DIGEST, 1, max, 0), new Message.Budget("a", budget, 1000, 512));
+  }
+
   @Test
   void allWrongOptionsAreNamedAtOnce() {
     read("-app ../x -digest abc -instances many -nodes 0 -edge 8080 -warmup 2 -trust x");

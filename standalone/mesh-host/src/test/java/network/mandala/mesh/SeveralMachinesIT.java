@@ -141,6 +141,27 @@ class SeveralMachinesIT {
   }
 
   @Test
+  void anUpdateWarnsOfAMachineThatKeepsOldFilesAndOfFilesThatItRemoves() throws Exception {
+    Files.writeString(folder.resolve("token"), "the secret");
+    var app = "-app probe -digest " + meshes.publish(probe, "one");
+    var a = start("a", "b", app);
+    var b = start("b", "a", "-isolation off" + dialing(a)).awaitInstances("probe", 1);
+    a.awaitInstances("probe", 1).awaitEndpoints(2);
+
+    assertThat(meshes.run("a", app + " -file /run/token=token").awaitExit(0))
+        .contains(id("b") + " does not isolate spores");
+    a.awaitOutput("an instance failed on the machine " + id("b"));
+    assertThat(meshes.run("a", app + " -file /app/token=token").awaitExit(0))
+        .doesNotContain("WARN");
+    assertThat(meshes.run("b", app).awaitExit(0)).contains("removing its files");
+
+    b.process().destroy();
+    b.awaitExit(0);
+    Files.delete(folder.resolve("b/messages/probe.json"));
+    assertThat(start("b", "a", app).output()).contains("removing its files");
+  }
+
+  @Test
   void aMachineThatIsNotTrustedGivesNeitherPlanNorEndpoint() throws Exception {
     var digest = meshes.publish(probe, "one");
     var stranger =

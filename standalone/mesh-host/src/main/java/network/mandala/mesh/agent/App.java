@@ -31,7 +31,12 @@ final class App {
   private Revision active;
 
   /** Of one revision, in a row. */
-  private record Failures(int count, long retryAtNanos, String last) {}
+  private record Failures(int count, long retryAtNanos, String last) {
+    /** The count stays, so that a program that keeps crashing restarts ever more slowly. */
+    Failures recovered() {
+      return new Failures(count, retryAtNanos, "");
+    }
+  }
 
   App(Desired.App desired, Duration warmup, Duration cooldown, Log log) {
     this.name = desired.plan().appName();
@@ -154,7 +159,10 @@ final class App {
     var problem = "";
     if (active.equals(wanted) && now.size() >= share.instances()) {
       state = AppStatus.State.SERVING;
-    } else if (failures.containsKey(wanted)) {
+      if (!now.isEmpty()) {
+        failures.computeIfPresent(wanted, (_, earlier) -> earlier.recovered());
+      }
+    } else if (failures.containsKey(wanted) && !failures.get(wanted).last().isEmpty()) {
       state = AppStatus.State.FAILED;
       problem = failures.get(wanted).last();
     }

@@ -20,6 +20,9 @@ final class Instance {
   private static final Duration BRIEFLY = Duration.ofMillis(20);
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
   private static final int FAILED_CHECKS = 5;
+  private static final String SANDBOX_HINT =
+      "; it ran in a sandbox, which hides this machine's files and enforces read_only_fs:"
+          + " if that is the cause, restart the mesh with -isolation off";
 
   private final Slot slot;
   private final Revision revision;
@@ -126,7 +129,8 @@ final class Instance {
           context.launcher().ranOutOfMemory(slot)
               ? "; one of its processes ran out of memory: raise memory_mb in its nutrients or Budget"
               : "";
-      fail(e.getMessage() + cause + "; its output is in " + slot.output().path());
+      var hint = cause.isEmpty() && context.launcher().isolates() ? SANDBOX_HINT : "";
+      fail(e.getMessage() + cause + "; its output is in " + slot.output().path() + hint);
     } finally {
       process.stop(GRACE);
       context.launcher().release(launched);

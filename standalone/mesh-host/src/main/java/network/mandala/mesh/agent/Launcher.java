@@ -139,6 +139,10 @@ public final class Launcher {
     return manifest;
   }
 
+  boolean isolates() {
+    return sandbox.isolates();
+  }
+
   boolean ranOutOfMemory(Slot slot) {
     return cgroups.ranOutOfMemory(slot.name());
   }

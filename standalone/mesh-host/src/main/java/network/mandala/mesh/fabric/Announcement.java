@@ -23,6 +23,7 @@ import network.mandala.mesh.message.Messages;
  * @param endpoints its edge, for each app that it serves
  * @param instances how many serve, for each app of which it takes a share
  * @param loads for the same apps; a version that cannot scale sends none
+ * @param failing the apps that it still serves although their Plan fails there
  */
 record Announcement(
     Instant sentAt,
@@ -30,10 +31,12 @@ record Announcement(
     List<Issued> messages,
     List<Message.Endpoint> endpoints,
     Map<String, Integer> instances,
-    Map<String, Load> loads) {
+    Map<String, Load> loads,
+    Peer.Kind kind,
+    List<String> failing) {
 
   Announcement at(Instant time) {
-    return new Announcement(time, address, messages, endpoints, instances, loads);
+    return new Announcement(time, address, messages, endpoints, instances, loads, kind, failing);
   }
 
   byte[] bytes() {
@@ -55,6 +58,8 @@ record Announcement(
     loads.forEach(
         (app, load) ->
             byApp.putArray(app).add(load.measured()).add(load.cpuPercent()).add(load.wanted()));
+    kind.writeTo(json);
+    failing.forEach(json.putArray("failing")::add);
     return Json.bytes(json);
   }
 
@@ -72,13 +77,25 @@ record Announcement(
       }
       var loads = new TreeMap<String, Load>();
       json.path("loads").forEachEntry((app, load) -> loads.put(app, load(load)));
+      var failing = json.path("failing").valueStream().map(JsonNode::asText).toList();
+      require(failing.stream().allMatch(Messages.APP.asMatchPredicate()), "failing must name apps");
+      var kind = Peer.Kind.of(json);
+      // An older version announces a max that nobody chose.
+      var messages =
+          json.path("messages")
+              .valueStream()
+              .map(Announcement::issued)
+              .map(it -> kind == Peer.Kind.OLDER ? it.keepingSingleInstance() : it)
+              .toList();
       return new Announcement(
           sentAt,
           InetAddress.ofLiteral(json.path("address").asText()),
-          json.path("messages").valueStream().map(Announcement::issued).toList(),
+          messages,
           json.path("endpoints").valueStream().map(Announcement::endpoint).toList(),
           instances,
-          loads);
+          loads,
+          kind,
+          failing);
     } catch (IOException _) {
       throw new InvalidMessage("it is not JSON");
     } catch (IllegalArgumentException _) {

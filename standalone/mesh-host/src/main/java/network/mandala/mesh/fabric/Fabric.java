@@ -21,6 +21,10 @@ public interface Fabric extends OtherMachines, AutoCloseable {
     return List.of();
   }
 
+  default List<Peer> peers() {
+    return List.of();
+  }
+
   default Set<InetAddress> addresses() {
     return Set.of();
   }
@@ -31,7 +35,7 @@ public interface Fabric extends OtherMachines, AutoCloseable {
   default void prefetchFiles(Set<String> digests) {}
 
   /** Tells them, if anything has changed or it is time. */
-  default void announce(List<Issued> ownMessages, List<AppStatus> apps) {}
+  default void announce(List<Issued> ownMessages, List<AppStatus> apps, Peer.Kind ownKind) {}
 
   /** Tells them that nothing serves here any longer. */
   default void leave() throws InterruptedException {}

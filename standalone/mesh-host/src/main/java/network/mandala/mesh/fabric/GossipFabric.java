@@ -88,7 +88,14 @@ public final class GossipFabric implements Fabric {
     this.log = log;
     this.sent =
         new Announcement(
-            Instant.EPOCH, edge.getAddress(), List.of(), List.of(), Map.of(), Map.of());
+            Instant.EPOCH,
+            edge.getAddress(),
+            List.of(),
+            List.of(),
+            Map.of(),
+            Map.of(),
+            Peer.Kind.NOT_ISOLATING,
+            List.of());
   }
 
   /** Returns once it listens. The bootstrap machines are dialed again and again. */
@@ -160,6 +167,11 @@ public final class GossipFabric implements Fabric {
   }
 
   @Override
+  public List<Peer> peers() {
+    return machines.peers();
+  }
+
+  @Override
   public Set<InetAddress> addresses() {
     return machines.alive().values().stream()
         .map(Announcement::address)
@@ -186,7 +198,7 @@ public final class GossipFabric implements Fabric {
   }
 
   @Override
-  public void announce(List<Issued> ownMessages, List<AppStatus> apps) {
+  public void announce(List<Issued> ownMessages, List<AppStatus> apps, Peer.Kind ownKind) {
     var announced = apps.stream().limit(Messages.MAX_APPS).toList();
     var instances = new TreeMap<String, Integer>();
     var loads = new TreeMap<String, Load>();
@@ -207,7 +219,12 @@ public final class GossipFabric implements Fabric {
             Desired.inForce(ownMessages),
             endpoints,
             instances,
-            loads);
+            loads,
+            ownKind,
+            announced.stream()
+                .filter(app -> app.state() == AppStatus.State.FAILED && !app.serving().isEmpty())
+                .map(AppStatus::name)
+                .toList());
     var now = log.clock().instant().truncatedTo(ChronoUnit.MILLIS);
     if (hasNewListener
         || !next.equals(sent)
@@ -229,7 +246,7 @@ public final class GossipFabric implements Fabric {
   @Override
   public void leave() throws InterruptedException {
     if (!host.ended().isDone() && !sent.instances().isEmpty()) {
-      announce(sent.messages(), List.of());
+      announce(sent.messages(), List.of(), sent.kind());
       Thread.sleep(TO_SPREAD);
     }
   }

@@ -7,6 +7,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,10 +85,36 @@ final class Machines {
     }
     last.put(author, heard);
     complaints.remove(author);
-    if (heardAt.put(author, now) == null) {
+    boolean hasJoined = heardAt.put(author, now) == null;
+    if (hasJoined) {
       log.info("The machine %s at %s has joined", author, heard.address().getHostAddress());
     }
+    warnOfChanges(author, hasJoined ? null : before, heard);
     return Verdict.ACCEPT;
+  }
+
+  /**
+   * @param before null if the machine has just joined
+   */
+  private void warnOfChanges(PeerId author, Announcement before, Announcement heard) {
+    if (heard.kind() == Peer.Kind.OLDER && (before == null || before.kind() != heard.kind())) {
+      log.warn("The machine %s %s", author, Peer.OLDER_IN_WORDS);
+    }
+    for (var app : heard.failing()) {
+      if (before == null || !before.failing().contains(app)) {
+        log.warn(
+            "%s: an instance failed on the machine %s, whose output says why. If it was part of an"
+                + " update, that machine still serves the earlier version with its old files",
+            app, author);
+      }
+    }
+  }
+
+  List<Peer> peers() {
+    return alive().entrySet().stream()
+        .map(it -> new Peer(it.getKey().text(), it.getValue().kind()))
+        .sorted(Comparator.comparing(Peer::id))
+        .toList();
   }
 
   /** Those that were heard lately. */

@@ -36,6 +36,10 @@ public record Desired(SortedMap<String, App> apps, SortedSet<String> withoutBudg
     }
   }
 
+  public boolean hasFiles(String app) {
+    return apps.containsKey(app) && !apps.get(app).filesDigest().isEmpty();
+  }
+
   public static Desired of(Collection<Issued> messages) {
     var plans = latest(messages, Plan.class);
     var budgets = latest(messages, Budget.class);

@@ -11,4 +11,12 @@ public record Issued(Message message, Instant at, String filesDigest) {
   public Issued(Message message, Instant at) {
     this(message, at, "");
   }
+
+  /** Lowers the max of a Plan for one instance to 1, and leaves other messages as they are. */
+  public Issued keepingSingleInstance() {
+    return message instanceof Message.Plan plan && plan.growsFromOne()
+        ? new Issued(
+            new Message.Plan(plan.appName(), plan.digest(), 1, 1, plan.port()), at, filesDigest)
+        : this;
+  }
 }

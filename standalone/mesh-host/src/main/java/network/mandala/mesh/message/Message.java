@@ -18,6 +18,10 @@ public sealed interface Message {
    * @param port the first one that instances try; 0 takes any
    */
   record Plan(String appName, String digest, int min, int max, int port) implements Message {
+    public boolean growsFromOne() {
+      return min == 1 && max > 1;
+    }
+
     @Override
     public ObjectNode json() {
       return Json.object()

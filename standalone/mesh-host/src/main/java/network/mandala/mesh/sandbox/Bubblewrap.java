@@ -47,7 +47,7 @@ final class Bubblewrap implements Sandbox {
       throw new IOException("bubblewrap exists only on Linux");
     }
     boolean isRoot = hasStatus(ProcessHandle.current(), "Uid:\t0\t.*");
-    var sandbox = new Bubblewrap(locate(), Mounts.SYSTEM, hidden, isRoot);
+    var sandbox = new Bubblewrap(locate(), Mounts.loadSystem(Path.of("/etc")), hidden, isRoot);
     sandbox.tryOut();
     return sandbox;
   }

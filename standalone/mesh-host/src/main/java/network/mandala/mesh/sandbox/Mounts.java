@@ -25,7 +25,7 @@ final class Mounts {
               /etc/resolv.conf /etc/hosts /etc/nsswitch.conf /etc/gai.conf /etc/services /etc/protocols
               /etc/ssl/certs /etc/ssl/cert.pem /etc/ssl/ca-bundle.pem /etc/ssl/openssl.cnf
               /etc/pki/tls/certs /etc/pki/tls/cert.pem /etc/pki/tls/openssl.cnf /etc/pki/ca-trust
-              /etc/ca-certificates /var/lib/ca-certificates /etc/crypto-policies
+              /etc/ca-certificates /var/lib/ca-certificates /etc/crypto-policies /etc/fonts
               /sys/devices/system/cpu
               """
                   .strip()
@@ -57,6 +57,24 @@ final class Mounts {
     for (var path : system) {
       show(path);
     }
+  }
+
+  /**
+   * Adds the settings to which Debian's Java links. Its folder "management" may hold passwords, and
+   * stays hidden.
+   */
+  static List<Path> loadSystem(Path etc) throws IOException {
+    var paths = new ArrayList<>(SYSTEM);
+    try (var versions = Files.newDirectoryStream(etc, "java-*-openjdk")) {
+      for (var version : versions) {
+        if (Files.isDirectory(version) && Files.isReadable(version)) {
+          try (var entries = Files.list(version)) {
+            entries.filter(it -> !it.endsWith("management")).forEach(paths::add);
+          }
+        }
+      }
+    }
+    return paths;
   }
 
   private void show(Path path) throws IOException {

@@ -18,7 +18,7 @@ final class NoSandbox implements Sandbox {
   @Override
   public void check(AppFiles files) {
     for (var path : files.paths()) {
-      if (!Path.of(path).startsWith(APP)) {
+      if (Sandbox.isNeededFor(path)) {
         throw new Failure(
             ("the file %s needs isolation, which this mesh lacks: install bubblewrap, or use"
                     + " /app/NAME, which the program finds as NAME in its working folder")

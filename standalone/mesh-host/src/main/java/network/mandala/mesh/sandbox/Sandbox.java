@@ -34,6 +34,11 @@ public interface Sandbox {
    */
   record Prepared(List<String> wrapper, String home) {}
 
+  /** Without isolation, a program can get files only in its own folder. */
+  static boolean isNeededFor(String path) {
+    return !Path.of(path).startsWith(APP);
+  }
+
   boolean isolates();
 
   /** Fails if a program could not read these files at their paths. */

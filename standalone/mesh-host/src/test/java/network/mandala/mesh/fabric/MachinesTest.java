@@ -27,6 +27,8 @@ import network.mandala.p2p.PeerId;
 import network.mandala.p2p.Verdict;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class MachinesTest {
@@ -51,7 +53,9 @@ class MachinesTest {
             new Issued(new Message.Plan("billing", digit.repeat(64), 2, 4, 0), at, "f".repeat(64))),
         List.of(new Message.Endpoint("billing", URI.create("http://192.0.2.1:8080/billing"), "a")),
         Map.of("billing", 1),
-        Map.of("billing", new Load(1, 95, 3)));
+        Map.of("billing", new Load(1, 95, 3)),
+        Peer.Kind.ISOLATING,
+        List.of("billing"));
   }
 
   @Test
@@ -126,6 +130,35 @@ class MachinesTest {
     assertThat(machines.findLoads("billing")).contains(List.of(new Load(1, 95, 3)));
   }
 
+  @ParameterizedTest
+  @CsvSource({"OLDER, 1, 1", "NOT_ISOLATING, 3, 0", "ISOLATING, 3, 0"})
+  void anOlderMachineIsNamedOnceAndItsSingleInstanceNeverGrows(
+      Peer.Kind kind, int max, int warnings) throws IOException {
+    var machines = trusting(FRIEND);
+    var plan = new Issued(new Message.Plan("a", "a".repeat(64), 1, 3, 0), START);
+    var heard =
+        new Announcement(
+            START,
+            InetAddress.getLoopbackAddress(),
+            List.of(plan),
+            List.of(),
+            Map.of(),
+            Map.of(),
+            kind,
+            List.of());
+
+    machines.receive(FRIEND, heard.bytes());
+    machines.receive(FRIEND, heard.at(START.plusSeconds(1)).bytes());
+
+    for (var each : List.of(machines, trusting(FRIEND))) {
+      assertThat(each.messages())
+          .map(Issued::message)
+          .containsExactly(new Message.Plan("a", "a".repeat(64), 1, max, 0));
+    }
+    assertThat(machines.peers()).containsExactly(new Peer(FRIEND.text(), kind));
+    assertThat(printed).filteredOn(it -> it.contains("without their files")).hasSize(warnings);
+  }
+
   @Test
   void theLargestAnnouncementFitsIntoOneGossipMessage() {
     var ip = "2001:db8" + ":ffff".repeat(6);
@@ -138,7 +171,9 @@ class MachinesTest {
             new ArrayList<>(),
             new ArrayList<>(),
             new HashMap<>(),
-            new HashMap<>());
+            new HashMap<>(),
+            Peer.Kind.NOT_ISOLATING,
+            new ArrayList<>());
     for (int i = 0; i < Messages.MAX_APPS; i++) {
       var app = "%063d".formatted(i);
       var budget = new Message.Budget(app, most, Messages.MAX_CPU_MILLI, Messages.MAX_MEMORY_MB);
@@ -149,6 +184,7 @@ class MachinesTest {
           .add(
               new Message.Endpoint(
                   app, URI.create("http://[" + ip + "]:65535/" + app), FRIEND.text()));
+      all.failing().add(app);
       all.instances().put(app, 100);
       all.loads().put(app, new Load(100, 999_900, most));
     }
