@@ -45,6 +45,7 @@ final class RunningMesh {
   private final Routes routes = new Routes();
   private final Semaphore wakeUps = new Semaphore(0);
   private Set<String> withoutBudget = Set.of();
+  private List<String> withoutEarlierFiles = List.of();
   private volatile boolean isStopping;
 
   RunningMesh(RunSettings settings, RunFolder folder, Log log) {
@@ -140,7 +141,9 @@ final class RunningMesh {
   private void reconcile(Fabric fabric, Agents agents, Sandbox sandbox, StatusFile status)
       throws IOException {
     var own = files.attach(consent.apply(messages.load()));
-    var desired = Desired.of(Stream.concat(own.stream(), fabric.messages().stream()).toList());
+    var all = Stream.concat(own.stream(), fabric.messages().stream()).toList();
+    var desired = Desired.of(all);
+    warnOnceOfRemovedFiles(desired.withoutEarlierFiles(all));
     desired.withoutBudget().stream()
         .filter(app -> !withoutBudget.contains(app))
         .forEach(app -> log.warn("%s: its Plan waits for a Budget", app));
@@ -153,6 +156,19 @@ final class RunningMesh {
     agents.retireUnwanted();
     fabric.announce(own, apps, sandbox.isolates() ? Peer.Kind.ISOLATING : Peer.Kind.NOT_ISOLATING);
     status.writeIfChanged(desired, apps, backends, fabric.peers());
+  }
+
+  /** A new machine issues its Plan before it has heard of the others' files. */
+  private void warnOnceOfRemovedFiles(List<String> apps) {
+    for (var app : apps) {
+      if (!withoutEarlierFiles.contains(app)) {
+        log.warn(
+            "%s: its latest Plan has no files, but an earlier one has. If it needs them, run it again with -file."
+                + " Otherwise delete files/%s.json on the machine that stored them",
+            app, app);
+      }
+    }
+    withoutEarlierFiles = apps;
   }
 
   private static List<Backend> backends(List<AppStatus> apps, List<Issued> own, Fabric fabric) {

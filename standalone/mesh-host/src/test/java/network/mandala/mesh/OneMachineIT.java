@@ -114,7 +114,9 @@ class OneMachineIT {
 
     MeshProcess.awaitEnd(List.of(second));
     eventually().until(() -> mesh.get("/probe/hello").statusCode() == 200);
-    assertThat(mesh.output()).contains("(signal 9)", "failed 5 health checks");
+    assertThat(mesh.output())
+        .contains("(signal 9)", "failed 5 health checks")
+        .doesNotContain("-isolation off");
   }
 
   @Test
@@ -132,7 +134,12 @@ class OneMachineIT {
       eventually().until(() -> !visitors.answers().isEmpty());
       assertThat(meshes.run("run", "-app probe -digest " + broken).awaitExit(1))
           .contains(
-              "is withdrawn", "ended with status 1", "probe.log", "sandbox", "-isolation off");
+              "is withdrawn",
+              "ended with status 1",
+              "probe.log",
+              "sandbox",
+              "-isolation off",
+              "secrets");
       assertThat(mesh.pids("probe")).isEqualTo(old);
       assertThat(folder.resolve("run/messages/probe.json")).content().doesNotContain(broken);
       eventually().until(() -> mesh.status().at("/apps/probe/plannedAtMs").asLong() == planned);

@@ -162,6 +162,22 @@ class SeveralMachinesIT {
   }
 
   @Test
+  void bothMachinesWarnOnceWhenANewOnesPlanRemovesFiles() throws Exception {
+    Files.writeString(folder.resolve("token"), "the secret");
+    var app = "-app probe -digest " + meshes.publish(probe, "one");
+    var warning = "WARN probe: its latest Plan has no files";
+    var a = start("a", "b", app + " -file /run/token=token").awaitInstances("probe", 2);
+    assertThat(a.output()).doesNotContain(warning);
+
+    var b = start("b", "a", app + dialing(a));
+
+    for (var mesh : List.of(a, b)) {
+      mesh.awaitOutput(warning).awaitInstances("probe", 1);
+      assertThat(mesh.output()).containsOnlyOnce(warning);
+    }
+  }
+
+  @Test
   void aMachineThatIsNotTrustedGivesNeitherPlanNorEndpoint() throws Exception {
     var digest = meshes.publish(probe, "one");
     var stranger =

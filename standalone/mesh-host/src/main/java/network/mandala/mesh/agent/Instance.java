@@ -22,7 +22,8 @@ final class Instance {
   private static final int FAILED_CHECKS = 5;
   private static final String SANDBOX_HINT =
       "; it ran in a sandbox, which hides this machine's files and enforces read_only_fs:"
-          + " if that is the cause, restart the mesh with -isolation off";
+          + " if that is the cause, restart the mesh with -isolation off,"
+          + " which lets every spore read all keys and secrets, and allows -file only below /app";
 
   private final Slot slot;
   private final Revision revision;
@@ -129,7 +130,8 @@ final class Instance {
           context.launcher().ranOutOfMemory(slot)
               ? "; one of its processes ran out of memory: raise memory_mb in its nutrients or Budget"
               : "";
-      var hint = cause.isEmpty() && context.launcher().isolates() ? SANDBOX_HINT : "";
+      var hint =
+          healthy == null && cause.isEmpty() && context.launcher().isolates() ? SANDBOX_HINT : "";
       fail(e.getMessage() + cause + "; its output is in " + slot.output().path() + hint);
     } finally {
       process.stop(GRACE);

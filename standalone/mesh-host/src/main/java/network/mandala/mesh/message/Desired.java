@@ -57,6 +57,16 @@ public record Desired(SortedMap<String, App> apps, SortedSet<String> withoutBudg
     return desired;
   }
 
+  /** The apps whose Plan has no files, although a Plan that it outranks has some. */
+  public List<String> withoutEarlierFiles(Collection<Issued> messages) {
+    return messages.stream()
+        .filter(issued -> !issued.filesDigest().isEmpty())
+        .map(issued -> issued.message().appName())
+        .filter(app -> apps.containsKey(app) && !hasFiles(app))
+        .distinct()
+        .toList();
+  }
+
   /** Only the latest Plan and Budget of each app. */
   public static List<Issued> inForce(Collection<Issued> messages) {
     return List.of(Plan.class, Budget.class).stream()
