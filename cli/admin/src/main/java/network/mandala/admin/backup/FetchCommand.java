@@ -90,11 +90,13 @@ final class FetchCommand implements Runnable {
         .skip(1)
         .map(
             other ->
-                "latest is %s, but another installation's newest backup is %s (%s). To restore that installation, fetch that name with --later-ledger"
-                    .formatted(
-                        latest.name(),
-                        other.name(),
-                        other.content().isEmpty() ? "unreadable" : other.content()))
+                "latest is %s, but another installation's newest backup is %s. To restore that installation, fetch that name into a new folder with --later-ledger"
+                    .formatted(describe(latest), describe(other)))
         .toList();
+  }
+
+  private static String describe(Entry backup) {
+    return "%s (%s)"
+        .formatted(backup.name(), backup.content().isEmpty() ? "unreadable" : backup.content());
   }
 }

@@ -57,16 +57,17 @@ final class Payout {
     var requested =
         wallets.withdraw(new WithdrawalRequest(address, projectId, portion, key, access.actor()));
     var recorded = requested.withdrawal();
-    console.progress(
-        requested.repeated()
-            ? "this was requested before and is paid only once; to pay again, add a new --key"
-            : "recorded with the key " + recorded.key());
+    console.progress("recorded with the key " + recorded.key());
+    if (requested.repeated()) {
+      console.progress(
+          "this was requested before and is paid only once; to pay again, add a new --key");
+    }
     var last =
         noWait && recorded.state() != Withdrawal.State.FAILED
             ? recorded
             : new Polling(console)
                 .follow(() -> wallets.withdrawal(recorded.id()), Payout::judge, timeout.duration());
-    console.answer(() -> text(last), last);
+    console.answer(() -> text(last, key != null), last);
   }
 
   private static Progress judge(Withdrawal withdrawal) {
@@ -85,11 +86,18 @@ final class Payout {
     };
   }
 
-  static String text(Withdrawal withdrawal) {
+  /** A shell could change a pasted key with other characters, and a new key pays again. */
+  private static String keyAdvice(String key) {
+    return key.matches("\\w[\\w.-]*") ? "--key " + key : "its original --key";
+  }
+
+  static String text(Withdrawal withdrawal, boolean commandHasKey) {
     return switch (withdrawal.state()) {
       case WAITING, SIGNED, FAILED ->
-          "the bridge will pay %s: follow it with 'mandala ledger spends'"
-              .formatted(withdrawal.address());
+          "the bridge will pay %s: to follow it, repeat this command%s"
+              .formatted(
+                  withdrawal.address(),
+                  commandHasKey ? "" : " with " + keyAdvice(withdrawal.key()));
       case SENT, CONFIRMED ->
           "paid %d sat to %s in transaction %s (fee %d sat)"
               .formatted(

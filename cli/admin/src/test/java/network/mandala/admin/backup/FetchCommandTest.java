@@ -22,6 +22,10 @@ class FetchCommandTest {
     assertThat(FetchCommand.otherInstallations(empty, List.of(first, second, empty)))
         .singleElement()
         .asString()
-        .contains(second.name() + " (5 projects)", "--later-ledger");
+        .contains(
+            empty.name() + " (0 projects)",
+            second.name() + " (5 projects)",
+            "new folder",
+            "--later-ledger");
   }
 }
