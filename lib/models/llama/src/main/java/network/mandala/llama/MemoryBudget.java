@@ -23,11 +23,16 @@ public record MemoryBudget(String owner, long bytes) {
     return new MemoryBudget("the pod has", bytes);
   }
 
-  /** Outside a cluster, llama.cpp divides a model between the GPUs and the machine's memory. */
+  /**
+   * Outside a cluster, llama.cpp divides a model between the GPUs and the machine's memory. Apple's
+   * GPUs have no memory of their own.
+   */
   static MemoryBudget ofMachine(long availableBytes, List<Gpu> gpus) {
+    long onGpus = of(gpus).bytes();
+    boolean isShared = gpus.stream().anyMatch(gpu -> gpu.vendor().equals("apple"));
     return new MemoryBudget(
         gpus.isEmpty() ? "this machine has" : "this machine and its GPUs have",
-        availableBytes + of(gpus).bytes());
+        isShared ? Math.max(availableBytes, onGpus) : availableBytes + onGpus);
   }
 
   /** With GPUs, the pod's own memory hardly matters. */

@@ -29,6 +29,16 @@ class MemoryBudgetTest {
   }
 
   @Test
+  void countsMemoryThatAnAppleGpuSharesOnce() {
+    var apple = List.of(new Gpu("MTL0", "Apple M2", 10 * GIB, 10 * GIB));
+    var card = List.of(new Gpu("Vulkan0", "GeForce", 10 * GIB, 10 * GIB));
+
+    assertThat(MemoryBudget.ofMachine(10 * GIB, apple).bytes()).isEqualTo(10 * GIB);
+    assertThat(MemoryBudget.ofMachine(2 * GIB, apple).bytes()).isEqualTo(9 * GIB);
+    assertThat(MemoryBudget.ofMachine(10 * GIB, card).bytes()).isEqualTo(19 * GIB);
+  }
+
+  @Test
   void ofGpusIsWhatIsFreeOnAllOfThem() {
     var gpu = new Gpu("Vulkan0", "small", 2 * GIB, GIB * 3 / 2);
 
