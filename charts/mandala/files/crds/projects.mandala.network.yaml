@@ -149,7 +149,7 @@ spec:
                         - -100000000
                         - -1000000000
                         - -10000000000
-                      description: "Balances whose crossing alerts the contacts. Empty: no alerts."
+                      description: "Balances whose crossing alerts the contacts. Only the unchanged default list adds four alerts shortly before suspension. Empty: no alerts."
                       items:
                         maximum: 2100000000000000
                         minimum: -2100000000000000

@@ -49,16 +49,16 @@ record MailText(String subject, String plain, String html) {
     if (!fell(notice)) {
       return notice.balance() < 0
           ? "It is still below zero: more was used than was paid for."
-          : "Agents that were suspended for insufficient balance now resume automatically.";
+          : "Any agents that were suspended for insufficient balance now resume automatically.";
     }
     if (notice.balance() < 0) {
       return "Usage has exceeded the balance, so the project may be suspended. Its data is "
           + "kept. It resumes automatically after a top-up.";
     }
     return notice.urgency() == Severity.URGENT
-        ? "Top up the project soon. When the balance runs out, its agents are suspended; "
-            + "their data is kept."
-        : "No action is needed yet.";
+        ? "Top up the project soon. When the balance runs out or falls below the provider's minimum, "
+            + "its agents are suspended; their data is kept."
+        : "Check that the balance will last: a provider can suspend a project before it reaches zero.";
   }
 
   private static String payment(Notice notice) {

@@ -89,6 +89,24 @@ class MailTextTest implements WithQuickTheories {
   }
 
   @Test
+  void doesNotPromiseThatALargeBalanceIsEnough() {
+    var fallen =
+        new Notice(
+            "0123",
+            "The Shop",
+            "shop",
+            "main",
+            Direction.FELL,
+            10_002_000,
+            List.of(10_003_000L),
+            Severity.NOTICE,
+            Instant.EPOCH,
+            null);
+
+    assertThat(MailText.of(fallen, "n").plain()).contains("Check that the balance will last");
+  }
+
+  @Test
   void cutsANameThatIsLong() {
     assertThat(MailText.of(notice("x".repeat(100_000)), "n").subject()).hasSizeLessThan(250);
   }

@@ -28,7 +28,7 @@ public enum InferenceJobReason implements ConditionReason {
       "ImageCannotBePulled",
       Actor.TENANT,
       "The image is missing or private.",
-      "Correct the name, or use a public image. An agent can instead be pushed as source with its Dockerfile."),
+      "Correct the name, or use a public image."),
   PROGRAM_FAILED(
       "ProgramFailed",
       Actor.TENANT,

@@ -32,7 +32,8 @@ public record Funding(
                 + "-1000000000,-10000000000]")
         @Size(max = 10)
         @JsonInclude(JsonInclude.Include.NON_NULL)
-        @JsonPropertyDescription("Balances whose crossing alerts the contacts. Empty: no alerts.")
+        @JsonPropertyDescription(
+            "Balances whose crossing alerts the contacts. Only the unchanged default list adds four alerts shortly before suspension. Empty: no alerts.")
         List<@Min(-2_100_000_000_000_000L) @Max(2_100_000_000_000_000L) Long> alertsAtSatoshis,
     @Default("{}") @JsonPropertyDescription("Alert recipients.") Contacts contacts) {
 

@@ -67,7 +67,7 @@ public enum RunnerReason implements ConditionReason {
       "ImageCannotBePulled",
       Actor.TENANT,
       "The image is missing or private.",
-      "Correct the name, or use a public image. An agent can instead be pushed as source with its Dockerfile."),
+      "Correct the name, or use a public image."),
   CRASH_LOOPING(
       "CrashLooping",
       Actor.TENANT,
