@@ -33,7 +33,8 @@ class PaidCallsIT {
 
     assertThat(answer.status()).isEqualTo(402);
     assertThat(answer.header("mandala-price-satoshis")).containsExactly("10");
-    assertThat(answer.text()).contains("\"priceSatoshis\":10", "--max-price 10");
+    assertThat(answer.text())
+        .contains("\"priceSatoshis\":10", "--max-price 10 --agent demo/chat --budget SATOSHIS");
     assertThat(rig.ask("GET /", "Authorization: Bearer mk_wrong").status()).isEqualTo(401);
     assertThat(rig.arrived).isEmpty();
     assertThat(rig.woken).isEmpty();

@@ -75,11 +75,14 @@ class YamlIT {
 
   @Test
   void theChartAcceptsValuesSetOnTheCommandLine() throws IOException, InterruptedException {
+    var file = Files.writeString(folder.resolve("roots.pem"), "-----BEGIN CERTIFICATE-----");
     for (var setting :
         Manual.pages()
             .flatMap(page -> page.find("(--set(?:-string|-file)?[ =](?!KEY=VALUE)[^\\s`]+)"))
             .toList()) {
-      render(setting, setting.text().replace(' ', '=').replaceAll("[\"']", ""));
+      render(
+          setting,
+          setting.text().replace(' ', '=').replaceAll("[\"']", "").replace("=FILE", "=" + file));
     }
   }
 

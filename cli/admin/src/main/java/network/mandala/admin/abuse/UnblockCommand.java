@@ -16,6 +16,7 @@ public final class UnblockCommand implements Runnable {
   @Override
   public void run() {
     change.run(
-        (client, name) -> ProjectBlock.lift(client, FieldManager.CLI, name), "is not blocked");
+        (client, name) -> ProjectBlock.lift(client, FieldManager.CLI, name),
+        "is unblocked: if it has funds, its workloads and URLs resume shortly");
   }
 }

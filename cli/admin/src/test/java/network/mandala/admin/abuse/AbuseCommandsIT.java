@@ -33,7 +33,7 @@ class AbuseCommandsIT {
     FieldManager.CLI.apply(API.client(), Project.class, null, "spam", Map.of("displayName", "x"));
     assertThat(spam().getSpec().block().reason()).isEqualTo("Phishing <page>");
 
-    assertThat(project("unblock", "spam").exitCode()).isZero();
+    assertThat(project("unblock", "spam").text()).contains("is unblocked");
     assertThat(spam().getSpec().block()).isNull();
     assertThat(project("unblock", "spam").exitCode()).isZero();
   }

@@ -87,7 +87,7 @@ final class AccessText {
     }
     if (choice.hasPrice()) {
       return Optional.of(
-          "a call costs %s: others pay by BRC-105, or send 'Authorization: Bearer KEY' with a key from 'mandala key create --max-price %d --agent %s/%s' of their own project%s"
+          "a call costs %s: others pay by BRC-105, or send 'Authorization: Bearer KEY' with a key from 'mandala key create --max-price %d --agent %s/%s --budget SATOSHIS' of their own project%s"
               .formatted(
                   prices(choice),
                   highest(choice),

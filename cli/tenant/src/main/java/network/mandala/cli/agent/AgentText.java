@@ -2,6 +2,9 @@ package network.mandala.cli.agent;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import network.mandala.cli.connection.ProjectNames;
 import network.mandala.cli.console.Table;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentStatus;
@@ -13,9 +16,15 @@ import network.mandala.tenant.api.view.PodView;
 
 /** Agents as text for a person. */
 final class AgentText {
+  /** The operator puts a program's log after these words, and may add which release serves. */
+  private static final String BEFORE_LOG = "(\\.? Its|; the) last lines were:$";
+
+  private static final Pattern STILL_SERVING =
+      Pattern.compile("\n(Release \\w+ is still serving\\.)$");
+
   private AgentText() {}
 
-  static String table(List<Agent> agents, Table.Column... extra) {
+  static String table(List<Agent> agents, ProjectNames names, Table.Column... extra) {
     if (agents.isEmpty()) {
       return "no agents yet: mandala agent push DIR --project PROJECT --name NAME";
     }
@@ -23,7 +32,7 @@ final class AgentText {
     for (Agent agent : agents) {
       var status = agent.getStatus();
       table.row(
-          project(agent),
+          names.nameOf(project(agent)),
           agent.getMetadata().getName(),
           status != null && StatusConditions.isTrue(status.conditions(), "Ready") ? "yes" : "no",
           status == null ? null : pods(status),
@@ -32,7 +41,7 @@ final class AgentText {
           status == null
               ? "the operator has not seen it yet"
               : StatusConditions.find(status.conditions(), "Ready")
-                  .map(AgentText::firstLine)
+                  .map(AgentText::oneLine)
                   .orElse(null));
     }
     if (agents.stream().anyMatch(agent -> AccessText.earnings(agent).isPresent())) {
@@ -55,7 +64,7 @@ final class AgentText {
           .formatted(
               agent.getMetadata().getName(),
               StatusConditions.find(status.conditions(), "Ready")
-                  .map(AgentText::firstLine)
+                  .map(AgentText::oneLine)
                   .orElse("it is running"));
     }
     return status.frontendUrl() == null ? status.url() : status.url() + "\n" + status.frontendUrl();
@@ -63,7 +72,7 @@ final class AgentText {
 
   /** The table's row, then each condition with its whole message. */
   static String status(Agent agent) {
-    var text = new StringBuilder(table(List.of(agent)));
+    var text = new StringBuilder(table(List.of(agent), ProjectNames.NONE));
     var status = agent.getStatus();
     var access = AccessChoice.of(agent.getSpec());
     if (access.restricts()) {
@@ -104,15 +113,14 @@ final class AgentText {
             condition.getType(),
             condition.getStatus(),
             condition.getLastTransitionTime(),
-            firstLine(condition));
+            oneLine(condition));
       }
       text.append(conditions);
       for (Condition condition : status.conditions()) {
-        if (condition.getMessage() != null && condition.getMessage().strip().lines().count() > 1) {
-          text.append("\n\n")
-              .append(condition.getType())
-              .append(": ")
-              .append(condition.getMessage().strip());
+        var message = Objects.toString(condition.getMessage(), "").strip();
+        // Ready repeats the message of the step that failed.
+        if (message.lines().count() > 1 && text.indexOf(message) < 0) {
+          text.append("\n\n").append(condition.getType()).append(": ").append(message);
         }
       }
     }
@@ -127,8 +135,11 @@ final class AgentText {
     return count == null ? 0 : count;
   }
 
-  private static String firstLine(Condition condition) {
-    return StatusConditions.describe(condition).lines().findFirst().orElse("");
+  private static String oneLine(Condition condition) {
+    var whole = StatusConditions.describe(condition);
+    var serving = STILL_SERVING.matcher(whole);
+    return whole.lines().findFirst().orElse("").replaceFirst(BEFORE_LOG, ".")
+        + (serving.find() ? " " + serving.group(1) : "");
   }
 
   private static String project(Agent agent) {

@@ -1,5 +1,6 @@
 package network.mandala.cli.agent;
 
+import network.mandala.cli.connection.ProjectNames;
 import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.ListOption;
 import network.mandala.cli.console.Table;
@@ -31,7 +32,9 @@ final class ListCommand implements Runnable {
       var agents = at.list(project, Agent.class, one -> one.agents().list());
       output.answer(
           agents,
-          AgentText::table,
+          (rows, extra) ->
+              AgentText.table(
+                  rows, rows.isEmpty() ? ProjectNames.NONE : ProjectNames.load(at), extra),
           Table.Column.of(
               "RELEASE",
               agents,

@@ -5,7 +5,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import network.mandala.cli.connection.LedgerTargetOption;
+import network.mandala.cli.connection.ProjectNames;
 import network.mandala.cli.console.RowsOption;
 import network.mandala.cli.console.Table;
 import network.mandala.cli.project.ProjectOption;
@@ -30,6 +36,7 @@ import picocli.CommandLine.Spec;
 final class ListCommand implements Runnable {
   private static final int PAGE = 1000;
   private static final int MAX_CALLS = 100_000;
+  private static final Pattern PROJECT = Pattern.compile("^[\\w-]+(?=/)|(?<=^project:).+");
 
   @Mixin private RowsOption rows;
   @Mixin private LedgerTargetOption ledger;
@@ -69,7 +76,7 @@ final class ListCommand implements Runnable {
           if (file != null) {
             save(all);
           }
-          rows.answer(CallView.class, all.calls(), () -> table(all.calls()));
+          rows.answer(CallView.class, all.calls(), () -> table(all.calls(), ProjectNames.load(at)));
         });
   }
 
@@ -99,22 +106,39 @@ final class ListCommand implements Runnable {
     err.flush();
   }
 
-  private static String table(List<CallView> calls) {
+  private static String table(List<CallView> calls, ProjectNames own) {
     if (calls.isEmpty()) {
       return "no paid calls";
     }
+    var names =
+        own.beside(
+            calls.stream()
+                .flatMap(call -> Stream.of(call.agent(), call.caller()))
+                .filter(Objects::nonNull)
+                .flatMap(text -> PROJECT.matcher(text).results())
+                .map(MatchResult::group)
+                .toList());
     var table = new Table("NUMBER", "TIME", "SIDE", "AGENT", "PATH", "PRICE", "EARNED", "CALLER");
     for (var call : calls) {
       table.row(
           String.valueOf(call.sequence()),
           call.at(),
           call.side().toString(),
-          call.agent(),
+          withName(call.agent(), names),
           call.path(),
           call.priceSatoshis() + " sat",
           call.side() == CallSide.EARNED ? call.earnedSatoshis() + " sat" : null,
-          call.caller());
+          withName(call.caller(), names));
     }
     return table.toString();
+  }
+
+  /** The text is an agent, {@code PROJECT/NAME}, or a caller, such as {@code project:PROJECT}. */
+  static String withName(String text, ProjectNames names) {
+    return text == null
+        ? null
+        : PROJECT
+            .matcher(text)
+            .replaceFirst(id -> Matcher.quoteReplacement(names.nameOf(id.group())));
   }
 }

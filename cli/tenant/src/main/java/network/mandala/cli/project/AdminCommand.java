@@ -147,9 +147,15 @@ final class AdminCommand {
       }
       EndingCredentials.announce(
           () -> operations.credentialsOf(checked), name, console, confirmation);
+      boolean isViewer =
+          find(operations.members(), checked)
+              .filter(member -> member.role() == Role.VIEWER)
+              .isPresent();
       operations.removeMember(checked);
       console.progress(
-          "the key may have read secrets: replace those of your agents, and a Git webhook's with 'mandala agent webhook NAME --rotate'");
+          isViewer
+              ? "a viewer cannot read secrets: replace them only if this key once had a higher role, or your logs show them"
+              : "the key may have read secrets: replace those of your agents, and a Git webhook's with 'mandala agent webhook NAME --rotate'");
       console.progress(
           "an unused invitation link would let it back in: see 'mandala project invite list'");
       console.answer(

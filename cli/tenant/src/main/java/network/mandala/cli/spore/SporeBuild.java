@@ -86,8 +86,14 @@ final class SporeBuild {
       return BinaryFormat.isElf(head)
           ? Optional.empty()
           : Optional.of(
-              "warning: %s is %s, not a Linux program, so `mandala spore run` will refuse this spore. %s"
-                  .formatted(binary, BinaryFormat.describe(head), BinaryFormat.REMEDY));
+              "warning: %s is %s, not a Linux program, so `mandala spore run` will refuse this spore. %s%s"
+                  .formatted(
+                      binary,
+                      BinaryFormat.describe(head),
+                      BinaryFormat.REMEDY,
+                      BinaryFormat.isScript(head)
+                          ? ", or use `mesh run`, which runs a script if the machine has its interpreter"
+                          : ""));
     } catch (IOException e) {
       throw new Failure("cannot read " + binary + ": check --binary", e);
     }

@@ -4,12 +4,41 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.util.List;
+import network.mandala.cli.connection.ProjectNames;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.agent.AgentStatus;
 import org.junit.jupiter.api.Test;
 
 class AgentTextTest {
+
+  @Test
+  void aFailedBuildsRowAnnouncesNoLog() {
+    var agent =
+        agent(
+            "conditions: [{type: Ready, status: 'False', reason: Failed, message: \"It failed; the last lines were:\\nboom\"}]");
+
+    assertThat(AgentText.table(List.of(agent), ProjectNames.NONE)).endsWith("It failed.");
+  }
+
+  @Test
+  void aRowSaysWhatStillServesAndTheStatusShowsTheLogOnce() {
+    var agent =
+        agent(
+            """
+        conditions:
+        - {type: Ready, status: 'False', reason: CrashLooping, message: "%1$s\\nRelease r1a is still serving."}
+        - {type: RolledOut, status: 'False', reason: CrashLooping, message: "%1$s"}
+        """
+                .formatted("It crashed. Its last lines were:\\nboom"));
+
+    assertThat(AgentText.table(List.of(agent), ProjectNames.NONE))
+        .endsWith("It crashed. Release r1a is still serving.");
+    assertThat(AgentText.status(agent))
+        .containsOnlyOnce("Its last lines were:")
+        .containsOnlyOnce("boom");
+  }
 
   @Test
   void namesTheUrlOfTheFrontendBesideTheAgents() {
@@ -47,7 +76,8 @@ class AgentTextTest {
             .unmarshal(
                 "---\n{source: {image: a}, ports: [80], price: {satoshis: 5}}", AgentSpec.class));
 
-    assertThat(AccessText.advice(agent, "shop").orElseThrow()).contains("--agent p/a'");
+    assertThat(AccessText.advice(agent, "shop").orElseThrow())
+        .contains("--agent p/a --budget SATOSHIS'");
   }
 
   private static Agent agent(String status) {

@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.http.BasicBuilder;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.Interceptor;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -55,7 +59,7 @@ class ProviderPushIT {
 
   @Test
   void eachProviderGetsItsTurnAndLaterCommandsFindTheBridge() throws IOException {
-    try (var bridge = bridge(BRIDGE_KEY, api, mysql.settings());
+    try (var bridge = bridge(BRIDGE_KEY, client(api), mysql.settings());
         var network = new TestNetwork(home);
         var cli = new CliProcesses(home)) {
       bridge.start();
@@ -102,8 +106,8 @@ class ProviderPushIT {
   void oneKeyDeploysAtTwoProvidersOnceItsProjectsThereHaveFunds() throws IOException {
     var southKey = WalletKey.parse("33".repeat(32));
     var southDatabase = mysql.another();
-    try (var north = bridge(BRIDGE_KEY, api, mysql.settings());
-        var south = bridge(southKey, otherApi, southDatabase);
+    try (var north = bridge(BRIDGE_KEY, client(api), mysql.settings());
+        var south = bridge(southKey, withStalledWatches(otherApi), southDatabase);
         var southLedger = Ledger.open(southDatabase);
         var northRegistry = SwallowingRegistry.start();
         var southRegistry = SwallowingRegistry.start();
@@ -179,8 +183,27 @@ class ProviderPushIT {
     return project;
   }
 
-  private BridgeProcess bridge(WalletKey key, ApiServer cluster, DatabaseSettings database)
-      throws IOException {
+  private static KubernetesClientBuilder client(ApiServer cluster) {
+    return new KubernetesClientBuilder().withConfig(cluster.config());
+  }
+
+  /** The bridge's cache then lacks a new project, as it may for a while under load. */
+  private static KubernetesClientBuilder withStalledWatches(ApiServer cluster) {
+    var stall =
+        new Interceptor() {
+          @Override
+          public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
+            if (request.uri().toString().matches(".*/projects\\?.*watch=true.*")) {
+              builder.uri(URI.create(request.uri() + "&labelSelector=nothing"));
+            }
+          }
+        };
+    return client(cluster)
+        .withHttpClientBuilderConsumer(http -> http.addOrReplaceInterceptor("stall", stall));
+  }
+
+  private BridgeProcess bridge(
+      WalletKey key, KubernetesClientBuilder client, DatabaseSettings database) throws IOException {
     var file =
         Files.writeString(
             home.resolve("bridge.yaml"),
@@ -189,7 +212,7 @@ class ProviderPushIT {
     return new BridgeProcess(
         BridgeConfig.load(file, Map.of()),
         new BridgeSecrets(key, List.of(), SessionKeys.parse("ab".repeat(32)), database),
-        new KubernetesClientBuilder().withConfig(cluster.config()).build(),
+        client.build(),
         Clock.systemUTC());
   }
 

@@ -112,7 +112,9 @@ class RemoteCommandsIT {
     json(run(mine, "project", "admin", "add", "cheese", them, "--role", "viewer"));
     assertThat(json(run(mine, "project", "admin", "list", "cheese")).findValuesAsText("role"))
         .containsExactly("owner", "viewer");
-    json(run(mine, "project", "admin", "remove", "cheese", them));
+    var removal = run(mine, "project", "admin", "remove", "cheese", them);
+    json(removal);
+    assertThat(removal.err()).contains("a viewer cannot read").doesNotContain("may have read");
     assertThat(json(run(mine, "agent", "list", "--project", "cheese"))).isEmpty();
     assertThat(run(mine, "agent", "status", "hello", "--project", "cheese").err())
         .contains("there is no agent hello in project cheese");
@@ -184,6 +186,37 @@ class RemoteCommandsIT {
   }
 
   @Test
+  void aKeyPaysMyProjectOfThatNameAndNeverSilentlyAStrangers() throws IOException {
+    var me = keyFile("61");
+    var stranger = keyFile("62");
+    var myKey = WalletKey.parse("61".repeat(32)).publicKey().hex();
+    var theirs = create(stranger, "bakery");
+    json(run(stranger, "project", "admin", "add", theirs, myKey));
+    var id = create(me, "buyer");
+    mysql
+        .ledger()
+        .projects()
+        .register(new LedgerProject(id, id, id, id, Network.MAIN, List.of(), Contacts.NONE));
+    String[] createKey = {"key", "create", "-p", "buyer", "--max-price=5", "--agent=bakery/web"};
+
+    assertThat(run(me, createKey).err()).contains("has no project bakery", "'web.bakery.'");
+    var own = create(me, "bakery");
+    assertThat(run(me, createKey).err()).contains("your project " + own).doesNotContain("warning");
+    json(run(me, "project", "accept", theirs));
+    assertThat(run(me, createKey).err()).contains("several of your projects", own, theirs);
+    createKey[5] = "--agent=https://api.bakery.node.test/";
+    json(run(me, createKey));
+    json(run(me, "project", "leave", theirs));
+    json(run(me, "project", "delete", own));
+    create(me, "shop-k7x2p4");
+    createKey[5] = "--agent=shop-k7x2p4/web";
+    assertThat(run(me, createKey).err()).contains("may be another project's address");
+
+    assertThat(json(run(me, "key", "list", "-p", id)).findValuesAsText("agents"))
+        .containsExactlyInAnyOrder("bakery/web", own + "/web", "bakery/api");
+  }
+
+  @Test
   void aRemovalSaysWhatEndsAndAnOwnerKeepsWhatItAdopts() throws IOException {
     var owner = keyFile("77");
     var admin = keyFile("78");
@@ -206,7 +239,9 @@ class RemoteCommandsIT {
     json(run(owner, "token", "adopt", token.asText(), "-p", "farm"));
     var removal = run(owner, "project", "admin", "remove", "farm", adminKey);
 
-    assertThat(removal.err()).contains("laptop", "adopt").doesNotContain("production", "pipeline");
+    assertThat(removal.err())
+        .contains("laptop", "adopt", "may have read secrets")
+        .doesNotContain("production", "pipeline");
     assertThat(json(run(owner, "key", "list", "-p", "farm")).findValuesAsText("state"))
         .containsExactly("revoked", "usable");
     assertThat(json(run(owner, "token", "list", "-p", "farm")).findValuesAsText("state"))

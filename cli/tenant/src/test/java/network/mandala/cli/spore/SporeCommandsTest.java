@@ -98,6 +98,7 @@ class SporeCommandsTest {
 
     assertThat(built.exitCode()).isZero();
     assertThat(built.err()).contains("is " + kind + ", not a Linux program", "GOOS=linux");
+    assertThat(built.err().contains("`mesh run`")).isEqualTo(kind.equals("a script"));
   }
 
   @Test

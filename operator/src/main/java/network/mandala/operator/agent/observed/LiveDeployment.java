@@ -89,6 +89,14 @@ public final class LiveDeployment {
         : orZero(deployment.getStatus().getAvailableReplicas());
   }
 
+  /** A lower bound, because a Deployment counts the ready pods of all releases together. */
+  public static int readyUpdatedPods(Deployment deployment) {
+    var status = deployment.getStatus();
+    int old =
+        status == null ? 0 : orZero(status.getReplicas()) - orZero(status.getUpdatedReplicas());
+    return Math.max(0, readyPods(deployment) - old);
+  }
+
   public static Optional<DeploymentCondition> condition(Deployment deployment, String type) {
     return deployment.getStatus() == null
         ? Optional.empty()

@@ -134,6 +134,7 @@ final class RolloutCondition {
     }
     int wanted = LiveDeployment.orZero(deployment.getSpec().getReplicas());
     return "Release %s: %d of %d pods ready"
-        .formatted(target.id(), Math.min(LiveDeployment.readyPods(deployment), wanted), wanted);
+        .formatted(
+            target.id(), Math.min(LiveDeployment.readyUpdatedPods(deployment), wanted), wanted);
   }
 }

@@ -31,6 +31,16 @@ class AgentStatusesTest {
           .formatted("a".repeat(64));
 
   @Test
+  void aReadyPodOfTheOldReleaseDoesNotCountForTheNewOne() {
+    var agent = AnAgent.asking("source: {image: a}");
+    var target = agent.target("a");
+    agent.recorded(target).running(target, 1, 1);
+    agent.observed().deployment().getStatus().setReplicas(2);
+
+    assertThat(ready(status(agent, null)).getMessage()).contains("0 of 1 pods ready");
+  }
+
+  @Test
   void aNewAgentIsOnItsWay() {
     var status = status(AnAgent.asking("source: {image: 'a:1'}"), null);
 

@@ -130,7 +130,7 @@ final class AccessExchange {
       case AccessDecision.Closed() -> throw Refusal.unknownHost();
       case AccessDecision.Unauthenticated() -> throw Refusal.unauthenticated();
       case AccessDecision.PaymentRequired(var price) ->
-          throw Refusal.paymentRequired(price, call.head(), "");
+          throw Refusal.paymentRequired(target, price, call.head(), "");
       case AccessDecision.ConfirmPayment(var price) ->
           throw new Refusal(
               Outcome.PAYMENT_REQUIRED, PricePages.confirmation(call.head(), price.satoshis()));
@@ -167,7 +167,8 @@ final class AccessExchange {
           pay(call, agent, priced(target, price), cookie)
               .recover(
                   failure ->
-                      Future.failedFuture(AllowanceRefusals.explain(failure, price, call.head())));
+                      Future.failedFuture(
+                          AllowanceRefusals.explain(failure, target, price, call.head())));
       case AccessDecision.CheckSignature(var price, var membersOnly) ->
           signed.serve(call, agent, priced(target, price), membersOnly);
     };

@@ -2,6 +2,7 @@ package network.mandala.activator.access;
 
 import java.io.IOException;
 import network.mandala.access.AccessApi.Answer;
+import network.mandala.access.AccessApi.Target;
 import network.mandala.access.AccessRequest;
 import network.mandala.crds.agent.PathPrice;
 import network.mandala.http.Json;
@@ -11,11 +12,12 @@ final class AllowanceRefusals {
   private AllowanceRefusals() {}
 
   /** A failure that a new allowance cannot help stays as it is. */
-  static Throwable explain(Throwable failure, PathPrice price, AccessRequest request) {
+  static Throwable explain(
+      Throwable failure, Target target, PathPrice price, AccessRequest request) {
     return failure instanceof Refusal refusal
             && (refusal.outcome() == Outcome.UNAUTHENTICATED
                 || refusal.outcome() == Outcome.PAYMENT_REQUIRED)
-        ? Refusal.paymentRequired(price, request, notice(refusal.answer()))
+        ? Refusal.paymentRequired(target, price, request, notice(refusal.answer()))
         : failure;
   }
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import network.mandala.access.AccessApi;
 import network.mandala.access.AccessApi.Answer;
+import network.mandala.access.AccessApi.Target;
 import network.mandala.access.AccessHeaders;
 import network.mandala.access.AccessRequest;
 import network.mandala.access.ProtectedResource;
@@ -69,13 +70,20 @@ final class Refusal extends RuntimeException {
    *
    * @param notice why an allowance did not pay; empty without one
    */
-  static Refusal paymentRequired(PathPrice price, AccessRequest request, String notice) {
+  static Refusal paymentRequired(
+      Target target, PathPrice price, AccessRequest request, String notice) {
     var detail =
         ("This call costs %d satoshis. Pay from your project's balance with 'Authorization: Bearer"
-                + " mk_...' and a key from 'mandala key create --max-price %d', or from a wallet"
+                + " mk_...' and a key from 'mandala key create --max-price %d --agent %s/%s"
+                + " --budget SATOSHIS', or from a wallet"
                 + " with a BRC-105 client such as AuthFetch. Members of the agent's project call"
                 + " for free, with a token or after opening %s here.")
-            .formatted(price.satoshis(), price.satoshis(), AccessApi.SIGN_IN_PATH);
+            .formatted(
+                price.satoshis(),
+                price.satoshis(),
+                target.project(),
+                target.agent(),
+                AccessApi.SIGN_IN_PATH);
     if (request.isNavigation()) {
       return new Refusal(
           Outcome.PAYMENT_REQUIRED, PricePages.offer(request, price.satoshis(), notice, detail));

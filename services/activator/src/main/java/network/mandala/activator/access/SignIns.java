@@ -62,7 +62,7 @@ record SignIns(Bridge bridge, CheckLimits limits) {
                     Outcome.UNAUTHENTICATED,
                     401,
                     "This provider has no console to sign in at. Send 'Authorization: Bearer"
-                        + " mt_...' with a token from 'mandala token create --role caller', or pay a price with a key from 'mandala key create --max-price SATOSHIS'.");
+                        + " mt_...' with a token from 'mandala token create --role caller', or pay a price with a key from 'mandala key create --max-price SATOSHIS --agent PROJECT/NAME --budget SATOSHIS'.");
               }
               var cookie = SignInCookies.setBegun(call.head(), new Begun(state, returnTo));
               return answer(call, redirection(console.url() + parameters), cookie);

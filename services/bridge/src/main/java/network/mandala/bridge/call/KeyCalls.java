@@ -139,7 +139,7 @@ public final class KeyCalls {
           403,
           "ERR_KEY_FOR_MODELS",
           "This API key is for models, and pays no agent. Make one with 'mandala key create"
-              + " --max-price SATOSHIS'");
+              + " --max-price SATOSHIS --agent PROJECT/NAME --budget SATOSHIS'");
     }
     if (!limits.allowsAgent(target.project(), target.agent())) {
       throw CallRefusals.of(

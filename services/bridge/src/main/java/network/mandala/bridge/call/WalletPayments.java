@@ -118,7 +118,8 @@ public record WalletPayments(
       throw CallRefusals.of(
           NOT_OFFERED,
           "ERR_PAYMENT_NOT_OFFERED",
-          why.get() + " Pay from a project's balance, with 'mandala key create --max-price'.");
+          why.get()
+              + " Pay from a project's balance, with 'mandala key create --max-price SATOSHIS --agent PROJECT/NAME --budget SATOSHIS'.");
     }
   }
 }

@@ -48,6 +48,7 @@ public record ProjectReadiness(ProjectStore projects) {
                             .formatted(id)));
     var obstacle = findObstacle(project);
     if (obstacle.isPresent()) {
+      // The command line reads the ID from the first sentence.
       var message =
           "Project %s is not ready yet. %s Repeat the same request: it continues with this project"
               .formatted(id, obstacle.get());

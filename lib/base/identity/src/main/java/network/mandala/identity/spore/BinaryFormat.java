@@ -19,9 +19,13 @@ public final class BinaryFormat {
     return head.length >= MAGIC_BYTES && ByteBuffer.wrap(head).getInt() == ELF;
   }
 
+  public static boolean isScript(byte[] head) {
+    return head.length >= 2 && head[0] == '#' && head[1] == '!';
+  }
+
   /** Of what is no ELF file, in words that follow "it is". */
   public static String describe(byte[] head) {
-    if (head.length >= 2 && head[0] == '#' && head[1] == '!') {
+    if (isScript(head)) {
       return "a script";
     }
     if (head.length >= 2 && head[0] == 'M' && head[1] == 'Z') {

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import network.mandala.crds.project.Admin;
 import network.mandala.crds.project.Balance;
@@ -39,6 +40,8 @@ import network.mandala.tenant.api.view.Membership;
  */
 public final class TenantClient implements TenantApi {
   private static final String PROJECTS = BridgeClient.path("projects");
+  private static final Pattern NOT_READY =
+      Pattern.compile("Project ([0-9a-f]{32}) is not ready yet");
   private final BridgeClient bridge;
   private final Map<String, String> ids = new ConcurrentHashMap<>();
 
@@ -113,7 +116,11 @@ public final class TenantClient implements TenantApi {
       if (e.code() != ErrorCode.UNAVAILABLE) {
         throw e;
       }
-      return find(name).orElseThrow(() -> e);
+      // The list comes from a cache that may lack a new project, but a read by ID does not.
+      var kept = NOT_READY.matcher(e.getMessage());
+      return kept.lookingAt()
+          ? project(bridge.get(BridgeClient.path("projects", kept.group(1))))
+          : find(name).orElseThrow(() -> e);
     }
   }
 

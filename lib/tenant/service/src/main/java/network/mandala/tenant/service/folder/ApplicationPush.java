@@ -137,7 +137,13 @@ record ApplicationPush(ProjectApi project, PushRequest request, PushSteps steps)
     for (var service : plan.services()) {
       var label = labelOf(plan, service);
       if (service.build() != null) {
-        SourcePush.describe(service.build(), program, service.name().equals(main), steps, label);
+        SourcePush.describe(
+            service.build(),
+            program,
+            request.flags().run(),
+            service.name().equals(main),
+            steps,
+            label);
       }
       PlanLines.additions(service)
           .forEach(

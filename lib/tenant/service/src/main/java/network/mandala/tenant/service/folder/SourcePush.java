@@ -25,6 +25,7 @@ import network.mandala.tenant.api.request.PlanFacts;
 import network.mandala.tenant.api.request.ProgramChoice;
 import network.mandala.tenant.api.request.Push;
 import network.mandala.tenant.api.request.PushFlags;
+import network.mandala.tenant.api.request.RunChoice;
 import network.mandala.tenant.api.view.AgentChange;
 
 /** Plans a source, and makes one push for each of its agents. */
@@ -135,11 +136,18 @@ public record SourcePush(ProjectApi project, PushSteps steps) {
         .orElse(List.of());
   }
 
-  /** The choice of ports concerns only an application's main agent. */
+  /** The choices of ports and schedule concern only an application's main agent. */
   static void describe(
-      BuildPlan plan, ProgramChoice program, boolean isMain, PushSteps steps, String label) {
+      BuildPlan plan,
+      ProgramChoice program,
+      RunChoice run,
+      boolean isMain,
+      PushSteps steps,
+      String label) {
     var shown =
-        steps.announcesWorkers() && isMain && List.of().equals(program.ports())
+        steps.announcesWorkers()
+                && isMain
+                && (run.isScheduled() || List.of().equals(program.ports()))
             ? plan.asWorker()
             : plan;
     steps.found(
@@ -166,7 +174,7 @@ public record SourcePush(ProjectApi project, PushSteps steps) {
     var program = flags.program().or(ofManifest);
     var plan = service.isBuilt() ? source.plan(program, service) : null;
     if (plan != null) {
-      describe(plan, program, true, steps, "");
+      describe(plan, program, flags.run(), true, steps, "");
     }
     var artifact = service.needsSource() ? steps.store(source, name) : null;
 

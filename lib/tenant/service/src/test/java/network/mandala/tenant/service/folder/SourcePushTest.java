@@ -8,7 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import network.mandala.tenant.api.request.ProgramChoice;
+import network.mandala.tenant.api.request.RunChoice;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,15 +20,18 @@ class SourcePushTest {
 
   @ParameterizedTest
   @CsvSource({
-    "true, true, true, worker",
-    "false, true, true, web",
-    "true, false, true, web",
-    "true, true, false, web"
+    "true, true, true, false, worker",
+    "false, true, true, true, worker",
+    "false, true, true, false, web",
+    "true, false, true, true, web",
+    "true, true, false, true, web"
   })
   void aMainAgentWithoutAPortIsAnnouncedAsAWorker(
-      boolean noPort, boolean isMain, boolean inTerminal, String kind) throws IOException {
+      boolean noPort, boolean isMain, boolean inTerminal, boolean isScheduled, String kind)
+      throws IOException {
     Files.writeString(folder.resolve("index.js"), "setInterval(() => {}, 1000);");
     var program = new ProgramChoice(null, null, null, null, null, null, noPort ? List.of() : null);
+    var run = new RunChoice(isScheduled ? Map.of("cron", "@daily") : null, null, null);
     var lines = new ArrayList<Object>();
     var steps =
         (PushSteps)
@@ -38,7 +43,7 @@ class SourcePushTest {
                         ? inTerminal
                         : lines.add(arguments[1]));
 
-    SourcePush.describe(SourceFolder.of(folder).plan(program), program, isMain, steps, "");
+    SourcePush.describe(SourceFolder.of(folder).plan(program), program, run, isMain, steps, "");
 
     assertThat(lines).contains("Node.js; " + kind + ": node index.js (index.js)");
   }
