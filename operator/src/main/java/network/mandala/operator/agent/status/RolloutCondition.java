@@ -4,7 +4,9 @@ import static network.mandala.operator.reconcile.Conditions.met;
 import static network.mandala.operator.reconcile.Conditions.unmet;
 
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.time.Instant;
+import java.util.function.ToIntFunction;
 import network.mandala.crds.agent.AgentCondition;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.ReleaseState;
@@ -76,7 +78,8 @@ final class RolloutCondition {
         && !LiveDeployment.isRestarting(observed.deployment(), observed.spec().restartedAt())
         && AgentReplicas.toWrite(observed, run.target().content(), observed.deployment())
             .isEmpty()) {
-      return met(AgentCondition.ROLLED_OUT, AgentReason.RUNNING, pods(run.target()) + ".");
+      var pods = pods(run.target(), LiveDeployment::readyPods);
+      return met(AgentCondition.ROLLED_OUT, AgentReason.RUNNING, pods + ".");
     }
     var diagnosis = AgentDiagnosis.of(observed, run.target(), now);
     return unmet(
@@ -128,13 +131,16 @@ final class RolloutCondition {
   }
 
   private String pods(Target target) {
+    return pods(target, LiveDeployment::readyUpdatedPods);
+  }
+
+  private String pods(Target target, ToIntFunction<Deployment> ready) {
     var deployment = observed.deployment();
     if (Rollout.of(deployment, target.id()) == Rollout.NOT_APPLIED) {
       return BEGUN.formatted(target.id());
     }
     int wanted = LiveDeployment.orZero(deployment.getSpec().getReplicas());
     return "Release %s: %d of %d pods ready"
-        .formatted(
-            target.id(), Math.min(LiveDeployment.readyUpdatedPods(deployment), wanted), wanted);
+        .formatted(target.id(), Math.min(ready.applyAsInt(deployment), wanted), wanted);
   }
 }

@@ -41,6 +41,20 @@ class AgentStatusesTest {
   }
 
   @Test
+  void aLeftoverPodOfAFailedReleaseDoesNotCountAgainstTheActiveOne() {
+    var agent = AnAgent.asking("source: {image: a}");
+    var target = agent.target("a");
+    agent.recorded(target).running(target, 1, 1);
+    // It is recorded in one pass, and active in the next.
+    agent.with(status(agent, null)).with(status(agent, null));
+    agent.observed().deployment().getStatus().setReplicas(2);
+
+    assertThat(status(agent, null).conditions())
+        .extracting(Condition::getMessage)
+        .contains("Release %s: 1 of 1 pods ready.".formatted(target.id()));
+  }
+
+  @Test
   void aNewAgentIsOnItsWay() {
     var status = status(AnAgent.asking("source: {image: 'a:1'}"), null);
 
