@@ -66,6 +66,7 @@ class BoundsOnTheApiServerIT {
 
   @BeforeAll
   static void start() throws IOException {
+    mysql.ledger(); // Migrates now, so that no wait of the first test includes the migrations.
     var secret = TestInstallation.ledgerSecret(folder, mysql.settings());
     TestKeys.write(folder);
     registry = TestRegistry.start(folder, TestRegistry.lastingPort());

@@ -50,6 +50,7 @@ class NewProjectsOnTheApiServerIT {
 
   @BeforeAll
   static void start() throws IOException {
+    MYSQL.ledger(); // Migrates now, so that no wait of the first test includes the migrations.
     var secret = TestInstallation.ledgerSecret(folder, MYSQL.settings());
     TestKeys.write(folder);
     registry = TestRegistry.start(folder, TestRegistry.lastingPort());
