@@ -60,10 +60,10 @@ class ProjectCrashesIT {
     create(wholeName);
     operate(Writes.unlimited(), () -> isReady(wholeName));
     var whole = Inventory.of(client, wholeName).specs();
-    assertThat(whole).hasSize(16);
+    assertThat(whole).hasSize(20);
 
     // Finalizer, children, status, event: the last round dies of nothing.
-    for (int most = 0; most <= 18; most++) {
+    for (int most = 0; most <= whole.size() + 2; most++) {
       var name = "crash-" + tries + "-" + most;
       create(name);
       operate(Writes.dyingAfter(most), () -> isReady(name));
