@@ -19,6 +19,8 @@ import network.mandala.crds.agent.DatabaseCopy;
 import network.mandala.crds.agent.DatabaseRequest;
 import network.mandala.crds.agent.DatabaseRequestState;
 import network.mandala.crds.agent.DatabaseStatus;
+import network.mandala.crds.condition.StatusConditions;
+import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectSpec;
 import network.mandala.crds.project.Quota;
 import network.mandala.crds.testing.ApiServer;
@@ -220,6 +222,11 @@ class RemovedDataOnTheApiServerIT {
         API.client().persistentVolumeClaims().inNamespace(other.namespace()).withName("shop-data");
     ProjectBlock.set(API.client(), FieldManager.CLI, "unblocked", "spam");
     other.awaitReason("shop", AgentReason.PROJECT_BLOCKED);
+    // The new period starts from this condition, which can be written after the Agent's.
+    var project = API.client().resources(Project.class).withName("unblocked");
+    await()
+        .atMost(SOON)
+        .until(() -> StatusConditions.isTrue(project.get().getStatus().conditions(), "Blocked"));
     FieldManager.CLI.merge(
         claim,
         Map.of(
