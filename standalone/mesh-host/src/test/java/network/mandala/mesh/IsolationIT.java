@@ -136,7 +136,7 @@ class IsolationIT {
     assertThat(meshes.run("run", app + " -file /app/probe=token").awaitExit(1))
         .contains("would hide the signed program");
     mesh.process().destroy();
-    assertThat(mesh.awaitExit(0)).doesNotContain(" secret");
+    assertThat(mesh.awaitExit(0)).doesNotContain("first secret", "second secret", "third secret");
 
     var resumed = meshes.start("run", "").awaitInstances("probe", 1);
     assertThat(resumed.shell("probe", "cat /run/secrets/token")).isEqualTo("second secret");
