@@ -48,7 +48,9 @@ record SweepPlan(List<StoredUtxo> utxos, long satoshis, long fee) {
       }
       long fee = SignedSpend.fee(taken.size(), 1, rules.feePerKilobyte());
       long arriving = total - left - fee;
-      boolean enough = refusals > 0 || total - left >= rules.above();
+      // Small payments can fill a transaction without reaching the threshold.
+      long waiting = taken.size() == MOST ? total - rules.keep() : total - left;
+      boolean enough = refusals > 0 || waiting >= rules.above();
       return taken.isEmpty() || arriving < 1 || !enough
           ? Optional.empty()
           : Optional.of(new SweepPlan(List.copyOf(taken), arriving, fee));

@@ -30,6 +30,16 @@ class SweepPlanTest {
   }
 
   @Test
+  void manySmallPaymentsAreSweptOnceTheirTotalReachesTheThreshold() {
+    var payments = new long[1000];
+    Arrays.fill(payments, 100);
+
+    assertThat(plan(new SweepRules(100_000, 0, 100), payments).utxos()).hasSize(200);
+    assertThat(plan(new SweepRules(100_001, 0, 100), payments)).isNull();
+    assertThat(plan(new SweepRules(100_000, 1, 100), payments)).isNull();
+  }
+
+  @Test
   void whatCostsMoreThanItIsWorthStays() {
     var plan = plan(RULES, 5000, 14);
 
@@ -83,7 +93,8 @@ class SweepPlanTest {
                         long spent = plan.utxos().stream().mapToLong(StoredUtxo::satoshis).sum();
                         assertThat(plan.satoshis() + plan.fee()).isEqualTo(spent);
                         assertThat(plan.satoshis()).isPositive();
-                        assertThat(spent).isGreaterThanOrEqualTo(above);
+                        assertThat(plan.utxos().size() < 200 ? spent : total - keep)
+                            .isGreaterThanOrEqualTo(above);
                         assertThat(total - spent).isGreaterThanOrEqualTo(keep);
                         assertThat(plan.utxos())
                             .hasSizeLessThanOrEqualTo(200)
