@@ -34,6 +34,7 @@ public final class AnthropicError {
       case 400 -> "invalid_request_error";
       case 401 -> "authentication_error";
       case INSUFFICIENT_FUNDS -> "billing_error";
+      case 403 -> "permission_error";
       case 404 -> "not_found_error";
       case 429 -> "rate_limit_error";
       case 504 -> "timeout_error";
