@@ -3,18 +3,18 @@ package network.mandala.billing.alert;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.LocalDateTime;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import network.mandala.accounting.money.EntryKind;
 import network.mandala.accounting.money.Satoshis;
 import network.mandala.identity.Sha256;
 import network.mandala.ledger.database.LedgerDatabase;
 import network.mandala.ledger.deposit.JdbiDeposits;
+import network.mandala.ledger.journal.BalanceChange;
+import network.mandala.ledger.journal.JdbiBalanceChanges;
 import org.jdbi.v3.core.Handle;
 
 /**
@@ -25,26 +25,6 @@ final class JdbiJournalReader {
 
   /** Most entries that one transaction reads. */
   private static final int MAX_ENTRIES = 10_000;
-
-  /** The key of a capture or a release has its hold's ID, or a negative number of a paid call. */
-  private static final String MOVEMENTS =
-      """
-      select e.id, e.kind, e.balance_after, e.at,
-        (select max(id) from entry where project_id = :project) as newest,
-        (select coalesce(sum(amount), 0) from hold
-          where project_id = :project and state = 'OPEN'
-            and (payee_id is not null or idempotency_key like 'inference:%')) as held,
-        e.tenant_funds + e.holds * case
-          when e.holds = 0 or e.idempotency_key like 'capture:-%' then true
-          when e.kind = 'HOLD' then e.idempotency_key like 'hold:call:%'
-            or e.idempotency_key like 'hold:inference:%'
-          else exists (select 1 from hold h
-            where (h.payee_id is not null or h.idempotency_key like 'inference:%')
-            and h.id = cast(substring_index(substring(e.idempotency_key, 9), ':', 1) as signed))
-        end as moved
-      from entry e force index (by_project)
-      where e.project_id = :project and e.id > :after order by e.id limit :most
-      """;
 
   private final LedgerDatabase database;
   private final int mostEntries;
@@ -191,13 +171,7 @@ final class JdbiJournalReader {
     // In a join with the cursors, MySQL would also scan the entries that were read before.
     for (var id : cursors.keySet()) {
       var cursor = cursors.get(id);
-      var read = new ArrayList<BalanceChange>();
-      tx.createQuery(MOVEMENTS)
-          .bindMap(Map.of("project", id, "after", cursor.entryId(), "most", left))
-          .map(
-              (row, _) ->
-                  movement(row, read.isEmpty() ? cursor.balance() : read.getLast().balanceAfter()))
-          .forEach(read::add);
+      var read = JdbiBalanceChanges.after(tx, id, cursor.entryId(), cursor.balance(), left);
       movements.put(id, read);
       left -= read.size();
       if (left == 0) {
@@ -205,24 +179,6 @@ final class JdbiJournalReader {
       }
     }
     return movements;
-  }
-
-  /**
-   * Money that is held for calls of agents and models counts as balance. The newest entry takes it
-   * from the open holds, because a running sum misses entries that were archived, or read by an
-   * earlier release.
-   */
-  private static BalanceChange movement(ResultSet row, Satoshis before) throws SQLException {
-    long spendable = row.getLong("balance_after");
-    long balance =
-        row.getLong("id") == row.getLong("newest")
-            ? spendable + row.getLong("held")
-            : Math.max(spendable, before.value() + row.getLong("moved"));
-    return new BalanceChange(
-        row.getLong("id"),
-        EntryKind.valueOf(row.getString("kind")),
-        new Satoshis(balance),
-        time(row, "at").toInstant(ZoneOffset.UTC));
   }
 
   private static void store(Handle tx, String projectId, Alert alert) {

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import network.mandala.accounting.money.EntryKind;
 import network.mandala.accounting.money.Satoshis;
+import network.mandala.ledger.journal.BalanceChange;
 
 /**
  * An entry of the journal by which the balance went past thresholds.

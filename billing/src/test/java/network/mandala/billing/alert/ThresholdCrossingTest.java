@@ -9,6 +9,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import network.mandala.accounting.money.EntryKind;
 import network.mandala.accounting.money.Satoshis;
+import network.mandala.ledger.journal.BalanceChange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,8 +1,8 @@
-package network.mandala.billing.alert;
+package network.mandala.ledger.journal;
 
 import java.time.Instant;
 import network.mandala.accounting.money.EntryKind;
 import network.mandala.accounting.money.Satoshis;
 
 /** What one entry of the journal did to the balance of a project. */
-record BalanceChange(long entryId, EntryKind kind, Satoshis balanceAfter, Instant at) {}
+public record BalanceChange(long entryId, EntryKind kind, Satoshis balanceAfter, Instant at) {}
