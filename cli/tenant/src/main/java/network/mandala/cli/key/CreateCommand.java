@@ -2,14 +2,12 @@ package network.mandala.cli.key;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.regex.Pattern;
 import network.mandala.accounting.money.Satoshis;
 import network.mandala.cli.connection.LedgerTargetOption;
 import network.mandala.cli.connection.ProjectNames;
 import network.mandala.cli.connection.Target;
 import network.mandala.cli.ledger.SatoshisConverter;
-import network.mandala.kubernetes.tenant.ProjectAddress;
-import network.mandala.terminal.Failure;
+import network.mandala.source.ShellWords;
 import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,7 +19,6 @@ import picocli.CommandLine.Option;
     description = "Creates an API key and prints it once. It cannot be shown again.",
     mixinStandardHelpOptions = true)
 final class CreateCommand implements Runnable {
-  private static final Pattern URL = Pattern.compile("https?://([a-z0-9-]+)\\.([a-z0-9-]+)\\..+");
 
   @Mixin private OutputOption output;
   @Mixin private LedgerTargetOption ledger;
@@ -97,7 +94,7 @@ final class CreateCommand implements Runnable {
           if (made.parent() != null && made.parent().startsWith("token:")) {
             console.progress(
                 "it ends with your token, at %s or earlier: an owner keeps it with 'mandala key adopt %d --project %s'"
-                    .formatted(made.expiresAt(), made.id(), project));
+                    .formatted(made.expiresAt(), made.id(), ShellWords.quote(project)));
           }
           console.answer(made::key, made);
         });
@@ -109,53 +106,8 @@ final class CreateCommand implements Runnable {
       return agents;
     }
     var own = ProjectNames.load(at);
-    return agents.stream().map(agent -> withProjectId(agent, own)).toList();
-  }
-
-  private String withProjectId(String agent, ProjectNames own) {
-    var url = URL.matcher(agent);
-    if (url.matches()) {
-      var meant = url.group(2) + "/" + url.group(1);
-      output
-          .console()
-          .progress(
-              "--agent %s means %s; a custom domain does not work here".formatted(agent, meant));
-      return meant;
-    }
-    int slash = agent.lastIndexOf('/');
-    if (slash < 1) {
-      return agent;
-    }
-    var named = agent.substring(0, slash);
-    var ids = own.idsOf(named);
-    if (ids.size() > 1) {
-      throw new Failure(
-          "several of your projects are called %s; give --agent one of their IDs: %s"
-              .formatted(named, String.join(", ", ids)));
-    }
-    if (ids.isEmpty()) {
-      if (!ProjectAddress.isLabel(named)) {
-        output
-            .console()
-            .progress(
-                "warning: your key or token has no project %1$s, so --agent %2$s means the agent whose host begins with '%3$s.%1$s.', whoever owns it. Compare that with the agent's URL"
-                    .formatted(named, agent, agent.substring(slash + 1)));
-      }
-      return agent;
-    }
-    var id = ids.getFirst();
-    if (!id.equals(named)) {
-      if (ProjectAddress.isLabel(named)) {
-        throw new Failure(
-            "%s is the name of your project %s, and may be another project's address: give --agent the agent's URL"
-                .formatted(named, id));
-      }
-      output
-          .console()
-          .progress(
-              "--agent %s means your project %s; for another tenant's agent, give its URL"
-                  .formatted(agent, id));
-    }
-    return id + agent.substring(slash);
+    var payees = agents.stream().map(agent -> Payee.resolve(agent, own)).toList();
+    payees.forEach(payee -> payee.note().ifPresent(output.console()::progress));
+    return payees.stream().map(Payee::agent).toList();
   }
 }
