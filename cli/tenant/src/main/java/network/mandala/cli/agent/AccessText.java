@@ -11,6 +11,7 @@ import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.project.Namespaces;
+import network.mandala.source.ShellWords;
 import network.mandala.tenant.api.request.AccessChoice;
 
 /** Who may call an agent, as text for a person. */
@@ -83,7 +84,7 @@ final class AccessText {
     if (choice.access() == Access.MEMBERS) {
       return Optional.of(
           "only members can call it: open it in a browser, or send 'Authorization: Bearer TOKEN' with a token from 'mandala token create --role caller --project %s'%s"
-              .formatted(project, open));
+              .formatted(ShellWords.quote(project), open));
     }
     if (choice.hasPrice()) {
       return Optional.of(
@@ -91,14 +92,14 @@ final class AccessText {
               .formatted(
                   prices(choice),
                   highest(choice),
-                  agent.getMetadata().getNamespace().substring(Namespaces.PREFIX.length()),
+                  Namespaces.projectOf(agent.getMetadata().getNamespace()).orElseThrow(),
                   name,
                   open));
     }
     return spec.models() != null && spec.access() == null && !choice.restricts()
         ? Optional.of(
             "anybody with the URL can make it call models, and your project pays: to close it, run 'mandala agent access %s --project %s --access members'"
-                .formatted(name, project))
+                .formatted(name, ShellWords.quote(project)))
         : Optional.empty();
   }
 

@@ -12,6 +12,7 @@ import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.PodLabels;
 import network.mandala.crds.condition.StatusConditions;
+import network.mandala.source.ShellWords;
 import network.mandala.tenant.api.ProjectApi;
 import network.mandala.tenant.api.request.AccessChoice;
 import network.mandala.tenant.api.request.LogFilter;
@@ -46,7 +47,7 @@ public record AgentWaiter(ProjectApi project, Console console, Consumer<Agent> o
             () ->
                 console.progress(
                     "no longer waiting, but the change goes on: see 'mandala agent status %s --project %s'"
-                        .formatted(name, project.name())));
+                        .formatted(name, ShellWords.quote(project.name()))));
     var start =
         new SlowStart(() -> new ProgramReport(project, console).load(name), InstantSource.system());
     try {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import network.mandala.cli.follow.Polling;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.PodLabels;
+import network.mandala.source.ShellWords;
 import network.mandala.tenant.api.ProjectApi;
 import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.view.PodView;
@@ -90,7 +91,7 @@ record CrashWatch(ProjectApi project, Console console) {
                 ? "it ran out of memory, so push with a larger --memory"
                 : "its exit code was " + exit.code(),
             agent,
-            project.name());
+            ShellWords.quote(project.name()));
   }
 
   private static boolean isProgram(PodView pod) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import network.mandala.source.ShellWords;
 import network.mandala.tenant.service.folder.Template;
 import network.mandala.terminal.Failure;
 import network.mandala.terminal.OutputOption;
@@ -42,7 +43,8 @@ final class NewCommand implements Runnable {
     } catch (IOException e) {
       throw new Failure("cannot write to " + folder + ": " + e.getMessage(), e);
     }
-    var push = "mandala agent push %s --project PROJECT".formatted(folder);
+    var push =
+        "mandala agent push %s --project PROJECT".formatted(ShellWords.quote(folder.toString()));
     output
         .console()
         .answer(

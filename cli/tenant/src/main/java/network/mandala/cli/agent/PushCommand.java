@@ -14,6 +14,7 @@ import network.mandala.cli.console.TimeoutOption;
 import network.mandala.cli.network.NetworkOption;
 import network.mandala.crds.agent.Agent;
 import network.mandala.manifest.Manifest;
+import network.mandala.source.ShellWords;
 import network.mandala.tenant.api.request.PushFlags;
 import network.mandala.tenant.service.folder.PushPlan;
 import network.mandala.tenant.service.folder.PushRequest;
@@ -261,7 +262,7 @@ final class PushCommand implements Runnable {
             .formatted(
                 agent.getMetadata().getName(),
                 agent.getMetadata().getName(),
-                chosen,
+                ShellWords.quote(chosen),
                 targetOptions);
   }
 }

@@ -5,6 +5,7 @@ import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.TimeoutOption;
 import network.mandala.cli.quote.EstimateNotice;
 import network.mandala.kubernetes.agent.ReleaseNames;
+import network.mandala.source.ShellWords;
 import network.mandala.tenant.api.view.EstimateChange;
 import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
@@ -57,7 +58,7 @@ final class RollbackCommand implements Runnable {
                 .formatted(
                     ReleaseNames.describe(agent, agent.getSpec().release()),
                     reference.name(),
-                    reference.project()));
+                    ShellWords.quote(reference.project())));
       }
       console.answer(() -> AgentText.urls(agent), agent);
     }

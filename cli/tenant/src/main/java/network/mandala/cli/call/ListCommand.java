@@ -76,7 +76,13 @@ final class ListCommand implements Runnable {
           if (file != null) {
             save(all);
           }
-          rows.answer(CallView.class, all.calls(), () -> table(all.calls(), ProjectNames.load(at)));
+          rows.answer(
+              CallView.class,
+              all.calls(),
+              () ->
+                  all.calls().isEmpty()
+                      ? "no paid calls"
+                      : table(all.calls(), ProjectNames.load(at)));
         });
   }
 
@@ -107,9 +113,6 @@ final class ListCommand implements Runnable {
   }
 
   private static String table(List<CallView> calls, ProjectNames own) {
-    if (calls.isEmpty()) {
-      return "no paid calls";
-    }
     var names =
         own.beside(
             calls.stream()

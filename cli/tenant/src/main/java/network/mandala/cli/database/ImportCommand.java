@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.ConfirmOption;
+import network.mandala.source.ShellWords;
 import network.mandala.terminal.Failure;
 import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
@@ -52,7 +53,10 @@ final class ImportCommand implements Runnable {
       }
       var undo =
           "mandala database restore %s %s --project %s --from "
-              .formatted(reference.agent(), reference.engine().word(), reference.project());
+              .formatted(
+                  reference.agent(),
+                  reference.engine().word(),
+                  ShellWords.quote(reference.project()));
       var done =
           new DatabaseImport(
                   new ImportRequests(requests, file), file.toString(), undo, console::progress)

@@ -3,6 +3,7 @@ package network.mandala.cli.project;
 import java.util.function.Supplier;
 import network.mandala.cli.console.ConfirmOption;
 import network.mandala.cli.console.Table;
+import network.mandala.source.ShellWords;
 import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.view.DependentCredentials;
@@ -63,6 +64,6 @@ final class EndingCredentials {
         %s
         an owner keeps a token or key by running 'mandala KIND adopt ID --project %s' beforehand\
         """
-        .formatted(table.toString().stripTrailing(), project);
+        .formatted(table.toString().stripTrailing(), ShellWords.quote(project));
   }
 }

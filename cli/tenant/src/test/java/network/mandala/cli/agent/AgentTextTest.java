@@ -80,6 +80,17 @@ class AgentTextTest {
         .contains("--agent p/a --budget SATOSHIS'");
   }
 
+  @Test
+  void aSuggestedCommandKeepsTheProjectsNameOneWord() {
+    var agent = agent("{}");
+    agent.setSpec(
+        new KubernetesSerialization()
+            .unmarshal("---\n{source: {image: a}, ports: [80], access: members}", AgentSpec.class));
+
+    assertThat(AccessText.advice(agent, "Tea & Cake").orElseThrow())
+        .contains("--project 'Tea & Cake'");
+  }
+
   private static Agent agent(String status) {
     var agent = new Agent();
     agent.setSpec(
