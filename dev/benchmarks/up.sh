@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Measures ./mandala up: on a new machine (empty caches, an empty Maven repository), with everything in the cache, and with nothing changed.
-# Takes the local cluster down before and after, and leaves the caches of this user alone. Asserts nothing; takes about ten minutes.
+# Takes the local cluster down before and after, and leaves the caches of this user alone. Asserts nothing; takes about 20 minutes.
 set -euo pipefail
 CHECKOUT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 work=$(mktemp -d "${TMPDIR:-/tmp}/mandala-up-XXXXXX")
