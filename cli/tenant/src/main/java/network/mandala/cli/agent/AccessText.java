@@ -11,8 +11,8 @@ import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.project.Namespaces;
-import network.mandala.source.ShellWords;
 import network.mandala.tenant.api.request.AccessChoice;
+import network.mandala.text.ShellWords;
 
 /** Who may call an agent, as text for a person. */
 final class AccessText {

@@ -12,7 +12,6 @@ import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.PodLabels;
 import network.mandala.crds.condition.StatusConditions;
-import network.mandala.source.ShellWords;
 import network.mandala.tenant.api.ProjectApi;
 import network.mandala.tenant.api.request.AccessChoice;
 import network.mandala.tenant.api.request.LogFilter;
@@ -24,6 +23,7 @@ import network.mandala.tenant.service.progress.SlowStart;
 import network.mandala.terminal.Console;
 import network.mandala.terminal.Failure;
 import network.mandala.text.PlainText;
+import network.mandala.text.ShellWords;
 
 /**
  * Waits until a change of an agent is in effect.

@@ -8,13 +8,13 @@ import java.util.Optional;
 import network.mandala.cli.follow.Polling;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.PodLabels;
-import network.mandala.source.ShellWords;
 import network.mandala.tenant.api.ProjectApi;
 import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.view.PodView;
 import network.mandala.tenant.service.loss.BackgroundInspections;
 import network.mandala.terminal.Console;
 import network.mandala.terminal.Failure;
+import network.mandala.text.ShellWords;
 
 /** Watches new pods for their first seconds, so that a program that dies then is no success. */
 record CrashWatch(ProjectApi project, Console console) {

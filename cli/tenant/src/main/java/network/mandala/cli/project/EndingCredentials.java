@@ -3,12 +3,12 @@ package network.mandala.cli.project;
 import java.util.function.Supplier;
 import network.mandala.cli.console.ConfirmOption;
 import network.mandala.cli.console.Table;
-import network.mandala.source.ShellWords;
 import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.view.DependentCredentials;
 import network.mandala.terminal.Console;
 import network.mandala.terminal.Failure;
+import network.mandala.text.ShellWords;
 
 /** Says which tokens and API keys end with a member's role, before that role is taken away. */
 final class EndingCredentials {

@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 import network.mandala.plan.Found;
 import network.mandala.plan.Origin;
 import network.mandala.plan.ServicePlan.Volume;
-import network.mandala.source.ShellWords;
 import network.mandala.source.compose.model.ComposePaths;
+import network.mandala.text.ShellWords;
 
 /** Keeps the folders that an image has for its data, where no file declares a volume. */
 final class DataFolders {

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import network.mandala.http.Json;
-import network.mandala.source.ShellWords;
+import network.mandala.text.ShellWords;
 
 /** Translates a docker run command into the Compose service that means the same. */
 final class DockerRun {

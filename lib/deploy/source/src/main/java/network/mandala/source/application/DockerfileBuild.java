@@ -7,11 +7,11 @@ import network.mandala.plan.Found;
 import network.mandala.plan.Language;
 import network.mandala.plan.Notice;
 import network.mandala.plan.Process;
-import network.mandala.source.ShellWords;
 import network.mandala.source.host.CommandLine;
 import network.mandala.source.host.HostFacts;
 import network.mandala.source.host.HostFiles;
 import network.mandala.source.plan.DockerfilePlan;
+import network.mandala.text.ShellWords;
 
 /** Plans a service that a Dockerfile builds. */
 record DockerfileBuild(Application application, ServiceFacts service, DatabaseServer database) {

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
 import network.mandala.plan.Step;
-import network.mandala.source.ShellWords;
 import network.mandala.source.SourceFiles;
 import network.mandala.source.host.DataFile;
+import network.mandala.text.ShellWords;
 
 /**
  * A global.json that asks for one .NET SDK. By default only later patches of it qualify, and there

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import network.mandala.source.ShellWords;
+import network.mandala.text.ShellWords;
 
 /** What can be seen in a command for a shell, and how commands are joined. */
 public final class CommandLine {

@@ -1,7 +1,7 @@
 package network.mandala.source.node;
 
 import java.util.regex.Pattern;
-import network.mandala.source.ShellWords;
+import network.mandala.text.ShellWords;
 
 /** Which program runs a file. */
 final class FileRunner {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import network.mandala.source.ShellWords;
+import network.mandala.text.ShellWords;
 
 /**
  * The scripts that a package manager runs by itself.

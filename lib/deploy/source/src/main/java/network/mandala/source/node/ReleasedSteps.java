@@ -5,7 +5,7 @@ import static network.mandala.source.host.CommandLine.migrates;
 import java.util.ArrayList;
 import java.util.List;
 import network.mandala.plan.Step;
-import network.mandala.source.ShellWords;
+import network.mandala.text.ShellWords;
 
 /** A migration that the release command runs need not run in the build, which has no database. */
 final class ReleasedSteps {

@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import network.mandala.source.ShellWords;
 import network.mandala.source.host.CommandLine;
 import network.mandala.source.host.DataFile;
+import network.mandala.text.ShellWords;
 
 /**
  * What a Dockerfile says about the image that it makes: one stage, with what that inherits from

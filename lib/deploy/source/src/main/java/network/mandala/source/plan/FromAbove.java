@@ -4,7 +4,7 @@ import network.mandala.plan.BuildPlan;
 import network.mandala.plan.Process;
 import network.mandala.plan.Site;
 import network.mandala.plan.Step;
-import network.mandala.source.ShellWords;
+import network.mandala.text.ShellWords;
 
 /** The plan of a program in a folder, as it reads from the top of the source. */
 final class FromAbove {

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import network.mandala.source.DataTable;
-import network.mandala.source.ShellWords;
 import network.mandala.source.SourceFiles;
+import network.mandala.text.ShellWords;
 
 /** Finds what the start of an image does that no tenant's pod may do. */
 public final class StartObstacles {

@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.mandala.plan.Step;
-import network.mandala.source.ShellWords;
 import network.mandala.source.SourceFiles;
+import network.mandala.text.ShellWords;
 
 /** Programs with a manage.py. */
 final class Django {

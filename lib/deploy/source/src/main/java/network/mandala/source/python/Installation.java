@@ -9,8 +9,8 @@ import java.util.stream.StreamSupport;
 import network.mandala.plan.Found;
 import network.mandala.plan.PlanRefused;
 import network.mandala.plan.Step;
-import network.mandala.source.ShellWords;
 import network.mandala.source.SourceFiles;
+import network.mandala.text.ShellWords;
 
 /**
  * How the packages that a program needs are installed.

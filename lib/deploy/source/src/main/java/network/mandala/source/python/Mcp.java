@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import network.mandala.source.ShellWords;
+import network.mandala.text.ShellWords;
 
 /** Servers of the Model Context Protocol. Without more they only speak on standard input. */
 final class Mcp {

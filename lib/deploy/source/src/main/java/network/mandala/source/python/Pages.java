@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import network.mandala.source.ShellWords;
+import network.mandala.text.ShellWords;
 
 /** Programs that draw their pages in Python, each with a command of its own. */
 final class Pages {

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.plan.Found;
 import network.mandala.plan.Step;
-import network.mandala.source.ShellWords;
 import network.mandala.source.SourceFiles;
+import network.mandala.text.ShellWords;
 
 /** A list of packages for pip. */
 record Requirements(String path, String text, SourceFiles files) {

@@ -1,7 +1,7 @@
 package network.mandala.source.python;
 
 import java.util.Set;
-import network.mandala.source.ShellWords;
+import network.mandala.text.ShellWords;
 
 /** Command lines of the web servers. */
 final class Served {

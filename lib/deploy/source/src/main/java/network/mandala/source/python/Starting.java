@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import network.mandala.plan.Found;
-import network.mandala.source.ShellWords;
+import network.mandala.text.ShellWords;
 
 /** Programs that start as files, by {@code python}. */
 final class Starting {

@@ -10,9 +10,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.Storage;
-import network.mandala.source.ShellWords;
 import network.mandala.tenant.api.view.Inspection.Finding;
 import network.mandala.text.PlainText;
+import network.mandala.text.ShellWords;
 
 /** Decides which of the files that a program has written are databases or uploads. Pure. */
 record DataFiles(Scan scan) {

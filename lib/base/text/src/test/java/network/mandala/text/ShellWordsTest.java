@@ -1,11 +1,10 @@
-package network.mandala.source;
+package network.mandala.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import network.mandala.source.host.CommandLine;
 import org.junit.jupiter.api.Test;
 
 class ShellWordsTest {
@@ -16,8 +15,9 @@ class ShellWordsTest {
     var random = new Random(63);
     for (int i = 0; i < 500; i++) {
       var words = Stream.generate(() -> word(random)).limit(random.nextInt(4)).toList();
+      var line = words.stream().map(ShellWords::quote).collect(Collectors.joining(" "));
 
-      assertThat(ShellWords.split(CommandLine.quoted(words))).isEqualTo(words);
+      assertThat(ShellWords.split(line)).isEqualTo(words);
     }
   }
 

@@ -1,4 +1,4 @@
-package network.mandala.source;
+package network.mandala.text;
 
 import java.util.ArrayList;
 import java.util.List;
