@@ -74,7 +74,7 @@ public record AgentWaiter(ProjectApi project, Console console, Consumer<Agent> o
     if (agent.getSpec().suspend() || Objects.equals(agent.getSpec().scaling().replicas(), 0)) {
       throw new Failure(
           "the change is saved, but agent %1$s is stopped: run 'mandala agent resume %1$s --project %2$s'"
-              .formatted(name, project.name()));
+              .formatted(name, ShellWords.quote(project.name())));
     }
     agent.getStatus().conditions().stream()
         .filter(condition -> "False".equals(condition.getStatus()))

@@ -10,6 +10,7 @@ import network.mandala.kubernetes.application.Applications;
 import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.service.progress.Progress;
 import network.mandala.terminal.OutputOption;
+import network.mandala.text.ShellWords;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -48,7 +49,7 @@ final class DeleteCommand implements Runnable {
       for (var service : Applications.unrecordedServicesOf(reference.name(), all)) {
         console.progress(
             "warning: %1$s seems to be a service of it, but has no record of that, and stays: mandala agent delete %1$s --project %2$s"
-                .formatted(service.getMetadata().getName(), reference.project()));
+                .formatted(service.getMetadata().getName(), ShellWords.quote(reference.project())));
       }
       new Polling(console)
           .follow(

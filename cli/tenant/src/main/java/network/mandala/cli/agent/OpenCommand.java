@@ -6,6 +6,7 @@ import network.mandala.cli.browser.Browser;
 import network.mandala.cli.connection.TargetOption;
 import network.mandala.terminal.Failure;
 import network.mandala.terminal.OutputOption;
+import network.mandala.text.ShellWords;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -33,7 +34,7 @@ final class OpenCommand implements Runnable {
                   () ->
                       new Failure(
                           "agent %1$s has no URL, as when it is private or has no port: see 'mandala agent status %1$s --project %2$s'"
-                              .formatted(reference.name(), reference.project())));
+                              .formatted(reference.name(), ShellWords.quote(reference.project()))));
       console.answer(() -> url, Map.of("url", url));
       Browser.open(url, console);
     }

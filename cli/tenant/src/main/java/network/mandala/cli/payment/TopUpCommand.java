@@ -28,6 +28,7 @@ import network.mandala.tenant.service.progress.Progress;
 import network.mandala.terminal.Console;
 import network.mandala.terminal.Failure;
 import network.mandala.terminal.OutputOption;
+import network.mandala.text.ShellWords;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -200,7 +201,7 @@ public final class TopUpCommand implements Runnable {
         Pay it with: mandala project topup %1$s --play-money 1000000%s
         """
         .formatted(
-            payee.name(),
+            ShellWords.quote(payee.name()),
             payee.first().address(),
             remote == null ? "" : " --remote " + String.join(" ", remote.originalStringValues()));
   }

@@ -9,6 +9,7 @@ import network.mandala.cli.follow.Polling;
 import network.mandala.crds.project.Balance;
 import network.mandala.crds.project.ProjectStatus;
 import network.mandala.terminal.OutputOption;
+import network.mandala.text.ShellWords;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -39,7 +40,7 @@ final class DeleteCommand implements Runnable {
       if (balanceSatoshis > 0) {
         console.progress(
             "project %1$s has a balance of %2$d satoshis, which deleting it does not refund. Move it first with 'mandala project transfer %1$s OTHER', or give the provider the ID %3$s for a refund or transfer, also later"
-                .formatted(name, balanceSatoshis, status.projectId()));
+                .formatted(ShellWords.quote(name), balanceSatoshis, status.projectId()));
       }
       confirmation.require(
           "Delete project %s at %s with everything in it? Its data cannot be restored."
