@@ -40,7 +40,7 @@ class BridgeOperationsIT {
     var url = new YAMLMapper().readTree(config.getData().get("bridge.yaml")).path("url").asText();
     tenant = new RawClient(WalletKey.parse(HexFormat.of().formatHex(bytes)), url).shakeHands();
     call("/register", "{}", 200);
-    project = call("/project/create", "{\"name\":\"operations\"}", 200).path("projectId").asText();
+    project = SignedProjects.create(tenant, "{\"name\":\"operations\"}");
 
     CommandLine.mandala(
             "agent",

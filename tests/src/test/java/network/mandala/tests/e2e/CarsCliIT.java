@@ -54,12 +54,7 @@ class CarsCliIT {
     wallet = WalletStub.start(key);
     owner = new RawClient(key, NODE).shakeHands();
     assertThat(owner.send(owner.post("/api/v1/register", "{}")).status()).isEqualTo(200);
-    var created =
-        owner.send(
-            owner.post(
-                "/api/v1/project/create", "{\"name\":\"cars e2e\",\"network\":\"testnet\"}"));
-    assertThat(created.status()).as(created.toString()).isEqualTo(200);
-    project = created.body().get("projectId").textValue();
+    project = SignedProjects.create(owner, "{\"name\":\"cars e2e\",\"network\":\"testnet\"}");
     cars = CarsCli.in(folder, NODE, project, "testnet");
   }
 
@@ -216,10 +211,7 @@ class CarsCliIT {
   @Order(6)
   void whatCarsBuildMakesEndsInASiteThatAnswers() throws IOException {
     var fresh = owner.shakeHands();
-    var created =
-        fresh.send(
-            fresh.post("/api/v1/project/create", "{\"name\":\"site\",\"network\":\"testnet\"}"));
-    site = created.body().get("projectId").textValue();
+    site = SignedProjects.create(fresh, "{\"name\":\"site\",\"network\":\"testnet\"}");
     var app = CarsCli.ofSite(Files.createDirectory(folder.resolve("app")), NODE, site, "testnet");
 
     app.build();

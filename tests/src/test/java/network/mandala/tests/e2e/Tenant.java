@@ -58,11 +58,7 @@ record Tenant(Way way, String project, List<String> options) implements AutoClos
     var key = random(32);
     var client = new RawClient(WalletKey.parse(key), BRIDGE).shakeHands();
     client.send(client.post("/api/v1/register", "{}"));
-    var created =
-        client.send(
-            client.post("/api/v1/project/create", "{\"name\":\"mine\",\"network\":\"testnet\"}"));
-    assertThat(created.status()).as(created.toString()).isEqualTo(200);
-    var project = created.body().path("projectId").asText();
+    var project = SignedProjects.create(client, "{\"name\":\"mine\",\"network\":\"testnet\"}");
 
     return new Tenant(Way.KEY, project, keyOptions(key));
   }
