@@ -22,7 +22,6 @@ import network.mandala.accounting.money.Satoshis;
 import network.mandala.crds.agent.AgentActivity;
 import network.mandala.crds.agent.AgentCondition;
 import network.mandala.crds.agent.AgentReason;
-import network.mandala.crds.agent.DatabaseState;
 import network.mandala.crds.condition.StatusConditions;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.testing.ApiServer;
@@ -317,18 +316,12 @@ class BoundsOnTheApiServerIT {
 
   private static void runWithDatabase(Tenant tenant, String agent, String spec) {
     tenant.apply(agent, spec);
-    await()
-        .atMost(SOON)
-        .ignoreExceptions()
-        .until(
-            () -> {
-              var kubelet = tenant.kubelet();
-              kubelet.endTerminating();
-              kubelet.pods(agent, Labels.COMPONENT_DATABASE).forEach(kubelet::serveOnce);
-              return tenant.get(agent).getStatus().databases().getFirst().state()
-                  == DatabaseState.READY;
-            });
-    tenant.serveUntilReady(agent);
+    tenant.serveUntilReady(
+        agent,
+        kubelet -> {
+          kubelet.endTerminating();
+          kubelet.pods(agent, Labels.COMPONENT_DATABASE).forEach(kubelet::serveOnce);
+        });
   }
 
   @Test

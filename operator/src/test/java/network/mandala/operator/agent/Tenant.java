@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.Agent;
@@ -108,10 +109,16 @@ final class Tenant {
   }
 
   void serveUntilReady(String name) {
+    serveUntilReady(name, _ -> {});
+  }
+
+  /** Other pods are served at each poll too, because a change can replace them at any time. */
+  void serveUntilReady(String name, Consumer<FakeKubelet> serveOtherPods) {
     await()
         .atMost(SOON)
         .untilAsserted(
             () -> {
+              serveOtherPods.accept(kubelet());
               kubelet().pods(name, Labels.COMPONENT_AGENT).forEach(kubelet()::serveOnce);
               kubelet().pods(name, Labels.COMPONENT_FRONTEND).forEach(kubelet()::serveOnce);
               var ready = condition(name, AgentCondition.READY);
