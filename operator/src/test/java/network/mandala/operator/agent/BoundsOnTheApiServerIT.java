@@ -22,6 +22,7 @@ import network.mandala.accounting.money.Satoshis;
 import network.mandala.crds.agent.AgentActivity;
 import network.mandala.crds.agent.AgentCondition;
 import network.mandala.crds.agent.AgentReason;
+import network.mandala.crds.agent.DatabaseState;
 import network.mandala.crds.condition.StatusConditions;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.testing.ApiServer;
@@ -290,6 +291,11 @@ class BoundsOnTheApiServerIT {
       assertThat(tenant.awaitReason("shop", AgentReason.VOLUME_OVERFULL))
           .contains("mandala agent set shop databases.redis.size=4Gi")
           .doesNotContain("agent run");
+      await()
+          .atMost(SOON)
+          .until(
+              () -> tenant.get("shop").getStatus().databases().getFirst().state(),
+              DatabaseState.STOPPED::equals);
       api.client()
           .resource(tenant.claim("shop-redis"))
           .subresource("status")
