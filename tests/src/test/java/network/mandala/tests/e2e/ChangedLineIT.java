@@ -10,8 +10,10 @@ import network.mandala.crds.agent.BuildStatus;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** A push that changes only the program's own files. */
+@Isolated("a busy operator leaves the build to a pod")
 class ChangedLineIT {
 
   @RegisterExtension static final TestProject PROJECT = new TestProject("changed-line");
