@@ -64,7 +64,9 @@ const orders = {
     ordering = true;
     (async () => {
       while (ordering) {
-        await connection.query('INSERT INTO orders VALUES (?, RANDOM_BYTES(1000))', [acknowledged + 1]);
+        // Only the first rows are large. Otherwise each slow dump would make the next one larger and slower.
+        const fillerBytes = acknowledged < 5000 ? 1000 : 1;
+        await connection.query('INSERT INTO orders VALUES (?, RANDOM_BYTES(?))', [acknowledged + 1, fillerBytes]);
         acknowledged++;
         await new Promise((resolve) => setTimeout(resolve, Math.max(0, began + acknowledged * 10 - Date.now())));
       }
