@@ -74,6 +74,8 @@ class NodesIT {
       Nodes.script("connect", node);
       kubectl("cordon", node);
     }
+    // A pod without a controller deletes each volume, and a drain refuses to evict such a pod.
+    TestCluster.await().until(() -> !hasVolumes(PROJECT));
     for (var node : added) {
       Nodes.drain(node);
       Nodes.script("remove", node);
@@ -233,6 +235,12 @@ class NodesIT {
         .isEqualTo(Duration.ofSeconds(30L * (windows.size() - 1)));
     assertThat(Receipts.countVerified(PROJECT)).isPositive();
     mandala("ledger", "audit").ok();
+  }
+
+  private static boolean hasVolumes(TestProject project) {
+    return TestCluster.client().persistentVolumes().list().getItems().stream()
+        .map(volume -> volume.getSpec().getClaimRef())
+        .anyMatch(claim -> claim != null && project.namespace().equals(claim.getNamespace()));
   }
 
   private static void awaitMemoryChargedAfter(TestProject project, Instant time) {
