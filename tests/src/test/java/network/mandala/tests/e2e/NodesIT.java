@@ -75,7 +75,7 @@ class NodesIT {
       kubectl("cordon", node);
     }
     // A pod without a controller deletes each volume, and a drain refuses to evict such a pod.
-    TestCluster.await().until(() -> !hasVolumes(PROJECT));
+    TestCluster.await().alias("the volumes are deleted").until(() -> !hasVolumes(PROJECT));
     for (var node : added) {
       Nodes.drain(node);
       Nodes.script("remove", node);
