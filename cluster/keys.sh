@@ -12,8 +12,9 @@ issue() { # name, subject [, subjectAltName]
 
 issue_node_certificate() { issue node "/O=system:nodes/CN=system:node:$NODE_NAME" "DNS:$NODE_NAME,IP:127.0.0.1,IP:$NODE_IP"; }
 
+# A server repeats this whenever one of its programs has ended, perhaps while Helm reads the file.
 kubeconfig() { # name
-  cat >"$1.kubeconfig" <<K
+  cat >"$1.kubeconfig.new" <<K
 apiVersion: v1
 kind: Config
 clusters: [{name: mandala-local, cluster: {server: "https://$CONTROL_PLANE_IP:6443", certificate-authority-data: $(base64 -w0 ca.crt)}}]
@@ -21,6 +22,7 @@ users: [{name: $1, user: {client-certificate-data: $(base64 -w0 "$1.crt"), clien
 contexts: [{name: mandala-local, context: {cluster: mandala-local, user: $1}}]
 current-context: mandala-local
 K
+  mv "$1.kubeconfig.new" "$1.kubeconfig"
 }
 
 make_keys() (

@@ -40,7 +40,7 @@ our_processes() {
   pod_processes
   if pid=$(pid_of watch-images); then echo "$pid"; fi
   if pid=$(pid_of watch-volumes); then echo "$pid"; fi
-  pgrep -f "^socat TCP-LISTEN:($HTTP_PORT|$HTTPS_PORT|$BRIDGE_PORT),.*TCP:($NODE_IP:|$BRIDGE)" || true
+  pgrep --ns $$ --nslist pid -f "^socat TCP-LISTEN:($HTTP_PORT|$HTTPS_PORT|$BRIDGE_PORT),.*TCP:($NODE_IP:|$BRIDGE)" || true
 }
 
 no_process_is_left() {
@@ -62,6 +62,12 @@ kill_everything() {
 start_changes_nothing() {
   local before; before=$(cat "$RUN"/pids/*)
   "$HERE/start.sh" && [ "$(cat "$RUN"/pids/*)" = "$before" ]
+}
+
+# The hard link is the file as a reader has opened it. Writing in place would remove the comment from it too.
+start_replaces_the_kubeconfig_atomically() {
+  local opened=$KUBECONFIG_FILE.opened
+  ln "$KUBECONFIG_FILE" "$opened" && echo "# opened" >>"$opened" && "$HERE/start.sh" && grep -x "# opened" "$opened" && rm "$opened"
 }
 
 # Without the cluster, its address would be looked for in the machine's network.
@@ -237,6 +243,7 @@ check "the image that makes volumes is never collected" is_pinned "$REGISTRY/man
 for tag in debian 3.1.2; do check "the registry's image has the tag $tag" is_pinned "$REGISTRY/mandala/registry:$tag"; done
 check "the ingress answers" ingress_answers
 check "a second start changes nothing" start_changes_nothing
+check "and never empties the kubeconfig under a reader" start_replaces_the_kubeconfig_atomically
 check "an imported image needs its file no more" imports_without_its_file
 for file in missing.tar missing-0123456789ab.tar; do
   check "$file, which was never imported, is named" refuses "there is no image file" "$HERE/import-images.sh" "$work/$file"
