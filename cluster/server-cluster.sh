@@ -14,7 +14,7 @@ prepare_certificates() {
   local roots=$STATE/acme-ca.pem
   prepare_certificate_folder
   [ -s "$roots" ] || roots=/etc/ssl/certs/ca-certificates.crt
-  install -m 644 "$roots" "$STATE/acme/roots.pem"
+  install --compare -m 644 "$roots" "$STATE/acme/roots.pem"
 }
 
 # containerd pulls images from inside the node, where a resolver on the host's loopback address does not answer. systemd-resolved replaces

@@ -30,7 +30,9 @@ copy_package() {
 prepare_certificate_folder() {
   install -d -m 700 "$STATE/acme"
   chown 65532:65532 "$STATE/acme"
-  [ "$(cat "$STATE/acme-directory" 2>/dev/null)" = "$(server_setting acme.directory)" ] || rm -f "$STATE/acme/acme.json"
+  # An unchanged record is not written again, because a failed write would make the next start delete the certificates.
+  [ "$(cat "$STATE/acme-directory" 2>/dev/null)" != "$(server_setting acme.directory)" ] || return 0
+  rm -f "$STATE/acme/acme.json"
   server_setting acme.directory >"$STATE/acme-directory"
 }
 

@@ -65,9 +65,10 @@ start_changes_nothing() {
 }
 
 # The hard link is the file as a reader has opened it. Writing in place would remove the comment from it too.
-start_replaces_the_kubeconfig_atomically() {
+restart_replaces_the_kubeconfig_atomically() {
   local opened=$KUBECONFIG_FILE.opened
-  ln "$KUBECONFIG_FILE" "$opened" && echo "# opened" >>"$opened" && "$HERE/start.sh" && grep -x "# opened" "$opened" && rm "$opened"
+  ln "$KUBECONFIG_FILE" "$opened" && echo "# opened" >>"$opened" && one_is_started_again &&
+    grep -x "# opened" "$opened" && [ ! "$opened" -ef "$KUBECONFIG_FILE" ] && rm "$opened"
 }
 
 # Without the cluster, its address would be looked for in the machine's network.
@@ -243,7 +244,6 @@ check "the image that makes volumes is never collected" is_pinned "$REGISTRY/man
 for tag in debian 3.1.2; do check "the registry's image has the tag $tag" is_pinned "$REGISTRY/mandala/registry:$tag"; done
 check "the ingress answers" ingress_answers
 check "a second start changes nothing" start_changes_nothing
-check "and never empties the kubeconfig under a reader" start_replaces_the_kubeconfig_atomically
 check "an imported image needs its file no more" imports_without_its_file
 for file in missing.tar missing-0123456789ab.tar; do
   check "$file, which was never imported, is named" refuses "there is no image file" "$HERE/import-images.sh" "$work/$file"
@@ -251,7 +251,7 @@ done
 check "a pod writes to a volume" write_something
 check "which it did once" writer_has_started 1
 check "its log is on the disk" compgen -G "$STATE/node/var/log/pods/lifecycle_writer-*/writer/0.log"
-check "a program that died is started again" one_is_started_again
+check "a program that died is started again, and the kubeconfig stays readable" restart_replaces_the_kubeconfig_atomically
 check "while the pods go on" writer_has_started 1
 check "ten nodes are refused" refuses "can have 1 to 9 nodes" "$HERE/nodes.sh" count 10
 check "a node is added" "$HERE/nodes.sh" count 2

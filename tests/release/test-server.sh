@@ -163,7 +163,12 @@ is_metered() { mandala ledger entries "$(project)" --kind debit -o json | grep -
 
 back_up() { on_machine rm -rf /root/backup && mandala backup create /root/backup && mandala backup verify /root/backup; }
 
+acme_write_times() { on_machine stat -c '%n %y' /var/lib/mandala-cluster/acme{-directory,/roots.pem}; }
+
+keeps_acme_files() { acme_write_times | diff "$work/acme-write-times" -; }
+
 mends_itself() {
+  acme_write_times >"$work/acme-write-times" || return 1
   on_machine sh -c 'kill -9 "$(cut -d" " -f1 /run/mandala/pids/kube-scheduler)"; iptables -t nat -F' && eventually answers && eventually is_healthy
 }
 
@@ -234,6 +239,7 @@ serves() {
   check "mandala up refuses" machine_refuses "mandala server" mandala up
   check "the test of the lifecycle refuses" machine_refuses "mandala server" /root/first/tests/cluster/test-lifecycle.sh
   check "a killed program and flushed firewall rules come back" mends_itself
+  check "which rewrites neither the certificate authority's address nor its roots" keeps_acme_files
 }
 
 lasts() {
