@@ -3,7 +3,7 @@
 # its resources and volumes are kept. Gets what the first agent needs on the way: packages, programs, images. complete.sh adds metrics.
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-for part in lib settings processes images preflight cgroups network keys control-plane node node-images network-policies addons facts clean-up workers; do
+for part in lib settings processes images preflight cgroups network keys control-plane node node-images network-policies addons facts clean-up workers restarted-pods; do
   # shellcheck source=/dev/null
   . "$HERE/$part.sh"
 done
@@ -117,10 +117,13 @@ if is_of_earlier_release; then check_earlier_programs; else
   begin "$HERE/service-images.sh" mysql
   "$HERE/programs.sh" kubernetes containerd registry pause gateway-api
 fi
+restarted_at=""
 if pid_of node >/dev/null; then
   say "starting what has ended: $(ended)"
 else
   if something_is_left; then say "tidying up what an earlier cluster left"; clean_up; mkdir -p "$RUN"; fi
+  # A server's supervisor starts only after this script, so a server does not wait for its pods.
+  if [ -d "$STATE/etcd" ] && ! is_server; then restarted_at=$(date -u +%FT%TZ); fi
 fi
 check_network
 echo "$HERE" >"$STATE/checkout"
@@ -138,4 +141,5 @@ start_workers
 watch_images
 watch_volumes
 unfinished=""
+[ -z "$restarted_at" ] || wait_for_restarted_pods "$restarted_at"
 say "the cluster runs; its kubeconfig is $KUBECONFIG_FILE"

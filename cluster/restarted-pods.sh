@@ -1,0 +1,24 @@
+# After a reboot, the API server calls pods ready until the kubelet reports otherwise, so only a container's start time shows that it
+# runs again. Sourced, not run.
+# shellcheck shell=bash
+RESTART_WAIT_SECONDS=300
+
+system_pods_are_ready_since() { # time, as Kubernetes writes it
+  local namespace containers
+  for namespace in kube-system mandala-system; do
+    containers=$(kubectl -n "$namespace" get pods --request-timeout 10s --field-selector status.phase!=Succeeded,status.phase!=Failed \
+      -o 'jsonpath={range .items[*].status.containerStatuses[*]}{.ready} {.state.running.startedAt}{"\n"}{end}') || return 1
+    awk -v since="$1" 'NF && ($1 != "true" || $2 < since) {exit 1}' <<<"$containers" || return 1
+  done
+}
+
+poll_system_pods() { # time
+  local deadline=$((SECONDS + RESTART_WAIT_SECONDS))
+  until system_pods_are_ready_since "$1" || [ "$SECONDS" -ge "$deadline" ]; do sleep 2; done
+}
+
+# A pod that stays broken does not fail the start, because the installation that follows may repair it.
+wait_for_restarted_pods() { # time at which the start began
+  with_progress "waiting for the pods to start again" poll_system_pods "$1"
+  system_pods_are_ready_since "$1" || say "warning: some pods are not ready; see: kubectl get pods -A"
+}
