@@ -2,6 +2,9 @@
 # runs again. Sourced, not run.
 # shellcheck shell=bash
 RESTART_WAIT_SECONDS=300
+RESTART_TIME_FILE=$RUN/restarted-at # It outlives an interrupted wait, which the next start resumes.
+
+record_restart() { mkdir -p "$RUN"; date -u +%FT%TZ >"$RESTART_TIME_FILE"; }
 
 system_pods_are_ready_since() { # time, as Kubernetes writes it
   local namespace containers
@@ -18,7 +21,10 @@ poll_system_pods() { # time
 }
 
 # A pod that stays broken does not fail the start, because the installation that follows may repair it.
-wait_for_restarted_pods() { # time at which the start began
-  with_progress "waiting for the pods to start again" poll_system_pods "$1"
-  system_pods_are_ready_since "$1" || say "warning: some pods are not ready; see: kubectl get pods -A"
+wait_for_restarted_pods() {
+  [ -f "$RESTART_TIME_FILE" ] || return 0
+  local since; since=$(<"$RESTART_TIME_FILE")
+  with_progress "waiting for the pods to start again" poll_system_pods "$since"
+  system_pods_are_ready_since "$since" || say "warning: some pods are not ready; see: kubectl get pods -A"
+  rm "$RESTART_TIME_FILE"
 }

@@ -106,7 +106,10 @@ if is_of_earlier_release; then
   link_earlier_clients
 fi
 export PATH=$BIN:$PATH:/usr/sbin:/sbin KUBECONFIG=$KUBECONFIG_FILE
-if runs; then "$HERE/build-profile.sh" load; ensure_registry_image; start_workers; watch_images; watch_volumes; say "the cluster runs already"; exit 0; fi
+if runs; then
+  "$HERE/build-profile.sh" load; ensure_registry_image; start_workers; watch_images; watch_volumes; wait_for_restarted_pods
+  say "the cluster runs already"; exit 0
+fi
 is_server || check_space # a server must start on a disk that has filled up
 "$HERE/packages.sh"
 something_is_left || check_network # before the large downloads
@@ -117,13 +120,12 @@ if is_of_earlier_release; then check_earlier_programs; else
   begin "$HERE/service-images.sh" mysql
   "$HERE/programs.sh" kubernetes containerd registry pause gateway-api
 fi
-restarted_at=""
 if pid_of node >/dev/null; then
   say "starting what has ended: $(ended)"
 else
   if something_is_left; then say "tidying up what an earlier cluster left"; clean_up; mkdir -p "$RUN"; fi
   # A server's supervisor starts only after this script, so a server does not wait for its pods.
-  if [ -d "$STATE/etcd" ] && ! is_server; then restarted_at=$(date -u +%FT%TZ); fi
+  if [ -d "$STATE/etcd" ] && ! is_server; then record_restart; fi
 fi
 check_network
 echo "$HERE" >"$STATE/checkout"
@@ -141,5 +143,5 @@ start_workers
 watch_images
 watch_volumes
 unfinished=""
-[ -z "$restarted_at" ] || wait_for_restarted_pods "$restarted_at"
+wait_for_restarted_pods
 say "the cluster runs; its kubeconfig is $KUBECONFIG_FILE"

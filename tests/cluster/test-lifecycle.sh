@@ -144,10 +144,12 @@ one_is_started_again() {
 }
 
 recovers_and_waits() {
-  local said; said=$("$HERE/start.sh" 2>&1) || { echo "$said"; return 1; }
+  local said since; since=$(date -u +%FT%TZ)
+  said=$("$HERE/start.sh" 2>&1) || { echo "$said"; return 1; }
   echo "$said"
-  ! grep "pods are not ready" <<<"$said" && kubectl -n kube-system get pods -o json |
-    jq -e 'any(.items[].status.containerStatuses[]?; .name == "traefik" and .ready and .restartCount > 0)'
+  grep "waiting for the pods" <<<"$said" && ! grep "pods are not ready" <<<"$said" && kubectl -n kube-system get pods -o json |
+    jq -e --arg since "$since" '[.items[] | select(.status.phase == "Running") | .status.containerStatuses[]] |
+      length > 0 and all(.ready and .state.running.startedAt >= $since)'
 }
 
 a_stranger_survives() { # a pid file that names a process which is not ours
@@ -265,7 +267,7 @@ check "a node is added" "$HERE/nodes.sh" count 2
 check "and is not removed by a smaller count" refuses "fewer would lose volumes" "$HERE/nodes.sh" count 1
 check "everything is killed" kill_everything
 check "status says so" status_is 3
-check "a start recovers by itself, and waits for a pod that was ready before" recovers_and_waits
+check "a start recovers by itself, and waits for its pods" recovers_and_waits
 check "with both nodes" kubectl wait --for condition=Ready node/local node/worker-1
 check "its resources are still there" kubectl -n lifecycle get configmap marker
 check "its pods run again, with their volumes" writer_has_started 2
