@@ -152,6 +152,12 @@ recovers_and_waits() {
       length > 0 and all(.ready and .state.running.startedAt >= $since)'
 }
 
+resumes_an_interrupted_wait() {
+  local said
+  echo 2020-01-01T00:00:00Z >"$RUN/restarted-at" && said=$("$HERE/start.sh" 2>&1) &&
+    grep "waiting for the pods" <<<"$said" && grep "runs already" <<<"$said" && [ ! -e "$RUN/restarted-at" ]
+}
+
 a_stranger_survives() { # a pid file that names a process which is not ours
   sleep 300 & local stranger=$!
   "$HERE/start.sh" || return 1
@@ -269,6 +275,7 @@ check "everything is killed" kill_everything
 check "status says so" status_is 3
 check "a start recovers by itself, and waits for its pods" recovers_and_waits
 check "with both nodes" kubectl wait --for condition=Ready node/local node/worker-1
+check "a start resumes a wait for pods that was interrupted" resumes_an_interrupted_wait
 check "its resources are still there" kubectl -n lifecycle get configmap marker
 check "its pods run again, with their volumes" writer_has_started 2
 check "the ingress answers again" ingress_answers
