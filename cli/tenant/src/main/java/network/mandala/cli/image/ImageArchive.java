@@ -1,6 +1,7 @@
 package network.mandala.cli.image;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -17,6 +18,8 @@ import network.mandala.registry.layout.ImagePush;
 import network.mandala.terminal.Failure;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarFile;
+import org.apache.commons.compress.compressors.CompressorException;
+import org.apache.commons.compress.compressors.CompressorStreamFactory;
 
 /** One image in a tar file, laid out as OCI's image-layout.md says. */
 final class ImageArchive implements AutoCloseable {
@@ -35,7 +38,9 @@ final class ImageArchive implements AutoCloseable {
   private ImageArchive(Path file, TarFile tar) throws IOException {
     this.file = file;
     this.tar = tar;
-    tar.getEntries().forEach(entry -> entries.put(entry.getName(), entry));
+    // 'tar -C FOLDER .' puts "./" before each name.
+    tar.getEntries()
+        .forEach(entry -> entries.put(entry.getName().replaceFirst("^\\./", ""), entry));
     var images = Json.PLAIN.readTree(bytes("index.json")).path("manifests");
     if (images.size() != 1) {
       throw new Failure("%s holds %d images, not one".formatted(file, images.size()));
@@ -48,6 +53,7 @@ final class ImageArchive implements AutoCloseable {
       throw new Failure("there is no file " + file);
     }
     try {
+      refuseCompressed(file);
       var tar = new TarFile(file);
       try {
         return new ImageArchive(file, tar);
@@ -58,6 +64,19 @@ final class ImageArchive implements AutoCloseable {
     } catch (IOException e) {
       throw new Failure("%s cannot be read as an image: %s".formatted(file, e.getMessage()), e);
     }
+  }
+
+  /** Layers are read at their offsets in the file, which compression does not allow. */
+  private static void refuseCompressed(Path file) throws IOException {
+    String format;
+    try (var in = new BufferedInputStream(Files.newInputStream(file))) {
+      format = CompressorStreamFactory.detect(in);
+    } catch (CompressorException notCompressed) {
+      return;
+    }
+    throw new Failure(
+        "%s is compressed with %s: decompress it, and push the tar file"
+            .formatted(file, format.equals(CompressorStreamFactory.GZIP) ? "gzip" : format));
   }
 
   /** Name and tag without registry and folders; empty where the file has none. */
