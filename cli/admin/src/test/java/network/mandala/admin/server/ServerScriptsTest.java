@@ -18,10 +18,7 @@ class ServerScriptsTest {
 
   @BeforeEach
   void makeItAServer() throws IOException {
-    var settings =
-        new ServerSettings(
-            "example.com", "a@example.com", ServerSettings.LETS_ENCRYPT, "", "203.0.113.7");
-    Files.writeString(state.resolve("server.properties"), settings.properties());
+    writeSettings(ServerSettings.LETS_ENCRYPT);
   }
 
   @ParameterizedTest
@@ -72,6 +69,30 @@ class ServerScriptsTest {
         """;
 
     assertThat(as("any", commands)).isEqualTo("dbus.service\nmandala.service\n");
+  }
+
+  @Test
+  void certificatesAreDeletedOnlyWhenTheAuthorityChanges() throws IOException {
+    // Only root can give the folder to Traefik's user.
+    var prepare = ". ./server-host.sh; chown() { :; }; prepare_certificate_folder";
+    assertThat(as("any", prepare)).isEmpty();
+    var certificates = Files.writeString(state.resolve("acme/acme.json"), "{}");
+
+    assertThat(as("any", prepare)).isEmpty();
+    assertThat(certificates).exists();
+
+    writeSettings("https://acme.example.com/directory");
+    assertThat(as("any", prepare)).isEmpty();
+    assertThat(certificates).doesNotExist();
+
+    Files.writeString(certificates, "{}");
+    assertThat(as("any", prepare)).isEmpty();
+    assertThat(certificates).exists();
+  }
+
+  private void writeSettings(String authority) throws IOException {
+    var settings = new ServerSettings("example.com", "a@example.com", authority, "", "203.0.113.7");
+    Files.writeString(state.resolve("server.properties"), settings.properties());
   }
 
   private String as(String script, String commands) throws IOException {
