@@ -34,12 +34,7 @@ class DoctorIT {
                 client.namespaces().list().getItems().stream()))
         .extracting(object -> object.getMetadata().getName())
         .noneMatch(name -> name.contains(NAME));
-    TestCluster.await()
-        .until(
-            () ->
-                client.persistentVolumes().list().getItems().stream()
-                    .map(volume -> volume.getSpec().getClaimRef())
-                    .noneMatch(claim -> claim != null && claim.getNamespace().contains(NAME)));
+    TestCluster.awaitVolumesDeleted(namespace -> namespace.contains(NAME));
   }
 
   @Test

@@ -75,7 +75,7 @@ class NodesIT {
       kubectl("cordon", node);
     }
     // A pod without a controller deletes each volume, and a drain refuses to evict such a pod.
-    TestCluster.await().alias("the volumes are deleted").until(() -> !hasVolumes(PROJECT));
+    TestCluster.awaitVolumesDeleted(PROJECT.namespace()::equals);
     for (var node : added) {
       Nodes.drain(node);
       Nodes.script("remove", node);
@@ -235,12 +235,6 @@ class NodesIT {
         .isEqualTo(Duration.ofSeconds(30L * (windows.size() - 1)));
     assertThat(Receipts.countVerified(PROJECT)).isPositive();
     mandala("ledger", "audit").ok();
-  }
-
-  private static boolean hasVolumes(TestProject project) {
-    return TestCluster.client().persistentVolumes().list().getItems().stream()
-        .map(volume -> volume.getSpec().getClaimRef())
-        .anyMatch(claim -> claim != null && project.namespace().equals(claim.getNamespace()));
   }
 
   private static void awaitMemoryChargedAfter(TestProject project, Instant time) {

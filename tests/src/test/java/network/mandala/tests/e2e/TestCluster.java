@@ -10,6 +10,7 @@ import java.io.File;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -103,6 +104,16 @@ final class TestCluster {
   static void delete(Resource<?> resource) {
     resource.delete();
     await().until(() -> resource.get() == null);
+  }
+
+  static void awaitVolumesDeleted(Predicate<String> namespace) {
+    await()
+        .alias("the volumes are deleted")
+        .until(
+            () ->
+                CLIENT.persistentVolumes().list().getItems().stream()
+                    .map(volume -> volume.getSpec().getClaimRef())
+                    .noneMatch(claim -> claim != null && namespace.test(claim.getNamespace())));
   }
 
   static List<Pod> operatorPods() {
