@@ -67,7 +67,7 @@ start_changes_nothing() {
 # The hard link is the file as a reader has opened it. Writing in place would remove the comment from it too.
 restart_replaces_the_kubeconfig_atomically() {
   local opened=$KUBECONFIG_FILE.opened
-  ln "$KUBECONFIG_FILE" "$opened" && echo "# opened" >>"$opened" && one_is_started_again &&
+  ln -f "$KUBECONFIG_FILE" "$opened" && echo "# opened" >>"$opened" && one_is_started_again &&
     grep -x "# opened" "$opened" && [ ! "$opened" -ef "$KUBECONFIG_FILE" ] && rm "$opened"
 }
 
@@ -143,19 +143,23 @@ one_is_started_again() {
   sleep 3; "$HERE/start.sh" && status_is 0
 }
 
+start_waits_for_pods() {
+  local code=0
+  "$HERE/start.sh" >"$work/start" 2>&1 || code=$?
+  cat "$work/start"
+  [ "$code" = 0 ] && grep -q "waiting for the pods" "$work/start" && ! grep -q "pods are not ready" "$work/start"
+}
+
 recovers_and_waits() {
-  local said since; since=$(date -u +%FT%TZ)
-  said=$("$HERE/start.sh" 2>&1) || { echo "$said"; return 1; }
-  echo "$said"
-  grep "waiting for the pods" <<<"$said" && ! grep "pods are not ready" <<<"$said" && kubectl -n kube-system get pods -o json |
+  local since; since=$(date -u +%FT%TZ)
+  start_waits_for_pods && kubectl -n kube-system get pods -o json |
     jq -e --arg since "$since" '[.items[] | select(.status.phase == "Running") | .status.containerStatuses[]] |
       length > 0 and all(.ready and .state.running.startedAt >= $since)'
 }
 
 resumes_an_interrupted_wait() {
-  local said
-  echo 2020-01-01T00:00:00Z >"$RUN/restarted-at" && said=$("$HERE/start.sh" 2>&1) &&
-    grep "waiting for the pods" <<<"$said" && grep "runs already" <<<"$said" && [ ! -e "$RUN/restarted-at" ]
+  echo 2020-01-01T00:00:00Z >"$RUN/restarted-at" && start_waits_for_pods &&
+    grep -q "runs already" "$work/start" && [ ! -e "$RUN/restarted-at" ]
 }
 
 a_stranger_survives() { # a pid file that names a process which is not ours
