@@ -63,7 +63,7 @@ groups:
   - name: builds
     about: Source, Dockerfiles, buildpacks and frontends on the cluster
     minutes: 10
-    sources: [cluster/public-images.sh, cluster/public-names.sh, cluster/public-paths.sh, services/builder, lib/deploy/source, lib/deploy/plan, lib/deploy/registry, operator/src/main/java/network/mandala/operator/build]
+    sources: [cli/tenant/src/main/java/network/mandala/cli/image, cluster/public-images.sh, cluster/public-names.sh, cluster/public-paths.sh, services/builder, lib/deploy/source, lib/deploy/plan, lib/deploy/registry, operator/src/main/java/network/mandala/operator/build]
     classes: ["tests.e2e.{Builds,ChangedLine,Dockerfile,FirstPush,Frontend,BadInput,Images}IT"]
     cluster: installed
     images: ["node:22-build", "python:3.12-build", "nginx:1", "buildah:1", "buildpacks:1"]
@@ -343,7 +343,7 @@ groups:
   - name: commands
     about: The command line, the builder and the manual with their servers
     minutes: 13
-    sources: [cli/tenant, cli/admin, services/builder, docs, lib/base/terminal, lib/base/text, lib/tenant/kubeconfig, lib/base/bucket, lib/base/legacy-settings, lib/deploy/registry, lib/deploy/source, lib/deploy/plan, lib/models/model-files]
+    sources: [cli/tenant, cli/admin, cluster, services/builder, docs, lib/base/terminal, lib/base/text, lib/tenant/kubeconfig, lib/base/bucket, lib/base/legacy-settings, lib/deploy/registry, lib/deploy/source, lib/deploy/plan, lib/models/model-files]
     classes: ["{cli,admin,cluster,bucket,builder,registry,source,tests.docs}.*"]
 
   - name: images
