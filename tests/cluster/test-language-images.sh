@@ -114,6 +114,21 @@ test_java() {
   runs "runs what was compiled" "java -cp /deps Example"
 }
 
+test_php() {
+  builds "checks programs" "echo '<?php echo (new PDO(\"sqlite::memory:\"))->query(\"select 6 * 7\")->fetchColumn();' >/deps/index.php; php -l /deps/index.php"
+  runs "has its extensions" "for name in curl mbstring openssl; do php -m | grep -x \$name; done"
+  runs "runs a program with SQLite" "php /deps/index.php | grep -x 42"
+}
+
+test_dotnet() {
+  builds "compiles programs" "export DOTNET_CLI_TELEMETRY_OPTOUT=1; mkdir example; cd example
+    echo '<Project Sdk=\"Microsoft.NET.Sdk.Web\"><PropertyGroup><TargetFramework>net$VERSION.0</TargetFramework></PropertyGroup></Project>' >example.csproj
+    echo 'Microsoft.AspNetCore.Builder.WebApplication.Create(); System.Security.Cryptography.SHA256.HashData([]);
+      System.Console.WriteLine(1.5.ToString(new System.Globalization.CultureInfo(\"it\")));' >Program.cs
+    dotnet publish --disable-build-servers --output /deps"
+  runs "runs what was compiled, with ASP.NET Core, OpenSSL and ICU" "dotnet /deps/example.dll | grep -x 1,5"
+}
+
 test_image() { # LANGUAGE-VERSION
   find_language "$1"
   rm -rf "$work"/{deps,build.*,run.*}; mkdir -p "$work/deps"; chown "$USER_ID:$USER_ID" "$work/deps"
