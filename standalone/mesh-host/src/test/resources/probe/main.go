@@ -21,6 +21,10 @@ func main() {
 	if os.Getenv("GREETING") == "crash" {
 		log.Fatal("crashing as told")
 	}
+	if os.Getenv("GREETING") == "late-crash" {
+		time.Sleep(4 * time.Second)
+		log.Fatal("crashing as told")
+	}
 	var sick atomic.Bool
 	http.HandleFunc("/health", func(response http.ResponseWriter, _ *http.Request) {
 		if sick.Load() {

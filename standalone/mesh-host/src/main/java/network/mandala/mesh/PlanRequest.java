@@ -20,6 +20,7 @@ import network.mandala.mesh.log.Log;
 import network.mandala.mesh.message.Desired;
 import network.mandala.mesh.message.InvalidMessage;
 import network.mandala.mesh.message.Message;
+import network.mandala.mesh.message.MessageFolder;
 import network.mandala.mesh.message.Messages;
 import network.mandala.mesh.message.ScalingConsent;
 import network.mandala.mesh.sandbox.Isolation;
@@ -56,7 +57,7 @@ record PlanRequest(RunSettings settings, RunFolder folder, Log log) {
       warnIfWithoutFiles();
     }
     write();
-    consent().deleteOthers(plan());
+    confirmMax();
   }
 
   private boolean hasOwnFiles() throws IOException {
@@ -82,12 +83,31 @@ record PlanRequest(RunSettings settings, RunFolder folder, Log log) {
     // The files come first, so that the new bundle never starts with the old ones.
     store().save(plan().appName(), settings.files());
     try {
-      consent().save(plan());
+      // Consent to the same max would also let the running Plan grow, so it waits for confirmMax.
+      if (consent().isMissing(plan()) && !runningPlanNeedsSameConsent()) {
+        consent().save(plan());
+      }
       RunFolder.replace(file(), lines.getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
       store().restore(plan().appName(), earlierFiles);
       throw e;
     }
+  }
+
+  private boolean runningPlanNeedsSameConsent() throws IOException {
+    var stored = new MessageFolder(folder.messages(), log, log.clock()).load();
+    var earlier = Desired.of(stored).apps().get(plan().appName());
+    var running = StatusFile.load(folder.status()).path("apps").path(plan().appName());
+    return earlier != null
+        && earlier.plannedAt().toEpochMilli() == running.path("plannedAtMs").asLong()
+        && earlier.plan().growsFromOne()
+        && earlier.plan().max() == plan().max();
+  }
+
+  /** Makes this Plan's max the app's only choice, once the Plan can no longer be withdrawn. */
+  private void confirmMax() throws IOException {
+    consent().save(plan());
+    consent().deleteOthers(plan());
   }
 
   private List<Message> earlierMessages() throws IOException {
@@ -134,7 +154,7 @@ record PlanRequest(RunSettings settings, RunFolder folder, Log log) {
       var issuedAt = Files.getLastModifiedTime(file());
       try {
         var answer = await(issuedAt.toInstant());
-        consent().deleteOthers(plan());
+        confirmMax();
         return answer;
       } catch (Failure e) {
         if (withdraw(issuedAt, earlier, earlierFiles) && addsConsent) {

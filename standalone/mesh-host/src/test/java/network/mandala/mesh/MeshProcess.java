@@ -22,6 +22,8 @@ import network.mandala.p2p.testing.Hosts;
 record MeshProcess(Process process, Path outputFile, Path folder) {
   /**
    * This script leaves a process that uses CPU until the file "rest" exists, two minutes at most.
+   * Tests of scaling grant 30 millicores. Linux counts CPU time in steps of 10 ms, so with 10
+   * millicores and a reading every second, an idle program would sometimes look fully loaded.
    */
   static final String BURN = "timeout 120 sh -c 'until [ -e rest ]; do :; done' >/dev/null 2>&1 &";
 
@@ -118,7 +120,7 @@ record MeshProcess(Process process, Path outputFile, Path folder) {
   }
 
   /** A zombie has ended: the first process of a container may never collect it. */
-  static boolean runs(long pid) throws IOException {
+  private static boolean runs(long pid) throws IOException {
     try {
       return !Files.readString(Path.of("/proc/" + pid + "/stat")).contains(") Z ");
     } catch (NoSuchFileException _) {

@@ -167,13 +167,29 @@ class OneMachineIT {
     assertThat(visitors.answers()).containsExactlyInAnyOrder("200 one", "200 two");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void anUpdateToMoreInstancesAddsNoneOfTheOldVersion(int instances) throws Exception {
+    var old = meshes.publish(probe, "one");
+    var mesh = start(old, 1);
+    meshes.run("run", "-app probe -instances " + instances + " -digest " + old).awaitExit(0);
+    var update = "-app probe -instances 3 -digest ";
+
+    meshes.run("run", update + meshes.publish(probe, "late-crash")).awaitExit(1);
+    meshes.run("run", update + meshes.publish(probe, "two")).awaitExit(0);
+
+    assertThat(mesh.output()).containsOnlyOnce(old.substring(0, 8) + " on node-");
+    assertThat(mesh.pids("probe")).hasSize(3);
+    assertThat(mesh.get("/probe/hello").body()).startsWith("two ");
+  }
+
   @Test
   void loadAddsInstancesUpToTheBudgetAndTheyGoAgain() throws Exception {
     Files.writeString(
         Files.createDirectories(folder.resolve("run/messages")).resolve("probe.json"),
         """
         {"appName":"probe","digest":"%s","min":1,"max":9,"port":0}
-        {"appName":"probe","maxInstances":3,"cpu_milli":10,"memory_mb":64}
+        {"appName":"probe","maxInstances":3,"cpu_milli":30,"memory_mb":64}
         """
             .formatted(meshes.publish(probe, "one")));
     Files.createFile(folder.resolve("run/messages/probe.max-9"));
@@ -198,19 +214,19 @@ class OneMachineIT {
     var released =
         """
         {"appName":"probe","digest":"%s","min":1,"max":3,"port":0}
-        {"appName":"probe","maxInstances":3,"cpu_milli":10,"memory_mb":512}
+        {"appName":"probe","maxInstances":3,"cpu_milli":30,"memory_mb":512}
         """
             .formatted(digest);
     Files.writeString(messages.resolve("probe.json"), released);
-    var growing = " -instances 1 -max-instances 3 -cpu-milli 10 -digest ";
+    var growing = " -instances 1 -max-instances 3 -cpu-milli 30 -digest ";
     var mesh =
         meshes
             .start("run", "-cooldown 1s -app other" + growing + digest)
             .awaitInstances("probe", 1)
             .awaitInstances("other", 1);
-    meshes.run("run", "-app probe" + growing + meshes.publish(probe, "crash")).awaitExit(1);
 
     mesh.shell("probe", MeshProcess.BURN);
+    meshes.run("run", "-app probe" + growing + meshes.publish(probe, "late-crash")).awaitExit(1);
 
     // The other app grows and shrinks meanwhile, so the load has lasted long enough.
     var working = mesh.workingFolders("other").getFirst();
@@ -221,7 +237,9 @@ class OneMachineIT {
     assertThat(mesh.output()).contains("probe: keeping a single").doesNotContain("probe: scaling");
 
     meshes.run("run", "-app probe" + growing + digest).awaitExit(0);
-    mesh.awaitInstances("probe", 3);
+    // On a slow machine, the first load may have ended by now.
+    mesh.shell("probe", MeshProcess.BURN);
+    mesh.awaitOutput("probe: allowing up to 3 instances").awaitInstances("probe", 3);
     assertThat(messages.resolve("probe.json")).hasContent(released);
     meshes.run("run", "-app probe -instances 1 -digest " + digest).awaitExit(0);
     assertThat(messages.toFile().list())
@@ -230,7 +248,7 @@ class OneMachineIT {
 
   @Test
   void scalingUpDoesNotReportACrashFromWhichTheAppHasRecovered() throws Exception {
-    var options = "-cooldown 1s -instances 1 -max-instances 2 -cpu-milli 10 -app probe -digest ";
+    var options = "-cooldown 1s -instances 1 -max-instances 2 -cpu-milli 30 -app probe -digest ";
     var mesh =
         meshes.start("run", options + meshes.publish(probe, "one")).awaitInstances("probe", 1);
     var first = mesh.pids("probe");

@@ -72,7 +72,8 @@ class SeveralMachinesIT {
 
       meshes.run("a", "-app probe -digest " + two).awaitExit(0);
 
-      eventually().until(() -> !MeshProcess.runs(onB) && visitors.answers().contains("200 two"));
+      MeshProcess.awaitEnd(List.of(onB));
+      eventually().until(() -> visitors.answers().contains("200 two"));
     }
     assertThat(visitors.answers()).containsExactlyInAnyOrder("200 one", "200 two");
 
@@ -83,10 +84,34 @@ class SeveralMachinesIT {
   }
 
   @Test
+  void anUpdateToMoreInstancesStartsTheOldVersionOnNoOtherMachine() throws Exception {
+    var old = meshes.publish(probe, "one");
+    var a = start("a", "b", "-app probe -digest " + old);
+    var b = start("b", "a", dialing(a)).awaitInstances("probe", 1);
+    a.awaitInstances("probe", 1).awaitEndpoints(2);
+    meshes.run("a", "-app probe -instances 1 -digest " + old).awaitExit(0);
+    a.awaitEndpoints(1);
+    b.awaitEndpoints(1);
+    var idle = a.pids("probe").isEmpty() ? a : b;
+    var before = idle.output();
+
+    meshes
+        .run(
+            idle.folder().getFileName().toString(),
+            "-app probe -digest " + meshes.publish(probe, "late-crash"))
+        .awaitExit(1);
+
+    assertThat(idle.output().substring(before.length()))
+        .contains("scaling from 1 to 2")
+        .doesNotContain("serves at");
+    assertThat(idle.get("/probe/hello").body()).startsWith("one ");
+  }
+
+  @Test
   void loadOnOneMachineAddsInstancesOnBothAndTheyGoAgain() throws Exception {
     var digest = meshes.publish(probe, "one");
     var a =
-        start("a", "b", "-cooldown 2s -cpu-milli 10 -max-instances 4 -app probe -digest " + digest);
+        start("a", "b", "-cooldown 2s -cpu-milli 30 -max-instances 4 -app probe -digest " + digest);
     var b = start("b", "a", "-cooldown 2s" + dialing(a)).awaitInstances("probe", 1);
     a.awaitInstances("probe", 1).awaitEndpoints(2);
     var working = new ArrayList<>(a.workingFolders("probe"));

@@ -78,7 +78,8 @@ public final class Agents {
               var capped =
                   new Share(Math.min(share.instances(), MAX_INSTANCES), share.othersServe());
               statuses.add(
-                  app.reconcile(wanted, capped, revision -> start(app, name, revision), leaving));
+                  app.reconcile(
+                      wanted, capped, others, revision -> start(app, name, revision), leaving));
             });
     return statuses;
   }

@@ -30,6 +30,11 @@ final class App {
   private Desired.App desired;
   private Revision active;
 
+  /**
+   * The most instances in the whole mesh that the active revision's last Plan and Budget allowed.
+   */
+  private int activeMaxInstances;
+
   /** Of one revision, in a row. */
   private record Failures(int count, long retryAtNanos, String last) {
     /** The count stays, so that a program that keeps crashing restarts ever more slowly. */
@@ -83,7 +88,11 @@ final class App {
    * @param leaving gets the instances that are no longer wanted
    */
   AppStatus reconcile(
-      Desired.App now, Share share, Function<Revision, Instance> start, List<Instance> leaving) {
+      Desired.App now,
+      Share share,
+      OtherMachines others,
+      Function<Revision, Instance> start,
+      List<Instance> leaving) {
     var wanted = Revision.of(now);
     if (!now.equals(desired)) {
       failures.remove(wanted);
@@ -91,12 +100,15 @@ final class App {
     desired = now;
     removeFailed(leaving);
     var seen = instances.stream().map(App::observe).toList();
-    var rollout = Rollout.decide(active, wanted, share, seen, warmup);
+    var rollout = Rollout.decide(active, activeShare(share, others), wanted, share, seen, warmup);
     if (!rollout.active().equals(active)) {
       var files = active.filesDigest().equals(wanted.filesDigest()) ? "" : ", with changed files";
       log.info(
           "%s: switching from %s to %s%s", name, active.shortDigest(), wanted.shortDigest(), files);
       active = rollout.active();
+    }
+    if (active.equals(wanted)) {
+      activeMaxInstances = now.maxInstances();
     }
     instances.stream()
         .filter(it -> rollout.retire().contains(it.slot().name()))
@@ -105,6 +117,16 @@ final class App {
     failures.keySet().removeIf(revision -> !revision.equals(active) && !revision.equals(wanted));
     rollout.missing().forEach((revision, count) -> startUnlessWaiting(revision, count, start));
     return status(wanted, share);
+  }
+
+  /**
+   * An update neither starts a stopped version nor copies a single instance, which may hold state.
+   */
+  private Share activeShare(Share share, OtherMachines others) {
+    if (activeMaxInstances == 0) {
+      return new Share(0, false);
+    }
+    return activeMaxInstances == 1 && instancesInMesh > 1 ? others.share(name, 1) : share;
   }
 
   private static Rollout.Seen observe(Instance instance) {

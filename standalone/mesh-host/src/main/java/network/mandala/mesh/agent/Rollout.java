@@ -23,9 +23,18 @@ record Rollout(Revision active, List<String> retire, Map<Revision, Integer> miss
    */
   record Seen(String name, Revision revision, boolean isHealthy, Duration healthyFor) {}
 
+  /**
+   * @param activeShare limits starts of the active revision during an update. It retires nothing,
+   *     because a running instance may hold state.
+   */
   static Rollout decide(
-      Revision active, Revision wanted, Share share, List<Seen> instances, Duration warmup) {
-    var next = maySwitch(active, wanted, share, instances, warmup) ? wanted : active;
+      Revision active,
+      Share activeShare,
+      Revision wanted,
+      Share share,
+      List<Seen> instances,
+      Duration warmup) {
+    var next = maySwitch(active, activeShare, wanted, share, instances, warmup) ? wanted : active;
     var retire = new ArrayList<String>();
     var kept = new HashMap<>(Map.of(wanted, 0));
     kept.put(next, 0);
@@ -43,21 +52,30 @@ record Rollout(Revision active, List<String> retire, Map<Revision, Integer> miss
     var missing = new HashMap<Revision, Integer>();
     kept.forEach(
         (revision, count) -> {
-          if (count < share.instances()) {
-            missing.put(revision, share.instances() - count);
+          var own = revision.equals(wanted) ? share : activeShare;
+          if (count < own.instances()) {
+            missing.put(revision, own.instances() - count);
           }
         });
     return new Rollout(next, retire, missing);
   }
 
   private static boolean maySwitch(
-      Revision active, Revision wanted, Share share, List<Seen> instances, Duration warmup) {
+      Revision active,
+      Share activeShare,
+      Revision wanted,
+      Share share,
+      List<Seen> instances,
+      Duration warmup) {
     if (share.instances() == 0) {
       return share.othersServe();
     }
     var healthy = instances.stream().filter(Seen::isHealthy).toList();
     var ready = healthy.stream().filter(it -> it.revision().equals(wanted)).toList();
-    return healthy.stream().anyMatch(it -> it.revision().equals(active))
+    boolean canWarmUp =
+        (activeShare.instances() == 0 && activeShare.othersServe())
+            || healthy.stream().anyMatch(it -> it.revision().equals(active));
+    return canWarmUp
         ? ready.stream().filter(it -> it.healthyFor().compareTo(warmup) >= 0).count()
             >= share.instances()
         : !ready.isEmpty();

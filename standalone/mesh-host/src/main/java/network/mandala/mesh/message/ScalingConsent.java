@@ -50,7 +50,7 @@ public final class ScalingConsent {
     }
   }
 
-  /** Holds each Plan without consent at one instance, and says so once. */
+  /** Holds each Plan without consent at one instance, and says when that begins and ends. */
   public List<Issued> apply(List<Issued> messages) {
     var held =
         messages.stream()
@@ -61,6 +61,13 @@ public final class ScalingConsent {
         log.info(
             "%s: keeping a single instance. To allow %d, use -max-instances or create the file %s",
             plan.appName(), plan.max(), file(plan));
+      }
+    }
+    for (var issued : reported) {
+      if (messages.contains(issued)
+          && !held.contains(issued)
+          && issued.message() instanceof Plan plan) {
+        log.info("%s: allowing up to %d instances", plan.appName(), plan.max());
       }
     }
     reported = held;

@@ -15,22 +15,31 @@ class RolloutTest {
       delimiter = '|',
       textBlock =
           """
-          starts what is missing              | a | a | 2 | true  | a5          | a | ''    | a1
-          does nothing twice                  | a | a | 2 | true  | a5 a-       | a | ''    | ''
-          starts the new beside the old       | a | b | 2 | true  | a5 a6       | a | ''    | b2
-          waits for all to warm up            | a | b | 2 | true  | a5 a6 b2 b1 | a | ''    | ''
-          switches all at once                | a | b | 2 | true  | a5 a6 b2 b3 | b | a6 a5 | ''
-          restarts the old during an update   | a | b | 2 | true  | a5 b- b-    | a | ''    | a1
-          skips the warm-up if nothing serves | a | b | 2 | true  | a- b0 b-    | b | a-    | ''
-          drops an update that was overtaken  | a | c | 1 | true  | a5 b1       | a | b1    | c1
-          retires the youngest surplus        | a | a | 1 | true  | a5 a6 a-    | a | a5 a- | ''
-          stands in for another machine       | a | a | 1 | false | a5 a6 a-    | a | a-    | ''
-          keeps the old until others serve    | a | b | 0 | false | a5          | a | ''    | ''
-          stops at a share of none            | a | b | 0 | true  | a5          | b | a5    | ''
+          starts what is missing              | a | 2 | true  | a | 2 | true  | a5          | a | ''    | a1
+          does nothing twice                  | a | 2 | true  | a | 2 | true  | a5 a-       | a | ''    | ''
+          starts the new beside the old       | a | 2 | true  | b | 2 | true  | a5 a6       | a | ''    | b2
+          waits for all to warm up            | a | 2 | true  | b | 2 | true  | a5 a6 b2 b1 | a | ''    | ''
+          switches all at once                | a | 2 | true  | b | 2 | true  | a5 a6 b2 b3 | b | a6 a5 | ''
+          restarts the old during an update   | a | 2 | true  | b | 2 | true  | a5 b- b-    | a | ''    | a1
+          skips the warm-up if nothing serves | a | 2 | true  | b | 2 | true  | a- b0 b-    | b | a-    | ''
+          drops an update that was overtaken  | a | 1 | true  | c | 1 | true  | a5 b1       | a | b1    | c1
+          retires the youngest surplus        | a | 1 | true  | a | 1 | true  | a5 a6 a-    | a | a5 a- | ''
+          stands in for another machine       | a | 1 | false | a | 1 | false | a5 a6 a-    | a | a-    | ''
+          keeps the old until others serve    | a | 0 | false | b | 0 | false | a5          | a | ''    | ''
+          stops at a share of none            | a | 0 | true  | b | 0 | true  | a5          | b | a5    | ''
+          keeps a single old instance single  | a | 1 | true  | b | 3 | true  | a5          | a | ''    | b3
+          restarts a single old instance      | a | 1 | true  | b | 2 | true  | b- b-       | a | ''    | a1
+          leaves a stopped version stopped    | a | 0 | false | b | 2 | true  | b-          | a | ''    | b1
+          skips the warm-up after a stop      | a | 0 | false | b | 2 | true  | b0 b-       | b | ''    | ''
+          keeps an old instance that runs     | a | 0 | true  | b | 1 | true  | a5 b-       | a | ''    | ''
+          warms up while another serves       | a | 0 | true  | b | 1 | false | b1          | a | ''    | ''
+          adds instances without an update    | a | 1 | true  | a | 3 | true  | a5          | a | ''    | a2
           """)
   void decides(
       String behavior,
       String active,
+      int activeShare,
+      boolean othersServeActive,
       String wanted,
       int share,
       boolean othersServe,
@@ -43,6 +52,7 @@ class RolloutTest {
     var rollout =
         Rollout.decide(
             revision(active),
+            new Share(activeShare, othersServeActive),
             revision(wanted),
             new Share(share, othersServe),
             seen,
