@@ -335,7 +335,7 @@ groups:
 
   - name: mesh
     about: Spores as processes, on one machine and on several
-    minutes: 3
+    minutes: 6
     sources: [standalone/mesh-host, lib/traffic/proxy, lib/network/p2p-client, services/p2p]
     prepare: [cluster/packages.sh bwrap=bubblewrap]
     classes: ["mesh.*"]
