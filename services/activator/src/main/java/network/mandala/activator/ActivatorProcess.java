@@ -62,8 +62,9 @@ final class ActivatorProcess implements Running {
       var exchange =
           new Exchange(agents::find, activity, queue, metrics, shares, listener.origins());
       int port = listener.listen(new InetSocketAddress(settings.port()), exchange);
+      var internalCalls = new InternalCalls(agents, settings.longestHold());
       var protectedAgents =
-          new ProtectedAgents(agents::find, new InternalCalls(agents)::resolve, activity, queue);
+          new ProtectedAgents(agents::find, internalCalls::resolve, activity, queue);
       access =
           new AccessProxy(
               settings.access(),

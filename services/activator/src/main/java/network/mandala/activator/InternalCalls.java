@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import network.mandala.activator.access.AgentDirectory.UnknownCaller;
 import network.mandala.activator.caller.Caller;
 import network.mandala.crds.agent.AgentActivity;
 
@@ -19,6 +20,7 @@ public final class InternalCalls {
   private static final Pattern IPV4 = Pattern.compile("[0-9]+(\\.[0-9]+){3}");
 
   private final SleepingAgentCache agents;
+  private final Duration forLoading;
   private final Duration forANewPod;
 
   /**
@@ -30,22 +32,28 @@ public final class InternalCalls {
    */
   public record Call(ScaledToZeroAgent agent, String caller, int port) {}
 
-  /** The cache starts and closes all that this needs. */
-  public InternalCalls(SleepingAgentCache agents) {
-    this(agents, FOR_A_NEW_POD);
+  /**
+   * The cache starts and closes all that this needs.
+   *
+   * @param forLoading how long a call waits for the first list of pods
+   */
+  public InternalCalls(SleepingAgentCache agents, Duration forLoading) {
+    this(agents, forLoading, FOR_A_NEW_POD);
   }
 
-  InternalCalls(SleepingAgentCache agents, Duration forANewPod) {
+  InternalCalls(SleepingAgentCache agents, Duration forLoading, Duration forANewPod) {
     this.agents = agents;
+    this.forLoading = forLoading;
     this.forANewPod = forANewPod;
   }
 
   /**
-   * Blocks for up to five seconds if the source is unknown, so keep it off an event loop.
+   * Blocks while the source is unknown, so keep it off an event loop.
    *
    * @param source the peer of the connection, never the value of a header
    * @param hostHeader as it was sent; may be null
    * @return empty if the source may not call, or the host is no agent of its project
+   * @throws UnknownCaller if the source is still unknown after the wait
    */
   public Optional<Call> resolve(InetAddress source, String hostHeader) {
     var host = HOST.matcher(hostHeader == null ? "" : hostHeader.toLowerCase(Locale.ROOT));
@@ -53,18 +61,22 @@ public final class InternalCalls {
       return Optional.empty();
     }
     int port = host.group(2) == null ? AgentActivity.SERVICE_PORT : Integer.parseInt(host.group(2));
+    var caller = callerAt(source);
+    if (caller.name() == null) {
+      return Optional.empty();
+    }
+    return nameOf(host.group(1), caller)
+        .flatMap(name -> agents.find(caller.namespace(), name))
+        .map(agent -> new Call(agent, caller.name(), port));
+  }
+
+  private Caller callerAt(InetAddress source) {
     try {
-      return agents
-          .callers()
-          .find(source, forANewPod)
-          .flatMap(
-              caller ->
-                  nameOf(host.group(1), caller)
-                      .flatMap(name -> agents.find(caller.namespace(), name))
-                      .map(agent -> new Call(agent, caller.name(), port)));
+      agents.callers().awaitSynced(forLoading);
+      return agents.callers().find(source, forANewPod).orElseThrow(UnknownCaller::new);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return Optional.empty();
+      throw new UnknownCaller();
     }
   }
 

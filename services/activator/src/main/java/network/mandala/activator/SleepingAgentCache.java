@@ -93,12 +93,15 @@ public final class SleepingAgentCache implements AutoCloseable, Activity.Reports
 
   private final class LeaseChanges implements ResourceEventHandler<Lease> {
     @Override
-    public void onAdd(Lease added) {}
+    public void onAdd(Lease added) {
+      watchCallersIfProtected(added);
+    }
 
     /** The late report may be that of another replica. */
     @Override
     public void onUpdate(Lease before, Lease now) {
       window.observe(before, clock.instant());
+      watchCallersIfProtected(now);
     }
 
     @Override
@@ -110,6 +113,13 @@ public final class SleepingAgentCache implements AutoCloseable, Activity.Reports
       parsed.remove(deleted.getMetadata().getUid());
       former.values().removeIf(it -> now.isAfter(it.until()));
       window.forget(deleted);
+    }
+
+    /** Loading them takes many seconds on a busy node, so it begins before the first call. */
+    private void watchCallersIfProtected(Lease lease) {
+      if (ScaledToZeroAgent.hasAccess(lease)) {
+        callers.start();
+      }
     }
   }
 

@@ -8,6 +8,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import network.mandala.access.AccessPolicy;
 import network.mandala.activator.access.AccessProxy;
 import network.mandala.activator.access.AccessSettings;
+import network.mandala.activator.access.AgentDirectory.UnknownCaller;
 import network.mandala.activator.access.PaymentStore;
 import network.mandala.crds.agent.Access;
 import network.mandala.crds.agent.CallPrice;
@@ -59,6 +61,7 @@ final class AccessRig implements AutoCloseable, Upstream, PaymentStore {
   volatile Duration toDrain = Duration.ofSeconds(30);
   volatile int mostRequests = 1_000;
   ColdStartQueue waiting;
+  volatile boolean callerIsKnown = true;
   volatile boolean storeIsDown;
   final Map<String, String> storedPayments = new ConcurrentHashMap<>();
 
@@ -111,13 +114,7 @@ final class AccessRig implements AutoCloseable, Upstream, PaymentStore {
       waiting = new ColdStartQueue(this, longestWait, 100);
       var directory =
           new ProtectedAgents(
-              host -> Optional.ofNullable(agents.get(host)),
-              (source, host) ->
-                  Optional.ofNullable(agents.get(host + ".example"))
-                      .filter(_ -> source.isLoopbackAddress())
-                      .map(agent -> new InternalCalls.Call(agent, "agent:worker", 80)),
-              activity,
-              waiting);
+              host -> Optional.ofNullable(agents.get(host)), this::resolve, activity, waiting);
       var settings =
           new AccessSettings(
               "127.0.0.1",
@@ -133,6 +130,14 @@ final class AccessRig implements AutoCloseable, Upstream, PaymentStore {
       proxy = new AccessProxy(settings, directory, this, metrics, time.withZone(ZoneOffset.UTC));
     }
     return proxy;
+  }
+
+  private Optional<InternalCalls.Call> resolve(InetAddress source, String host) {
+    if (!callerIsKnown || !source.isLoopbackAddress()) {
+      throw new UnknownCaller();
+    }
+    return Optional.ofNullable(agents.get(host + ".example"))
+        .map(agent -> new InternalCalls.Call(agent, "agent:worker", 80));
   }
 
   /** The rig closes it at the end. */

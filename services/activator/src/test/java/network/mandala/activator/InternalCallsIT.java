@@ -11,6 +11,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import network.mandala.activator.access.AgentDirectory.UnknownCaller;
 import network.mandala.crds.agent.Access;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.proxy.Endpoint;
@@ -119,7 +120,7 @@ class InternalCallsIT {
     "10.42.0.3, api, refused",
     "10.42.0.4, api, refused",
     "10.42.0.5, api, refused",
-    "10.42.9.9, api, refused"
+    "10.42.9.9, api, unknown caller"
   })
   void theSourceDecidesTheProject(String source, String host, String result) {
     assertThat(resolve(source, host.replace("ADDRESS", serviceAddress), Duration.ZERO))
@@ -143,20 +144,22 @@ class InternalCallsIT {
     awaitResult("10.42.0.7", "shop:80");
 
     var second = pod("blog", "agent", "10.42.0.7");
-    awaitResult("10.42.0.7", "refused");
+    awaitResult("10.42.0.7", "unknown caller");
 
     first.getStatus().setPhase("Failed");
     api.client().resource(first).updateStatus();
     awaitResult("10.42.0.7", "blog:80");
 
     api.client().resource(second).delete();
-    awaitResult("10.42.0.7", "refused");
+    awaitResult("10.42.0.7", "unknown caller");
   }
 
   @Test
   void aCallHasTheCallerThePolicyAndPodsThatAreNeverTheService() {
     var call =
-        new InternalCalls(agents).resolve(InetAddress.ofLiteral("10.42.0.1"), "api").orElseThrow();
+        new InternalCalls(agents, SOON)
+            .resolve(InetAddress.ofLiteral("10.42.0.1"), "api")
+            .orElseThrow();
 
     assertThat(call.caller()).isEqualTo("agent:web");
     assertThat(call.agent().access().access()).isEqualTo(Access.PRIVATE);
@@ -170,10 +173,14 @@ class InternalCallsIT {
   }
 
   private static String resolve(String source, String host, Duration wait) {
-    return new InternalCalls(agents, wait)
-        .resolve(InetAddress.ofLiteral(source), host)
-        .map(call -> call.agent().namespace() + ":" + call.port())
-        .orElse("refused");
+    try {
+      return new InternalCalls(agents, SOON, wait)
+          .resolve(InetAddress.ofLiteral(source), host)
+          .map(call -> call.agent().namespace() + ":" + call.port())
+          .orElse("refused");
+    } catch (UnknownCaller _) {
+      return "unknown caller";
+    }
   }
 
   private static Pod pod(String namespace, String component, String address) {

@@ -220,6 +220,22 @@ class MembersAccessIT {
   }
 
   @Test
+  void aPodThatIsNotKnownYetIsToldToRetry() throws Exception {
+    rig.callerIsKnown = false;
+    try (var pod = new WireClient(rig.proxy().internalPort())) {
+      var refusal = pod.send("GET /", "Host: chat").response();
+
+      assertThat(refusal.status()).isEqualTo(503);
+      assertThat(refusal.header("retry-after")).containsExactly("10");
+      assertThat(refusal.text()).contains("127.0.0.1");
+      assertThat(rig.arrived).isEmpty();
+
+      rig.callerIsKnown = true;
+      assertThat(pod.send("GET /", "Host: chat").response().text()).isEqualTo("ok");
+    }
+  }
+
+  @Test
   void anAgentThatWasMadePublicIsServedUntilItsRouteChanges() throws Exception {
     rig.set(null);
 

@@ -11,6 +11,7 @@ import network.mandala.access.AccessApi.Identify;
 import network.mandala.access.AccessApi.Target;
 import network.mandala.access.AccessDecision;
 import network.mandala.activator.access.AgentDirectory.InternalCall;
+import network.mandala.activator.access.AgentDirectory.UnknownCaller;
 import network.mandala.crds.agent.Access;
 import network.mandala.crds.agent.PathPrice;
 import network.mandala.proxy.Blocking;
@@ -236,6 +237,11 @@ final class AccessExchange {
     var source = call.client().peer();
     var host = call.head().authority();
     var share = lookups.take(source.getHostAddress()).orElseThrow(Refusal::overShare);
-    return Blocking.call(() -> directory.resolve(source, host)).andThen(_ -> share.close());
+    return Blocking.call(() -> directory.resolve(source, host))
+        .andThen(_ -> share.close())
+        .recover(
+            failure ->
+                Future.failedFuture(
+                    failure instanceof UnknownCaller ? Refusal.unknownCaller(source) : failure));
   }
 }

@@ -11,6 +11,9 @@ public interface AgentDirectory {
    */
   record InternalCall(CalledAgent agent, String caller) {}
 
+  /** No pod is known to have the source address, so the project of the call is unknown too. */
+  final class UnknownCaller extends RuntimeException {}
+
   /**
    * Does not block.
    *
@@ -18,6 +21,10 @@ public interface AgentDirectory {
    */
   Optional<CalledAgent> find(String host);
 
-  /** An agent of the project whose pod has this address. May block. */
+  /**
+   * An agent of the project whose pod has this address. May block.
+   *
+   * @throws UnknownCaller if no such pod appears in time
+   */
   Optional<InternalCall> resolve(InetAddress source, String hostHeader);
 }

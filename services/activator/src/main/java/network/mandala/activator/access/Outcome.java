@@ -12,6 +12,8 @@ public enum Outcome {
   BLOCKED,
   OVER_SHARE,
   UNKNOWN_HOST,
+  /** No known pod has the source address of a call within a project. */
+  UNKNOWN_CALLER,
   MALFORMED,
   FAILED,
   PROTECTED,

@@ -1,5 +1,6 @@
 package network.mandala.activator.access;
 
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -47,6 +48,14 @@ final class Refusal extends RuntimeException {
 
   static Refusal unknownHost() {
     return of(Outcome.UNKNOWN_HOST, 404, "no agent serves this host");
+  }
+
+  static Refusal unknownCaller(InetAddress source) {
+    return of(
+        Outcome.UNKNOWN_CALLER,
+        503,
+        "The calling pod at %s cannot be identified. Retry, and tell the provider if this lasts."
+            .formatted(source.getHostAddress()));
   }
 
   static Refusal overShare() {

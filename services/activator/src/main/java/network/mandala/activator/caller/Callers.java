@@ -10,14 +10,15 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import network.mandala.crds.agent.AgentActivity;
 import network.mandala.crds.agent.PodLabels;
 
 /**
- * The pods of tenants and the Services of agents, by address. They are watched from the first use
- * on, so an installation without such calls pays nothing. Thread-safe.
+ * The pods of tenants and the Services of agents, by address. They are watched only once they are
+ * needed, so an installation without protected agents pays nothing. Thread-safe.
  */
 public final class Callers implements AutoCloseable {
   private static final long PAGE = 200;
@@ -29,6 +30,7 @@ public final class Callers implements AutoCloseable {
       new AddressStore<>(Service::new, Callers::addresses, Cache::metaNamespaceKeyFunc);
   private final List<SharedIndexInformer<?>> informers;
   private final AtomicBoolean started = new AtomicBoolean();
+  private final CountDownLatch loading;
   private final Clock clock;
 
   public Callers(KubernetesClient client, Clock clock) {
@@ -51,21 +53,42 @@ public final class Callers implements AutoCloseable {
                 .runnableInformer(0)
                 .itemStore(services));
     informers.forEach(it -> it.removeNamespaceIndex().exceptionHandler((_, _) -> true));
+    loading = new CountDownLatch(informers.size());
   }
 
-  /** Returns after that time even if the caches have not synced. */
+  /** Starts the watches unless they run already, and does not wait for them. */
+  public void start() {
+    if (started.compareAndSet(false, true)) {
+      for (var informer : informers) {
+        // An informer logs its failures, and tries again.
+        var _ = informer.start().thenRun(loading::countDown);
+      }
+    }
+  }
+
+  /** Starts the watches, and returns after that time even if the caches have not synced. */
   public void awaitSynced(Duration atMost) throws InterruptedException {
-    await(this::isSynced, atMost);
+    if (!isSynced()) {
+      start();
+      var _ = loading.await(atMost.toNanos(), TimeUnit.NANOSECONDS);
+    }
   }
 
-  /** Waits for an unknown address, since a pod can call before its node has reported it. */
+  /**
+   * Waits for an unknown address, since a pod can call before its node has reported it. It finds
+   * nobody before the caches have synced.
+   */
   public Optional<Caller> find(InetAddress address, Duration atMost) throws InterruptedException {
+    if (!isSynced()) {
+      return Optional.empty();
+    }
+    long end = System.nanoTime() + atMost.toNanos();
     var known = holder(address);
-    if (known.isEmpty()) {
-      await(() -> holder(address).isPresent(), atMost);
+    while (known.isEmpty() && System.nanoTime() < end) {
+      Thread.sleep(BETWEEN_TRIES);
       known = holder(address);
     }
-    return known.filter(caller -> caller.name() != null);
+    return known;
   }
 
   /** The name of the Service of this namespace that has the address; empty for any other text. */
@@ -81,24 +104,11 @@ public final class Callers implements AutoCloseable {
   }
 
   private Optional<Caller> holder(InetAddress address) {
-    return isSynced() ? Caller.holder(pods.at(address), clock.instant()) : Optional.empty();
+    return Caller.holder(pods.at(address), clock.instant());
   }
 
   private boolean isSynced() {
     return informers.getFirst().hasSynced() && informers.getLast().hasSynced();
-  }
-
-  private void await(BooleanSupplier condition, Duration atMost) throws InterruptedException {
-    if (started.compareAndSet(false, true)) {
-      for (var informer : informers) {
-        // An informer logs its failures, and tries again.
-        var _ = informer.start();
-      }
-    }
-    long end = System.nanoTime() + atMost.toNanos();
-    while (!condition.getAsBoolean() && System.nanoTime() < end) {
-      Thread.sleep(BETWEEN_TRIES);
-    }
   }
 
   private static List<String> addresses(Service service) {
