@@ -126,9 +126,9 @@ public final class LedgerClient implements AutoCloseable {
     return reachable ? Optional.of(ledger.costs()) : Optional.empty();
   }
 
-  /** The current price list; empty until it is loaded. */
+  /** The current price list; empty without a ledger, and until there is a list. */
   public Optional<PriceList> prices() {
-    return prices.current();
+    return ledger == null ? Optional.empty() : prices.current();
   }
 
   /** Sets the listener that receives the ID of each project whose balance changes. */

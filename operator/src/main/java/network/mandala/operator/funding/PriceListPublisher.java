@@ -1,5 +1,6 @@
 package network.mandala.operator.funding;
 
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -7,7 +8,9 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import network.mandala.accounting.price.PriceList;
 import network.mandala.accounting.price.PriceListJson;
 import network.mandala.ledger.price.NoPriceList;
@@ -30,7 +33,9 @@ final class PriceListPublisher {
   private final Clock clock;
   private Instant nextCheck = Instant.EPOCH;
   private String published;
-  private volatile PriceList current;
+
+  /** It holds null until the ledger or the ConfigMap has been read. */
+  private final AtomicReference<Optional<PriceList>> current = new AtomicReference<>();
 
   /**
    * @param namespace of the operator
@@ -41,8 +46,21 @@ final class PriceListPublisher {
     this.clock = clock;
   }
 
+  /**
+   * Until the ledger answers, the list that was published last applies. Otherwise workloads would
+   * seem free after each restart.
+   */
   Optional<PriceList> current() {
-    return Optional.ofNullable(current);
+    return current.updateAndGet(known -> Objects.requireNonNullElseGet(known, this::lastPublished));
+  }
+
+  private Optional<PriceList> lastPublished() {
+    try {
+      return read().map(PriceListJson::read);
+    } catch (IllegalArgumentException e) {
+      log.warn("The published price list is invalid, and will be replaced: {}", e.getMessage());
+      return Optional.empty();
+    }
   }
 
   /** Checks at most every 10 seconds. A failed write is retried on the next check. */
@@ -52,13 +70,16 @@ final class PriceListPublisher {
       return;
     }
     nextCheck = now.plus(INTERVAL);
+    PriceList list;
     try {
-      current = prices.at(now);
+      list = prices.at(now);
     } catch (NoPriceList e) {
       log.debug("The ledger has no prices yet", e);
+      current.set(Optional.empty());
       return;
     }
-    var text = PriceListJson.write(current);
+    current.set(Optional.of(list));
+    var text = PriceListJson.write(list);
     if (text.equals(published)) {
       return;
     }
@@ -70,12 +91,15 @@ final class PriceListPublisher {
     }
   }
 
+  private Optional<String> read() {
+    var live = client.configMaps().inNamespace(namespace).withName(PriceListJson.CONFIG_MAP).get();
+    return Optional.ofNullable(live)
+        .map(ConfigMap::getData)
+        .map(data -> data.get(PriceListJson.KEY));
+  }
+
   private void write(String text) {
-    var maps = client.configMaps().inNamespace(namespace);
-    var live = maps.withName(PriceListJson.CONFIG_MAP).get();
-    if (live != null
-        && live.getData() != null
-        && text.equals(live.getData().get(PriceListJson.KEY))) {
+    if (read().filter(text::equals).isPresent()) {
       return;
     }
     client

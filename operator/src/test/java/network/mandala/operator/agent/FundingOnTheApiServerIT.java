@@ -482,7 +482,22 @@ class FundingOnTheApiServerIT {
     var tenant = Tenant.withProject(api.client(), "priced");
     tenant.run("half", "{source: {image: a}, resources: {cpu: 500m}}");
     assertThat(tenant.get("half").getStatus().estimate().satoshisPerHourMin()).isEqualTo(3500);
+    aRestartedOperatorKnowsThePricesBeforeTheLedgerAnswers(tenant);
     tenant.leave();
+  }
+
+  private void aRestartedOperatorKnowsThePricesBeforeTheLedgerAnswers(Tenant tenant) {
+    mysql.kill();
+    try {
+      restart(Writes.unlimited());
+      tenant.run("quarter", "{source: {image: a}, resources: {cpu: 250m}}");
+      assertThat(tenant.get("quarter").getStatus().estimate())
+          .extracting(estimate -> estimate.satoshisPerHourMin())
+          .isEqualTo(1750L);
+    } finally {
+      mysql.start();
+    }
+    await().atMost(SOON).until(() -> operator.metric("mandala_ledger_up") == 1);
   }
 
   @Test
