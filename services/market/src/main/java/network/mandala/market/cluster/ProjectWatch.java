@@ -1,12 +1,15 @@
 package network.mandala.market.cluster;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import network.mandala.crds.job.InferenceJob;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
@@ -21,6 +24,9 @@ final class ProjectWatch implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ProjectWatch.class);
   private static final Duration RETRY = Duration.ofSeconds(2);
 
+  /** One project whose jobs cannot be read must not keep the market from serving the others. */
+  private static final Duration LONGEST_START = Duration.ofMinutes(2);
+
   private final KubernetesClient client;
   private final String name;
   private final Runnable onChange;
@@ -29,6 +35,9 @@ final class ProjectWatch implements AutoCloseable {
 
   /** Null while the Project has no namespace. */
   private JobWatch jobs;
+
+  /** Null until a list of jobs has failed. */
+  private Instant firstFailure;
 
   private boolean hasStarted;
   private boolean hasWarned;
@@ -52,7 +61,7 @@ final class ProjectWatch implements AutoCloseable {
     return name;
   }
 
-  /** Whether its jobs have been listed once, or could not be. */
+  /** Whether its jobs have been listed once, or the market should start without them. */
   boolean hasStarted() {
     return hasStarted;
   }
@@ -63,6 +72,8 @@ final class ProjectWatch implements AutoCloseable {
       return;
     }
     var uid = find().map(found -> found.getMetadata().getUid()).orElse("");
+    // A retry replaces the failed list, so this comes first.
+    hasStarted |= jobs != null && mayStartAfter(jobs.listed());
     if (jobs != null && (!jobs.projectUid().equals(uid) || isDueForRetry())) {
       jobs.informer().close();
       jobs = null;
@@ -73,15 +84,38 @@ final class ProjectWatch implements AutoCloseable {
     if (!hasStarted && uid.isEmpty()) {
       log.warn("Project {} of the policy does not exist. Create it to take its jobs.", name);
     }
-    hasStarted |= jobs == null || jobs.listed().isDone();
+    hasStarted |= jobs == null;
+  }
+
+  /** A market that started after a failed list would tell payers that their jobs do not exist. */
+  private boolean mayStartAfter(CompletableFuture<Void> listed) {
+    var state = listed.state();
+    if (state != Future.State.FAILED) {
+      return state == Future.State.SUCCESS;
+    }
+    if (firstFailure == null) {
+      firstFailure = clock.instant();
+    }
+    return isForbidden(listed.exceptionNow())
+        || clock.instant().isAfter(firstFailure.plus(LONGEST_START));
+  }
+
+  private static boolean isForbidden(Throwable failure) {
+    return failure instanceof KubernetesClientException refusal
+        && refusal.getCode() == HttpURLConnection.HTTP_FORBIDDEN;
   }
 
   private boolean isDueForRetry() {
-    if (!jobs.listed().isCompletedExceptionally() || clock.instant().isBefore(jobs.retryAt())) {
+    if (jobs.listed().state() != Future.State.FAILED || clock.instant().isBefore(jobs.retryAt())) {
       return false;
     }
     if (!hasWarned) {
-      log.warn("Cannot list the jobs of Project {}. Waiting for the operator's RoleBinding.", name);
+      log.warn(
+          "Cannot list the jobs of Project {}. {}",
+          name,
+          isForbidden(jobs.listed().exceptionNow())
+              ? "Waiting for the operator's RoleBinding."
+              : "Trying again.");
       hasWarned = true;
     }
     return true;
