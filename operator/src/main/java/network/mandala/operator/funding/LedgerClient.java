@@ -126,7 +126,10 @@ public final class LedgerClient implements AutoCloseable {
     return reachable ? Optional.of(ledger.costs()) : Optional.empty();
   }
 
-  /** The current price list; empty without a ledger, and until there is a list. */
+  /**
+   * The current price list; empty without a ledger, and until there is a list. The first calls may
+   * ask the API server for the published list, and fail if it is down.
+   */
   public Optional<PriceList> prices() {
     return ledger == null ? Optional.empty() : prices.current();
   }

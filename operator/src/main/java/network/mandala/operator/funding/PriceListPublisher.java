@@ -8,9 +8,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import network.mandala.accounting.price.PriceList;
 import network.mandala.accounting.price.PriceListJson;
 import network.mandala.ledger.price.NoPriceList;
@@ -33,9 +31,10 @@ final class PriceListPublisher {
   private final Clock clock;
   private Instant nextCheck = Instant.EPOCH;
   private String published;
+  private volatile PriceList current;
 
-  /** It holds null until the ledger or the ConfigMap has been read. */
-  private final AtomicReference<Optional<PriceList>> current = new AtomicReference<>();
+  /** Whether the ledger or the ConfigMap has been read. */
+  private volatile boolean loaded;
 
   /**
    * @param namespace of the operator
@@ -51,7 +50,21 @@ final class PriceListPublisher {
    * seem free after each restart.
    */
   Optional<PriceList> current() {
-    return current.updateAndGet(known -> Objects.requireNonNullElseGet(known, this::lastPublished));
+    if (!loaded) {
+      setUnlessLoaded(lastPublished().orElse(null));
+    }
+    return Optional.ofNullable(current);
+  }
+
+  private synchronized void setUnlessLoaded(PriceList list) {
+    if (!loaded) {
+      set(list);
+    }
+  }
+
+  private synchronized void set(PriceList list) {
+    current = list;
+    loaded = true;
   }
 
   private Optional<PriceList> lastPublished() {
@@ -70,16 +83,14 @@ final class PriceListPublisher {
       return;
     }
     nextCheck = now.plus(INTERVAL);
-    PriceList list;
     try {
-      list = prices.at(now);
+      set(prices.at(now));
     } catch (NoPriceList e) {
       log.debug("The ledger has no prices yet", e);
-      current.set(Optional.empty());
+      set(null);
       return;
     }
-    current.set(Optional.of(list));
-    var text = PriceListJson.write(list);
+    var text = PriceListJson.write(current);
     if (text.equals(published)) {
       return;
     }

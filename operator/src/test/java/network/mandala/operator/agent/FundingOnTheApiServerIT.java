@@ -494,6 +494,13 @@ class FundingOnTheApiServerIT {
       assertThat(tenant.get("quarter").getStatus().estimate())
           .extracting(estimate -> estimate.satoshisPerHourMin())
           .isEqualTo(1750L);
+
+      var published =
+          api.client().configMaps().inNamespace("mandala-system").withName("mandala-prices");
+      published.edit(map -> map.edit().addToData(PriceListJson.KEY, "{").build());
+      restart(Writes.unlimited());
+      tenant.run("unpriced", "source: {image: a}");
+      assertThat(tenant.get("unpriced").getStatus().estimate()).as("with an invalid list").isNull();
     } finally {
       mysql.start();
     }

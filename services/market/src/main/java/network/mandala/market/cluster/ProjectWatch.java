@@ -73,7 +73,9 @@ final class ProjectWatch implements AutoCloseable {
     }
     var uid = find().map(found -> found.getMetadata().getUid()).orElse("");
     // A retry replaces the failed list, so this comes first.
-    hasStarted |= jobs != null && mayStartAfter(jobs.listed());
+    if (!hasStarted && jobs != null) {
+      hasStarted = mayStartAfter(jobs.listed());
+    }
     if (jobs != null && (!jobs.projectUid().equals(uid) || isDueForRetry())) {
       jobs.informer().close();
       jobs = null;
@@ -96,8 +98,13 @@ final class ProjectWatch implements AutoCloseable {
     if (firstFailure == null) {
       firstFailure = clock.instant();
     }
-    return isForbidden(listed.exceptionNow())
-        || clock.instant().isAfter(firstFailure.plus(LONGEST_START));
+    if (clock.instant().isAfter(firstFailure.plus(LONGEST_START))) {
+      log.warn(
+          "Starting without the jobs of Project {}. Their payers cannot find them until the API server lists them.",
+          name);
+      return true;
+    }
+    return isForbidden(listed.exceptionNow());
   }
 
   private static boolean isForbidden(Throwable failure) {
@@ -109,13 +116,8 @@ final class ProjectWatch implements AutoCloseable {
     if (jobs.listed().state() != Future.State.FAILED || clock.instant().isBefore(jobs.retryAt())) {
       return false;
     }
-    if (!hasWarned) {
-      log.warn(
-          "Cannot list the jobs of Project {}. {}",
-          name,
-          isForbidden(jobs.listed().exceptionNow())
-              ? "Waiting for the operator's RoleBinding."
-              : "Trying again.");
+    if (!hasWarned && isForbidden(jobs.listed().exceptionNow())) {
+      log.warn("Cannot list the jobs of Project {}. Waiting for the operator's RoleBinding.", name);
       hasWarned = true;
     }
     return true;

@@ -50,7 +50,7 @@ class ClusterWatchIT {
     await().during(Duration.ofSeconds(3)).atMost(SOON).until(() -> watch.observe().isEmpty());
 
     changeToJobRequests = (_, _) -> {};
-    now = Instant.EPOCH.plusSeconds(10);
+    now = Instant.EPOCH.plusSeconds(119);
 
     assertThat(awaitFirstState().balances()).containsKey(project);
   }
