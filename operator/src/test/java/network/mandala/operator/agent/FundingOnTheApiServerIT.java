@@ -463,22 +463,7 @@ class FundingOnTheApiServerIT {
         .publish(
             Map.of(MeterItem.of(Meter.CPU), new Millisatoshis(7_000_000)), Instant.EPOCH, "a test");
 
-    await()
-        .atMost(SOON)
-        .untilAsserted(
-            () -> {
-              var map =
-                  api.client()
-                      .configMaps()
-                      .inNamespace("mandala-system")
-                      .withName("mandala-prices")
-                      .get();
-              assertThat(map).isNotNull();
-              assertThat(
-                      PriceListJson.read(map.getData().get(PriceListJson.KEY))
-                          .priceOf(MeterItem.of(Meter.CPU)))
-                  .contains(new Millisatoshis(7_000_000));
-            });
+    awaitThePublishedPrice();
     var tenant = Tenant.withProject(api.client(), "priced");
     tenant.run("half", "{source: {image: a}, resources: {cpu: 500m}}");
     assertThat(tenant.get("half").getStatus().estimate().satoshisPerHourMin()).isEqualTo(3500);
@@ -504,7 +489,27 @@ class FundingOnTheApiServerIT {
     } finally {
       mysql.start();
     }
-    await().atMost(SOON).until(() -> operator.metric("mandala_ledger_up") == 1);
+    awaitThePublishedPrice();
+  }
+
+  private static void awaitThePublishedPrice() {
+    await()
+        .atMost(SOON)
+        .ignoreException(IllegalArgumentException.class)
+        .untilAsserted(
+            () -> {
+              var map =
+                  api.client()
+                      .configMaps()
+                      .inNamespace("mandala-system")
+                      .withName("mandala-prices")
+                      .get();
+              assertThat(map).isNotNull();
+              assertThat(
+                      PriceListJson.read(map.getData().get(PriceListJson.KEY))
+                          .priceOf(MeterItem.of(Meter.CPU)))
+                  .contains(new Millisatoshis(7_000_000));
+            });
   }
 
   @Test

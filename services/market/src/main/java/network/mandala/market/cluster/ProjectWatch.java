@@ -116,7 +116,9 @@ final class ProjectWatch implements AutoCloseable {
     if (jobs.listed().state() != Future.State.FAILED || clock.instant().isBefore(jobs.retryAt())) {
       return false;
     }
-    if (!hasWarned && isForbidden(jobs.listed().exceptionNow())) {
+    if (!isForbidden(jobs.listed().exceptionNow())) {
+      log.warn("Cannot list the jobs of Project {}. Trying again.", name);
+    } else if (!hasWarned) {
       log.warn("Cannot list the jobs of Project {}. Waiting for the operator's RoleBinding.", name);
       hasWarned = true;
     }

@@ -29,8 +29,6 @@ class ClusterWatchIT {
   @RegisterExtension static final ApiServer API = ApiServer.shared();
 
   private static final Duration SOON = Duration.ofMinutes(1);
-  private static final BiConsumer<BasicBuilder, URI> FAILING =
-      (request, uri) -> request.uri(URI.create(uri + "&fieldSelector=invalid"));
 
   private final String project = "p" + UUID.randomUUID().toString().substring(0, 8);
   private volatile Instant now = Instant.EPOCH;
@@ -46,7 +44,7 @@ class ClusterWatchIT {
 
   @Test
   void aFailedListIsRepeatedBeforeTheMarketStarts() {
-    start(FAILING);
+    start(ClusterWatchIT::makeInvalid);
     await().during(Duration.ofSeconds(3)).atMost(SOON).until(() -> watch.observe().isEmpty());
 
     changeToJobRequests = (_, _) -> {};
@@ -57,7 +55,7 @@ class ClusterWatchIT {
 
   @Test
   void aListThatKeepsFailingDoesNotDelayTheMarketForever() {
-    start(FAILING);
+    start(ClusterWatchIT::makeInvalid);
     await().during(Duration.ofSeconds(3)).atMost(SOON).until(() -> watch.observe().isEmpty());
 
     await()
@@ -77,6 +75,10 @@ class ClusterWatchIT {
     start((request, _) -> request.setHeader("Impersonate-User", "market"));
 
     assertThat(awaitFirstState().balances()).isEmpty();
+  }
+
+  private static void makeInvalid(BasicBuilder request, URI uri) {
+    request.uri(URI.create(uri + "&fieldSelector=invalid"));
   }
 
   private void start(BiConsumer<BasicBuilder, URI> change) {
