@@ -315,7 +315,7 @@ final class People {
     }
     var agents =
         step.action() == Step.Action.PUSH_SERVICES ? List.of(AGENT, WORKER) : List.of(AGENT);
-    PushRecords.put(planned, new ApplicationVersion("v" + step.serial(), agents), List.of());
+    PushRecords.put(agent, planned, new ApplicationVersion("v" + step.serial(), agents), List.of());
     var artifact = isImage ? null : artifact(agent, step);
     var plan = isImage ? null : new PlanFacts(Language.NODE, null, null, null, false);
     var unset = step.serial() == Step.GOOD_VERSION ? Set.of("MODE", "TOKEN") : Set.<String>of();

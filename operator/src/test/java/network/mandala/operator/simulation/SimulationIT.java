@@ -250,6 +250,20 @@ class SimulationIT {
     assertThat(outcome.orElseThrow()).contains("is refused", "the volume notes", "shop-store");
   }
 
+  @Test
+  void aVolumeCannotReturnToTheFolderOfAFailedFirstPush() {
+    var steps =
+        List.of(
+            new Step(1, Action.PUSH_COMPOSE, WITH_DATABASE, Fault.POD_CRASHES, UNTIL_SETTLED),
+            step(Action.PUSH_COMPOSE, OTHER_FOLDER).withSerial(2),
+            step(Action.PUSH_COMPOSE).withSerial(3));
+
+    var outcome = explore().failureOf(new Sequence(Engine.MYSQL, steps, false));
+
+    assertThat(outcome.orElseThrow())
+        .contains("is refused", "the volume notes has its data at /srv/data");
+  }
+
   @ParameterizedTest
   @MethodSource("sequencesOfApplications")
   void anApplicationStaysWhole(List<Step> steps) {

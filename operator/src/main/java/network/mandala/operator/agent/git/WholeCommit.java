@@ -65,7 +65,8 @@ record WholeCommit(Observed observed, ApplicationChange change, ApplicationVersi
     annotations.put(ApplicationVersion.ANNOTATION, version.annotation());
     NamedVolume.annotationOf(
             named(name, change.deployed()).map(NamedVolume::of).orElse(List.of()),
-            change.volumes().stream().filter(volume -> volume.agent().equals(name)).toList())
+            change.volumes().stream().filter(volume -> volume.agent().equals(name)).toList(),
+            NamedVolume.namesOf(change.volumes()))
         .ifPresent(names -> annotations.put(NamedVolume.ANNOTATION, names));
     return agent;
   }

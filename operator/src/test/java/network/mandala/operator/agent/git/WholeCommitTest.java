@@ -80,6 +80,17 @@ class WholeCommitTest {
   }
 
   @Test
+  void aServiceLosesTheNameOfAVolumeThatAnotherServiceHasNow() {
+    var archive = Json.object().put("name", observed.name() + "-archive");
+    archive.putObject("volumeNames").put("/data", "notes");
+    var commit = commitOf(Json.object().put("name", observed.name() + "-store"), archive);
+
+    var annotations = commit.annotated(service("-store")).at("/metadata/annotations");
+
+    assertThat(annotations.path(NamedVolume.ANNOTATION).asText()).isEqualTo("{}");
+  }
+
+  @Test
   void aRollbackFetchesTheDeployedCommitInPlaceOfTheBranch() {
     var rolledBack = AnAgent.asking("{release: r1, " + SOURCE + "}").observed();
 

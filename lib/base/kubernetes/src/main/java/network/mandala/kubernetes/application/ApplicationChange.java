@@ -99,7 +99,7 @@ public record ApplicationChange(
 
   /** A claim cannot pass to another agent, and its folders are known by their paths. */
   private Optional<String> movedVolume() {
-    var held = held().toList();
+    var held = withoutReplaced(held().toList());
     var unrecorded =
         left().stream()
             .filter(service -> annotation(service, NamedVolume.ANNOTATION).isEmpty())
@@ -123,6 +123,25 @@ public record ApplicationChange(
       }
     }
     return Optional.empty();
+  }
+
+  /**
+   * A service can begin to serve after it has left the files, and after another has taken its
+   * volume. The application's data is then with that other service.
+   */
+  private List<NamedVolume> withoutReplaced(List<NamedVolume> held) {
+    var current =
+        main().flatMap(ApplicationVersion::of).map(ApplicationVersion::agents).orElse(List.of());
+    var namesInUse =
+        NamedVolume.namesOf(
+            held.stream().filter(volume -> current.contains(volume.agent())).toList());
+    return held.stream()
+        .filter(volume -> current.contains(volume.agent()) || !namesInUse.contains(volume.name()))
+        .toList();
+  }
+
+  private Optional<Agent> main() {
+    return deployed.stream().filter(agent -> name(agent).equals(agents.getFirst())).findFirst();
   }
 
   private String explain(NamedVolume old, NamedVolume planned) {
@@ -150,9 +169,7 @@ public record ApplicationChange(
 
   /** An agent that has never served has no data, so a mistake in a first push can be corrected. */
   private Stream<NamedVolume> held() {
-    return Stream.concat(
-            deployed.stream().filter(agent -> name(agent).equals(agents.getFirst())),
-            services().stream())
+    return Stream.concat(main().stream(), services().stream())
         .filter(
             agent -> !agent.isMarkedForDeletion() && AgentFacts.served(agent).findAny().isPresent())
         .flatMap(agent -> NamedVolume.of(agent).stream());

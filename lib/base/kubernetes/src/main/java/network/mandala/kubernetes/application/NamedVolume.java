@@ -6,7 +6,10 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.Agent;
 import network.mandala.http.Json;
@@ -48,16 +51,31 @@ public record NamedVolume(String agent, String folder, String name) {
   }
 
   /**
-   * A volume that leaves the files keeps its data, and so its name.
+   * A volume that leaves the files keeps its data, and so its name. A folder loses a name that the
+   * files now give to another place, as after the correction of a first push.
    *
-   * @return empty if no volume is planned, and none has a name
+   * @param kept the agent's folders so far
+   * @param planned the agent's volumes in the files
+   * @param namesInUse the names of the volumes of all services in the files
+   * @return empty if no volume is planned, and none had a name
    */
-  public static Optional<String> annotationOf(List<NamedVolume> kept, List<NamedVolume> planned) {
+  public static Optional<String> annotationOf(
+      List<NamedVolume> kept, List<NamedVolume> planned, Set<String> namesInUse) {
     var names = new TreeMap<String, String>();
-    Stream.concat(kept.stream(), planned.stream())
+    Stream.concat(kept.stream().filter(old -> !namesInUse.contains(old.name())), planned.stream())
         .filter(volume -> !volume.name().isEmpty())
         .forEach(volume -> names.put(volume.folder(), volume.name()));
-    return names.isEmpty() && planned.isEmpty() ? Optional.empty() : Optional.of(Json.text(names));
+    return namesOf(kept).isEmpty() && planned.isEmpty()
+        ? Optional.empty()
+        : Optional.of(Json.text(names));
+  }
+
+  /** The known names of these volumes, sorted. */
+  public static Set<String> namesOf(List<NamedVolume> volumes) {
+    return volumes.stream()
+        .map(NamedVolume::name)
+        .filter(name -> !name.isEmpty())
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   boolean isAt(NamedVolume other) {

@@ -74,7 +74,8 @@ final class AnAgent {
         ? this
         : annotated(
             NamedVolume.ANNOTATION,
-            NamedVolume.annotationOf(NamedVolume.of(build()), added).orElseThrow());
+            NamedVolume.annotationOf(NamedVolume.of(build()), added, NamedVolume.namesOf(added))
+                .orElseThrow());
   }
 
   Agent build() {

@@ -112,6 +112,31 @@ class ApplicationChangeTest {
     assertThat(change("shop-store", "shop-store:/data:notes", unborn).refusal()).isEmpty();
   }
 
+  @Test
+  void aVolumeCannotReturnToAServiceThatFirstServedAfterItLeft() {
+    var second = "v2 shop shop-archive";
+    var deployed =
+        List.of(
+            named("shop").of(second).build(),
+            store().keeping("notes", "/data").build(),
+            named("shop-archive").of(second).served("v2", "a1").keeping("notes", "/data").build());
+
+    assertThat(List.of("shop-archive", "shop-store"))
+        .map(
+            service ->
+                new ApplicationChange(
+                    List.of("shop", service),
+                    List.of(new NamedVolume(service, "/data", "notes")),
+                    deployed))
+        .satisfiesExactly(
+            stays -> assertThat(stays.refusal()).isEmpty(),
+            returns ->
+                assertThat(returns.refusal())
+                    .get()
+                    .asString()
+                    .contains("has its data at /data of agent shop-archive"));
+  }
+
   static Stream<Arguments> ownServices() {
     return Stream.of(
         argumentSet("recorded", named("shop-api").of("v1 shop shop-api")),

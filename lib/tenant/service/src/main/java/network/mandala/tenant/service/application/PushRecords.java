@@ -1,5 +1,6 @@
 package network.mandala.tenant.service.application;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import network.mandala.crds.agent.Agent;
 import network.mandala.http.Json;
 import network.mandala.kubernetes.agent.PlannedEntries;
@@ -23,14 +25,20 @@ import network.mandala.tenant.api.request.Push;
 public final class PushRecords {
   private static final String VERSION = "applicationVersion";
   private static final String VOLUMES = "volumeNames";
+  private static final String ALL_VOLUMES = "applicationVolumes";
 
   private PushRecords() {}
 
+  /**
+   * @param volumes of all services of the application
+   */
   public static void put(
-      ObjectNode planned, ApplicationVersion version, List<NamedVolume> volumes) {
+      String agent, ObjectNode planned, ApplicationVersion version, List<NamedVolume> volumes) {
     planned.put(VERSION, version.annotation());
-    volumes.forEach(
-        volume -> planned.withObjectProperty(VOLUMES).put(volume.folder(), volume.name()));
+    NamedVolume.namesOf(volumes).forEach(name -> planned.withArrayProperty(ALL_VOLUMES).add(name));
+    volumes.stream()
+        .filter(volume -> volume.agent().equals(agent))
+        .forEach(volume -> planned.withObjectProperty(VOLUMES).put(volume.folder(), volume.name()));
   }
 
   /**
@@ -44,7 +52,12 @@ public final class PushRecords {
         .ifPresent(version -> annotations.put(ApplicationVersion.ANNOTATION, version.annotation()));
     NamedVolume.annotationOf(
             before == null ? List.of() : NamedVolume.of(before),
-            NamedVolume.in(agent, planned.path(VOLUMES)))
+            NamedVolume.in(agent, planned.path(VOLUMES)),
+            planned
+                .path(ALL_VOLUMES)
+                .valueStream()
+                .map(JsonNode::asText)
+                .collect(Collectors.toSet()))
         .ifPresent(names -> annotations.put(NamedVolume.ANNOTATION, names));
     return annotations;
   }

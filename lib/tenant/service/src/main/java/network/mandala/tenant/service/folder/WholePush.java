@@ -65,8 +65,7 @@ record WholePush(PushSteps steps, ApplicationChange change) {
     var changes = new LinkedHashMap<String, AgentChange>();
     pushes.forEach(
         (agent, push) -> {
-          var volumes = change.volumes().stream().filter(volume -> volume.agent().equals(agent));
-          PushRecords.put((ObjectNode) push.planned(), version, volumes.toList());
+          PushRecords.put(agent, (ObjectNode) push.planned(), version, change.volumes());
           try {
             changes.put(agent, steps.apply(agent, push));
           } catch (TenantError e) {

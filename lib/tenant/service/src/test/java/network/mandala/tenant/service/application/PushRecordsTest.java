@@ -3,8 +3,12 @@ package network.mandala.tenant.service.application;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.List;
 import network.mandala.crds.agent.Agent;
+import network.mandala.http.Json;
 import network.mandala.kubernetes.agent.PlannedEntries;
+import network.mandala.kubernetes.application.ApplicationVersion;
+import network.mandala.kubernetes.application.NamedVolume;
 import network.mandala.tenant.api.request.Push;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,5 +26,36 @@ class PushRecordsTest {
 
     assertThat(PushRecords.corrections(push, written).containsKey(PlannedEntries.OF_PARENT))
         .isEqualTo(ends);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      shop-store | /data | notes   | {"/data":"notes"}
+      shop-store | /srv  | notes   | {"/srv":"notes"}
+      shop       | /data | notes   | {}
+      shop-store | /srv  | uploads | {"/data":"notes","/srv":"uploads"}
+      shop       | /data | uploads | {"/data":"notes"}
+      """)
+  void aFolderKeepsItsNameUntilTheFilesGiveItToAnotherPlace(
+      String agent, String folder, String name, String recorded) {
+    var before =
+        Serialization.unmarshal(
+            """
+            metadata: {name: shop-store, annotations: {%s: '{"/data":"notes"}'}}
+            spec: {storage: {mountPath: /data}}
+            """
+                .formatted(NamedVolume.ANNOTATION),
+            Agent.class);
+    var planned = Json.object();
+    var version = new ApplicationVersion("v2", List.of("shop", "shop-store"));
+    PushRecords.put("shop-store", planned, version, List.of(new NamedVolume(agent, folder, name)));
+    var push =
+        new Push(null, null, null, null, "example.org/a:1", null, false, false, planned, null);
+
+    assertThat(PushRecords.annotations("shop-store", push, before))
+        .containsEntry(NamedVolume.ANNOTATION, recorded);
   }
 }
