@@ -64,7 +64,7 @@ record WholeCommit(Observed observed, ApplicationChange change, ApplicationVersi
     var annotations = agent.withObject("/metadata/annotations");
     annotations.put(ApplicationVersion.ANNOTATION, version.annotation());
     NamedVolume.annotationOf(
-            named(name, change.deployed()).map(NamedVolume::of).orElse(List.of()),
+            named(name, change.deployed()).orElse(null),
             change.volumes().stream().filter(volume -> volume.agent().equals(name)).toList(),
             NamedVolume.namesOf(change.volumes()))
         .ifPresent(names -> annotations.put(NamedVolume.ANNOTATION, names));

@@ -80,10 +80,11 @@ class WholeCommitTest {
   }
 
   @Test
-  void aServiceLosesTheNameOfAVolumeThatAnotherServiceHasNow() {
+  void aServiceThatNeverServedLosesANameThatMoves() {
     var archive = Json.object().put("name", observed.name() + "-archive");
     archive.putObject("volumeNames").put("/data", "notes");
     var commit = commitOf(Json.object().put("name", observed.name() + "-store"), archive);
+    commit.change().deployed().forEach(agent -> agent.setStatus(null));
 
     var annotations = commit.annotated(service("-store")).at("/metadata/annotations");
 

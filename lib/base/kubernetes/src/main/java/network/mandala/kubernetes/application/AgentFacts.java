@@ -29,6 +29,10 @@ final class AgentFacts {
         .filter(release -> !Boolean.TRUE.equals(release.neverServed()));
   }
 
+  static boolean hasServed(Agent agent) {
+    return served(agent).findAny().isPresent();
+  }
+
   /** The option that commands about this agent need. */
   static String project(Agent agent) {
     return "--project "

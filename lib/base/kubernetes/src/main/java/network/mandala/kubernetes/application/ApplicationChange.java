@@ -6,7 +6,6 @@ import static network.mandala.kubernetes.application.AgentFacts.project;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.price.Estimate;
@@ -36,7 +35,7 @@ public record ApplicationChange(
 
   /** A sentence for each volume that has a new name. With Compose it would begin empty. */
   public List<String> renamedVolumes() {
-    var held = held().toList();
+    var held = HeldVolumes.of(agents.getFirst(), deployed);
     return volumes.stream()
         .flatMap(
             planned ->
@@ -99,7 +98,7 @@ public record ApplicationChange(
 
   /** A claim cannot pass to another agent, and its folders are known by their paths. */
   private Optional<String> movedVolume() {
-    var held = withoutReplaced(held().toList());
+    var held = HeldVolumes.of(agents.getFirst(), deployed);
     var unrecorded =
         left().stream()
             .filter(service -> annotation(service, NamedVolume.ANNOTATION).isEmpty())
@@ -125,25 +124,6 @@ public record ApplicationChange(
     return Optional.empty();
   }
 
-  /**
-   * A service can begin to serve after it has left the files, and after another has taken its
-   * volume. The application's data is then with that other service.
-   */
-  private List<NamedVolume> withoutReplaced(List<NamedVolume> held) {
-    var current =
-        main().flatMap(ApplicationVersion::of).map(ApplicationVersion::agents).orElse(List.of());
-    var namesInUse =
-        NamedVolume.namesOf(
-            held.stream().filter(volume -> current.contains(volume.agent())).toList());
-    return held.stream()
-        .filter(volume -> current.contains(volume.agent()) || !namesInUse.contains(volume.name()))
-        .toList();
-  }
-
-  private Optional<Agent> main() {
-    return deployed.stream().filter(agent -> name(agent).equals(agents.getFirst())).findFirst();
-  }
-
   private String explain(NamedVolume old, NamedVolume planned) {
     var holder =
         deployed.stream()
@@ -165,13 +145,5 @@ public record ApplicationChange(
                 ? "give the volume a new name"
                 : "run 'mandala agent delete %s %s'".formatted(old.agent(), project(holder)),
             planned.folder().substring(0, planned.folder().lastIndexOf('/') + 1));
-  }
-
-  /** An agent that has never served has no data, so a mistake in a first push can be corrected. */
-  private Stream<NamedVolume> held() {
-    return Stream.concat(main().stream(), services().stream())
-        .filter(
-            agent -> !agent.isMarkedForDeletion() && AgentFacts.served(agent).findAny().isPresent())
-        .flatMap(agent -> NamedVolume.of(agent).stream());
   }
 }

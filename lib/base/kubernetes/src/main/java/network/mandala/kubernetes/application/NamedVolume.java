@@ -51,18 +51,22 @@ public record NamedVolume(String agent, String folder, String name) {
   }
 
   /**
-   * A volume that leaves the files keeps its data, and so its name. A folder loses a name that the
-   * files now give to another place, as after the correction of a first push.
+   * A volume that leaves the files keeps its data, and so its name. An agent that has never served
+   * has no data, so its folder loses a name that the files now give to another place.
    *
-   * @param kept the agent's folders so far
+   * @param before null for a new agent
    * @param planned the agent's volumes in the files
    * @param namesInUse the names of the volumes of all services in the files
    * @return empty if no volume is planned, and none had a name
    */
   public static Optional<String> annotationOf(
-      List<NamedVolume> kept, List<NamedVolume> planned, Set<String> namesInUse) {
+      Agent before, List<NamedVolume> planned, Set<String> namesInUse) {
+    var kept = before == null ? List.<NamedVolume>of() : of(before);
+    var staying =
+        kept.stream()
+            .filter(old -> AgentFacts.hasServed(before) || !namesInUse.contains(old.name()));
     var names = new TreeMap<String, String>();
-    Stream.concat(kept.stream().filter(old -> !namesInUse.contains(old.name())), planned.stream())
+    Stream.concat(staying, planned.stream())
         .filter(volume -> !volume.name().isEmpty())
         .forEach(volume -> names.put(volume.folder(), volume.name()));
     return namesOf(kept).isEmpty() && planned.isEmpty()

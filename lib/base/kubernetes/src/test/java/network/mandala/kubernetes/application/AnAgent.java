@@ -74,8 +74,7 @@ final class AnAgent {
         ? this
         : annotated(
             NamedVolume.ANNOTATION,
-            NamedVolume.annotationOf(NamedVolume.of(build()), added, NamedVolume.namesOf(added))
-                .orElseThrow());
+            NamedVolume.annotationOf(build(), added, NamedVolume.namesOf(added)).orElseThrow());
   }
 
   Agent build() {

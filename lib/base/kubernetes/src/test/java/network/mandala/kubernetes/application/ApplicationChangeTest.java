@@ -113,11 +113,48 @@ class ApplicationChangeTest {
   }
 
   @Test
-  void aVolumeCannotReturnToAServiceThatFirstServedAfterItLeft() {
+  void eachFolderOfAVolumeWithTwoMountsKeepsItsName() {
+    var store = store().keeping("notes", "/b").keeping("notes", "/a");
+
+    assertThat(change("shop-store", "shop-store:/b:notes", store).refusal()).isEmpty();
+    assertThat(change("shop-store", "shop-store:/a:notes shop-store:/c:notes", store).refusal())
+        .get()
+        .asString()
+        .contains("has its data at /b");
+  }
+
+  @Test
+  void servicesThatWereInTheFilesTogetherEachHoldTheirData() {
+    var deployed =
+        List.of(
+            named("shop").of("v2 shop shop-a").build(),
+            named("shop-a")
+                .of("v2 shop shop-a")
+                .served("v2", "a1")
+                .keeping("data", "/data")
+                .build(),
+            named("shop-b")
+                .of("v1 shop shop-a shop-b")
+                .served("v1", "b1")
+                .keeping("data", "/data")
+                .build());
+    var volumes = List.of(new NamedVolume("shop-b", "/data", "data"));
+
+    assertThat(new ApplicationChange(List.of("shop", "shop-b"), volumes, deployed).refusal())
+        .isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"v2 shop shop-archive", "v3 shop", "''"})
+  void aVolumeCannotReturnToAServiceThatFirstServedAfterItLeft(String current) {
     var second = "v2 shop shop-archive";
     var deployed =
         List.of(
-            named("shop").of(second).build(),
+            named("shop")
+                .of(current)
+                .served("v1", "m1", "shop-store")
+                .served("v2", "m2", "shop-archive")
+                .build(),
             store().keeping("notes", "/data").build(),
             named("shop-archive").of(second).served("v2", "a1").keeping("notes", "/data").build());
 

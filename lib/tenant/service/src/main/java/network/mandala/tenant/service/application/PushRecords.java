@@ -51,7 +51,7 @@ public final class PushRecords {
         .filter(version -> version.agents().contains(agent))
         .ifPresent(version -> annotations.put(ApplicationVersion.ANNOTATION, version.annotation()));
     NamedVolume.annotationOf(
-            before == null ? List.of() : NamedVolume.of(before),
+            before,
             NamedVolume.in(agent, planned.path(VOLUMES)),
             planned
                 .path(ALL_VOLUMES)

@@ -39,7 +39,7 @@ class PushRecordsTest {
       shop-store | /srv  | uploads | {"/data":"notes","/srv":"uploads"}
       shop       | /data | uploads | {"/data":"notes"}
       """)
-  void aFolderKeepsItsNameUntilTheFilesGiveItToAnotherPlace(
+  void aServiceThatNeverServedLosesANameThatMoves(
       String agent, String folder, String name, String recorded) {
     var before =
         Serialization.unmarshal(
