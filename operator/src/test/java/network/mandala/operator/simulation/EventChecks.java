@@ -166,7 +166,8 @@ final class EventChecks {
           isGone(task)
               || isGone(container)
               || people.wasDryFor(People.RECLAIM_AFTER, task.startedAt())
-              || people.count(since, Action.DROP_DATA, Action.BRING_BACK_DATA) > 0
+              || people.count(since, Action.BRING_BACK_DATA) > 0
+              || (!task.is(RESTORE) && people.count(since, Action.DROP_DATA) > 0)
               || (task.is(RELEASE_COMMAND) && people.count(since, Action.BLOCK) > 0),
           task.is(RELEASE_COMMAND) ? Rule.MIGRATION_ENDS : Rule.ONE_TASK,
           "%s is stopped while %s runs",

@@ -265,6 +265,20 @@ class SimulationIT {
   }
 
   @ParameterizedTest
+  @ValueSource(ints = {2, 4, 6})
+  void aRemovedDatabaseFinishesItsRestore(int roundsAfterRemoval) {
+    var steps =
+        List.of(
+            step(Action.PUSH_SOURCE).withSerial(1),
+            step(Action.DROP_DATA, WITHOUT_RELEASE_COMMAND)
+                .withSerial(2)
+                .withRounds(roundsAfterRemoval),
+            step(Action.RESTORE).withSerial(3));
+
+    assertThat(explore().failureOf(new Sequence(Engine.REDIS, steps, false))).isEmpty();
+  }
+
+  @ParameterizedTest
   @MethodSource("sequencesOfApplications")
   void anApplicationStaysWhole(List<Step> steps) {
     theInvariantsHoldWhenFeaturesMeet(steps);

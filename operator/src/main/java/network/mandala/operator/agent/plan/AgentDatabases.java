@@ -148,6 +148,9 @@ public final class AgentDatabases {
   }
 
   /**
+   * A database that has left the spec finishes its task first. Its data can be brought back, so it
+   * must not be left half restored.
+   *
    * @param complete the fully rolled out release; null while a rollback is still possible
    */
   static List<DatabaseInput> inputs(Observed observed, boolean stopped, ReleaseContent complete) {
@@ -157,7 +160,9 @@ public final class AgentDatabases {
           .in(observed.spec().databases())
           .or(
               () ->
-                  complete == null || uses(complete, engine)
+                  complete == null
+                          || uses(complete, engine)
+                          || new DatabaseWork(observed, engine).hasTask()
                       ? live(observed, engine)
                       : Optional.empty())
           .ifPresent(

@@ -96,7 +96,7 @@ public sealed interface AgentPlan {
     return this instanceof Suspend || (this instanceof Run run && run.pause() != null);
   }
 
-  /** The spec's databases, and removed ones that a rollback may still need. */
+  /** The spec's databases, and removed ones that a rollback or a running task may still need. */
   default List<DatabaseInput> databases(Observed observed) {
     return switch (this) {
       case Leave leave -> List.of();
