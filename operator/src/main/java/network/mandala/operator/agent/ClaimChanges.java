@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSpec;
+import network.mandala.crds.agent.DatabaseStatus;
 import network.mandala.kubernetes.agent.AgentClaim;
 import network.mandala.kubernetes.agent.DataPart;
 import network.mandala.operator.agent.observed.Observed;
@@ -60,13 +61,19 @@ final class ClaimChanges {
         .contains(claim.claim().getMetadata().getUid())) {
       changes.put(AgentClaim.RETURNS_TO, agent.getMetadata().getUid());
     }
-    if (claim.holdsBackups() && agent.getStatus() != null) {
-      agent.getStatus().databases().stream()
-          .filter(database -> database.name().equals(claim.part().word()))
-          .forEach(
-              database -> changes.put(AgentClaim.DATABASE_STATUS, Serialization.asJson(database)));
+    if (agent.getStatus() != null) {
+      changes.putAll(savedStatus(claim, agent.getStatus().databases()));
     }
     return changes;
+  }
+
+  /** A claim of backups keeps the status of its database for its return. */
+  static Map<String, String> savedStatus(AgentClaim claim, List<DatabaseStatus> databases) {
+    return databases.stream()
+        .filter(database -> claim.holdsBackups() && database.name().equals(claim.part().word()))
+        .findFirst()
+        .map(database -> Map.of(AgentClaim.DATABASE_STATUS, Serialization.asJson(database)))
+        .orElse(Map.of());
   }
 
   /** Only once the release without it is complete: until then, a rollback may need it. */

@@ -19,6 +19,7 @@ import network.mandala.kubernetes.FieldManager;
 import network.mandala.kubernetes.agent.AgentClaim;
 import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.agent.plan.AgentPlan;
+import network.mandala.operator.agent.plan.DatabaseWork;
 import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.reconcile.UserFixableException;
 
@@ -86,6 +87,11 @@ record ClaimWriter(KubernetesClient client, Duration keepFor) {
           && (successor.isPresent() || ClaimChanges.isUnused(claim, observed, plan))) {
         var changes = ClaimChanges.removed(claim, observed.agent(), keepFor, now);
         changes.put(AgentClaim.REPLACED_BY, successor.orElse(null));
+        if (successor.isEmpty()) {
+          // The end of a task may be what allows this removal, and the status does not have it yet.
+          changes.putAll(
+              ClaimChanges.savedStatus(claim, DatabaseWork.statusesWithResults(observed)));
+        }
         annotate(claim, changes);
       } else if (!claim.claim().getMetadata().getOwnerReferences().isEmpty()) {
         annotate(claim, Map.of());

@@ -84,6 +84,10 @@ final class Simulation implements AutoCloseable {
     settle();
   }
 
+  JsonNode mainAgent() {
+    return store.find("agents", People.AGENT).orElseThrow();
+  }
+
   /** Returns why the step was refused or had nothing to act on; empty if it was taken. */
   Optional<String> take(Step step) {
     var refusal = Optional.<String>empty();

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -265,17 +266,20 @@ class SimulationIT {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {2, 4, 6})
-  void aRemovedDatabaseFinishesItsRestore(int roundsAfterRemoval) {
-    var steps =
-        List.of(
-            step(Action.PUSH_SOURCE).withSerial(1),
-            step(Action.DROP_DATA, WITHOUT_RELEASE_COMMAND)
-                .withSerial(2)
-                .withRounds(roundsAfterRemoval),
-            step(Action.RESTORE).withSerial(3));
+  @EnumSource(Engine.class)
+  void aRemovedDatabaseFinishesItsRestoreAndReturnsWithTheResult(Engine engine) {
+    try (var simulation = new Simulation(servers, engine, EnumSet.allOf(Invariants.Rule.class))) {
+      simulation.take(step(Action.PUSH_SOURCE).withSerial(1));
+      // After four rounds, the release without the database is about to be complete.
+      simulation.take(step(Action.DROP_DATA, WITHOUT_RELEASE_COMMAND).withSerial(2).withRounds(4));
+      assertThat(simulation.take(step(Action.RESTORE).withSerial(3))).isEmpty();
+      assertThat(simulation.mainAgent().at("/status/databases")).isEmpty();
 
-    assertThat(explore().failureOf(new Sequence(Engine.REDIS, steps, false))).isEmpty();
+      assertThat(simulation.take(step(Action.BRING_BACK_DATA).withSerial(4))).isEmpty();
+
+      assertThat(simulation.mainAgent().at("/status/databases/0/restore/state").asText())
+          .isEqualTo("Done");
+    }
   }
 
   @ParameterizedTest

@@ -148,8 +148,8 @@ public final class AgentDatabases {
   }
 
   /**
-   * A database that has left the spec finishes its task first. Its data can be brought back, so it
-   * must not be left half restored.
+   * A database that has left the spec first finishes a requested task. Its data can be brought
+   * back, so it must not be left half restored.
    *
    * @param complete the fully rolled out release; null while a rollback is still possible
    */
@@ -162,7 +162,7 @@ public final class AgentDatabases {
               () ->
                   complete == null
                           || uses(complete, engine)
-                          || new DatabaseWork(observed, engine).hasTask()
+                          || new DatabaseWork(observed, engine).delaysRemoval()
                       ? live(observed, engine)
                       : Optional.empty())
           .ifPresent(

@@ -37,6 +37,31 @@ public record DatabaseWork(Observed observed, DatabaseEngine engine) {
     return marks;
   }
 
+  /** The stored statuses, with the results of the Jobs that have ended since they were written. */
+  public static List<DatabaseStatus> statusesWithResults(Observed observed) {
+    return observed.status().databases().stream()
+        .flatMap(
+            stored ->
+                DatabaseEngine.parse(stored.name())
+                    .map(engine -> new DatabaseWork(observed, engine).withResults(stored))
+                    .stream())
+        .toList();
+  }
+
+  private DatabaseStatus withResults(DatabaseStatus stored) {
+    var backups = backups();
+    return new DatabaseStatus(
+        stored.name(),
+        stored.state(),
+        stored.secret(),
+        stored.rotation(),
+        backups.list(),
+        backups.request(DatabaseTask.BACKUP),
+        backups.request(DatabaseTask.RESTORE),
+        stored.version(),
+        backups.request(DatabaseTask.DELETE));
+  }
+
   boolean hasRequest() {
     return wantsRestart() || pending().findAny().isPresent();
   }
@@ -85,6 +110,14 @@ public record DatabaseWork(Observed observed, DatabaseEngine engine) {
 
   boolean hasTask() {
     return tasks().anyMatch(job -> DataJobs.hasBegun(observed, job))
+        || DataJobs.endingPods(observed).anyMatch(this::isOfDatabase);
+  }
+
+  /** A retry that cannot start has no deadline, so a removal does not wait for it. */
+  boolean delaysRemoval() {
+    return tasks()
+            .anyMatch(
+                job -> DataJobs.hasBegun(observed, job) && !DataJobs.cannotRetry(observed, job))
         || DataJobs.endingPods(observed).anyMatch(this::isOfDatabase);
   }
 
