@@ -162,7 +162,7 @@ public final class AgentDatabases {
               () ->
                   complete == null
                           || uses(complete, engine)
-                          || new DatabaseWork(observed, engine).delaysRemoval()
+                          || new DatabaseWork(observed, engine).hasTask()
                       ? live(observed, engine)
                       : Optional.empty())
           .ifPresent(

@@ -67,20 +67,6 @@ public final class DataJobs {
     return pods.stream().allMatch(DataJobs::cannotStart);
   }
 
-  /** No attempt runs, and something keeps the next one from starting. */
-  static boolean cannotRetry(Observed observed, Job job) {
-    var attempts =
-        pods(observed, job)
-            .filter(pod -> pod.getStatus() == null || !"Failed".equals(pod.getStatus().getPhase()))
-            .toList();
-    if (attempts.isEmpty()) {
-      var status = Objects.requireNonNullElseGet(job.getStatus(), JobStatus::new);
-      return LiveDeployment.orZero(status.getActive()) == 0
-          && QuotaDiagnosis.ofJob(observed, job, "").isPresent();
-    }
-    return attempts.stream().allMatch(DataJobs::cannotStart);
-  }
-
   /** The pod of a deleted Job has some seconds to end. */
   static Stream<Pod> endingPods(Observed observed) {
     return observed.pods().stream()

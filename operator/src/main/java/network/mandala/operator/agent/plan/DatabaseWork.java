@@ -113,14 +113,6 @@ public record DatabaseWork(Observed observed, DatabaseEngine engine) {
         || DataJobs.endingPods(observed).anyMatch(this::isOfDatabase);
   }
 
-  /** A retry that cannot start has no deadline, so a removal does not wait for it. */
-  boolean delaysRemoval() {
-    return tasks()
-            .anyMatch(
-                job -> DataJobs.hasBegun(observed, job) && !DataJobs.cannotRetry(observed, job))
-        || DataJobs.endingPods(observed).anyMatch(this::isOfDatabase);
-  }
-
   /** A suspended one counts, because its agent may resume it at any moment. */
   boolean hasReleaseCommand() {
     var name = DatabaseInput.name(observed.name(), engine);
