@@ -106,7 +106,9 @@ public sealed interface AgentPlan {
               ? List.of()
               : AgentDatabases.inputs(observed, true, null);
       case Run run -> {
-        boolean complete = Rollout.ofPods(observed, run.target()) == Rollout.COMPLETE;
+        boolean complete =
+            Rollout.ofPods(observed, run.target()) == Rollout.COMPLETE
+                || AgentSleep.isScaledToZero(observed, run);
         yield AgentDatabases.inputs(observed, false, complete ? run.target().content() : null);
       }
     };
