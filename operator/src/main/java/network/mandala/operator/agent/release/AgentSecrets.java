@@ -5,6 +5,8 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.api.model.SecretVolumeSource;
+import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -57,6 +59,7 @@ public final class AgentSecrets {
         revision -> used.addAll(names(AgentRevision.read(revision).content().secretEnv())));
     observed.podsOf(Labels.COMPONENT_AGENT).forEach(pod -> used.addAll(names(pod.getSpec())));
     jobs.forEach(pod -> used.addAll(names(pod)));
+    jobs.forEach(pod -> used.addAll(mounted(pod)));
     return observed.secrets().stream()
         .filter(secret -> holdsVariable(secret) && used.contains(secret.getMetadata().getName()))
         .map(secret -> owned(observed, secret))
@@ -112,6 +115,15 @@ public final class AgentSecrets {
         .flatMap(container -> container.getEnv().stream())
         .filter(AgentSecrets::isReference)
         .map(variable -> variable.getValueFrom().getSecretKeyRef().getName())
+        .toList();
+  }
+
+  /** The retry of a restore needs the bucket's key, even if the spec has lost it meanwhile. */
+  private static List<String> mounted(PodSpec pod) {
+    return pod.getVolumes().stream()
+        .map(Volume::getSecret)
+        .filter(Objects::nonNull)
+        .map(SecretVolumeSource::getSecretName)
         .toList();
   }
 

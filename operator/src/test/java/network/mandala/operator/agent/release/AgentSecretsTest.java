@@ -3,8 +3,10 @@ package network.mandala.operator.agent.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -101,6 +103,19 @@ class AgentSecretsTest {
     assertThat(AgentSecrets.desired(agent.observed(), List.of(), List.of()))
         .extracting(secret -> secret.getMetadata().getName())
         .containsExactly("s1", "s2");
+  }
+
+  @Test
+  void keepsAFileThatLeftTheSpecWhileAJobMountsIt() {
+    var agent = AnAgent.asking("source: {image: a}").with(secret("bucket", "x"));
+    var restore =
+        Serialization.unmarshal(
+            "volumes: [{name: backups}, {name: bucket, secret: {secretName: bucket}}]",
+            PodSpec.class);
+
+    assertThat(AgentSecrets.desired(agent.observed(), List.of(), List.of(restore)))
+        .extracting(secret -> secret.getMetadata().getName())
+        .containsExactly("bucket");
   }
 
   @Test
