@@ -55,13 +55,13 @@ final class HeldVolumes {
             .map(services -> services.stream().filter(holders::contains).toList())
             .filter(services -> !services.isEmpty())
             .findFirst();
-    return Applications.mainOf(agent).isPresent()
-        && latestHolders
-            .flatMap(
-                latest ->
-                    ApplicationVersion.of(agent)
-                        .filter(own -> Collections.disjoint(own.agents(), latest)))
-            .isPresent();
+    var own = ApplicationVersion.of(agent);
+    if (Applications.mainOf(agent).isEmpty() || latestHolders.isEmpty() || own.isEmpty()) {
+      return false;
+    }
+    return Stream.concat(Stream.of(own.get().agents()), versions.stream())
+        .filter(services -> services.contains(AgentFacts.name(agent)))
+        .allMatch(services -> Collections.disjoint(services, latestHolders.get()));
   }
 
   /** The newest version comes first. */

@@ -144,6 +144,24 @@ class ApplicationChangeTest {
         .isEmpty();
   }
 
+  @Test
+  void aServiceKeepsItsDataAfterItAndTheOtherHolderWereEachPushedAlone() {
+    var deployed =
+        List.of(
+            named("shop")
+                .of("v3 shop shop-b")
+                .served("v1", "m1", "shop-a", "shop-b")
+                .served("v2", "m2", "shop-a")
+                .served("v3", "m3", "shop-b")
+                .build(),
+            named("shop-a").of("v2 shop shop-a").served("v2", "a1").keeping("cache", "/c").build(),
+            named("shop-b").of("v3 shop shop-b").served("v3", "b1").keeping("cache", "/c").build());
+    var volumes = List.of(new NamedVolume("shop-a", "/c", "cache"));
+
+    assertThat(new ApplicationChange(List.of("shop", "shop-a"), volumes, deployed).refusal())
+        .isEmpty();
+  }
+
   @ParameterizedTest
   @CsvSource({"v2 shop shop-archive", "v3 shop", "''"})
   void aVolumeCannotReturnToAServiceThatFirstServedAfterItLeft(String current) {
