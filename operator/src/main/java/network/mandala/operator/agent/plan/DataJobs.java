@@ -57,14 +57,20 @@ public final class DataJobs {
     if (!isOpen(job) || Jobs.isSuspended(job)) {
       return false;
     }
+    var status = Objects.requireNonNullElseGet(job.getStatus(), JobStatus::new);
+    boolean isRetry = LiveDeployment.orZero(status.getFailed()) > 0;
     var pods = pods(observed, job).toList();
     if (pods.isEmpty()) {
-      var status = Objects.requireNonNullElseGet(job.getStatus(), JobStatus::new);
-      return LiveDeployment.orZero(status.getActive()) + LiveDeployment.orZero(status.getFailed())
-              == 0
+      return !isRetry
+          && LiveDeployment.orZero(status.getActive()) == 0
           && QuotaDiagnosis.ofJob(observed, job, "").isPresent();
     }
-    return pods.stream().allMatch(DataJobs::cannotStart);
+    // A drain deletes the pod of an attempt, which may have left the data half restored.
+    return pods.stream().allMatch(DataJobs::cannotStart) && !(isRetry && isRestore(observed, job));
+  }
+
+  private static boolean isRestore(Observed observed, Job job) {
+    return DatabaseWork.all(observed).anyMatch(work -> work.backups().isRestore(job));
   }
 
   /** The pod of a deleted Job has some seconds to end. */

@@ -18,6 +18,7 @@ import network.mandala.operator.database.DatabaseObjects;
 import network.mandala.operator.reconcile.Labels;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each agent has the server and the claim of a Redis that has left its spec. */
@@ -37,26 +38,42 @@ class DatabaseRemovalTest {
     assertThat(engines(agent)).containsExactly(DatabaseEngine.REDIS);
   }
 
+  /** A drain deletes the pod of an attempt, so only the Job's count says that one has run. */
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "{phase: Running}",
-        "{phase: Pending, conditions: [{type: PodScheduled, status: 'False'}]}"
-      })
-  void aDatabaseStaysForTheRetryOfARestore(String retry) {
-    var restore =
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      restore | 0 | {phase: Running} | true
+      backup  | 1 | {phase: Running} | true
+      restore | 0 | {phase: Pending, conditions: [{type: PodScheduled, status: "False"}]} | false
+      restore | 1 | {phase: Pending, conditions: [{type: PodScheduled, status: "False"}]} | true
+      backup  | 1 | {phase: Pending, conditions: [{type: PodScheduled, status: "False"}]} | false
+      """)
+  void aDatabaseStaysForARunningTaskAndForTheRetryOfARestore(
+      String task, int failedAttempts, String podStatus, boolean stays) {
+    var job =
         Serialization.unmarshal(
             """
-            metadata: {name: hello-redis-restore-1, uid: restore, labels: {%s: %s, %s: redis}}
+            metadata: {name: hello-redis-%s-1, uid: task, labels: {%s: %s, %s: redis}}
             spec: {template: {spec: {containers: []}}}
-            status: {failed: 1}
+            status: {failed: %d}
             """
-                .formatted(Labels.COMPONENT, Labels.COMPONENT_DATABASE_JOB, Labels.DATABASE),
+                .formatted(
+                    task,
+                    Labels.COMPONENT,
+                    Labels.COMPONENT_DATABASE_JOB,
+                    Labels.DATABASE,
+                    failedAttempts),
             Job.class);
-    var agent =
-        withActiveRelease(0).with(restore).with(attempt("{phase: Failed}")).with(attempt(retry));
+    var pod =
+        Serialization.unmarshal(
+            "metadata: {name: attempt, ownerReferences: [{uid: task}]}\nstatus: " + podStatus,
+            Pod.class);
 
-    assertThat(engines(agent)).containsExactly(DatabaseEngine.REDIS);
+    var agent = withActiveRelease(1).with(job).with(pod);
+
+    assertThat(engines(agent).contains(DatabaseEngine.REDIS)).isEqualTo(stays);
   }
 
   private static AnAgent withActiveRelease(int pods) {
@@ -84,12 +101,6 @@ class DatabaseRemovalTest {
       }
     }
     return agent;
-  }
-
-  private static Pod attempt(String status) {
-    return Serialization.unmarshal(
-        "metadata: {name: attempt, ownerReferences: [{uid: restore}]}\nstatus: " + status,
-        Pod.class);
   }
 
   private static List<DatabaseEngine> engines(AnAgent agent) {
