@@ -218,6 +218,12 @@ class SimulationIT {
             List.of(
                 step(Action.PUSH_GIT, COMMIT_WITH_STORE),
                 step(Action.COMMIT, COMMIT_WITH_ARCHIVE))),
+        argumentSet(
+            "a rollback during the first fetch of a repository",
+            List.of(git, step(Action.PUSH_SOURCE), git.withRounds(3), rollBack, commit)),
+        argumentSet(
+            "a rollback during the first fetch of a repository that has lost its worker",
+            List.of(git, step(Action.PUSH_SOURCE), step(Action.PUSH_GIT).withRounds(3), rollBack)),
         argumentSet("a push after a rollback", List.of(services, services, rollBack, services)),
         argumentSet("a rollback of images ends", List.of(compose, compose, rollBack, rollForward)),
         argumentSet(
