@@ -1917,6 +1917,30 @@ spec:
                   description: Artifact the image was built from.
                   maxLength: 500
                   type: string
+                startingVersions:
+                  description: The entries that join versions when the release that is rolling out becomes active.
+                  items:
+                    properties:
+                      id:
+                        description: "The push or commit, the same in all its Agents."
+                        maxLength: 63
+                        type: string
+                      release:
+                        description: This Agent's release.
+                        maxLength: 63
+                        type: string
+                      services:
+                        description: "In a main Agent: the Agents of its other services."
+                        items:
+                          maxLength: 63
+                          type: string
+                        maxItems: 100
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    type: object
+                  maxItems: 30
+                  type: array
+                  x-kubernetes-list-type: atomic
                 stoppedVersion:
                   description: "The push or commit whose rollback has stopped this service, until it runs again."
                   maxLength: 63

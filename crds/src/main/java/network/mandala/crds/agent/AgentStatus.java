@@ -45,6 +45,10 @@ public record AgentStatus(
         @JsonPropertyDescription(
             "Which release has served in each push or commit of its application, newest first.")
         List<ServedVersion> versions,
+    @Size(max = 30)
+        @JsonPropertyDescription(
+            "The entries that join versions when the release that is rolling out becomes active.")
+        List<ServedVersion> startingVersions,
     @Size(max = 63)
         @JsonPropertyDescription(
             "The last push or commit that has reached all Agents of its application.")
@@ -61,6 +65,7 @@ public record AgentStatus(
 
   public AgentStatus {
     versions = versions == null ? List.of() : List.copyOf(versions);
+    startingVersions = startingVersions == null ? List.of() : List.copyOf(startingVersions);
     releaseCommands = releaseCommands == null ? List.of() : List.copyOf(releaseCommands);
     releases = releases == null ? List.of() : List.copyOf(releases);
     databases = databases == null ? List.of() : List.copyOf(databases);
@@ -228,6 +233,7 @@ public record AgentStatus(
         conditions,
         git,
         earnings,
+        null,
         null,
         null,
         null,

@@ -51,6 +51,7 @@ final class CrdFinish {
           Map.entry("set", "atomic"),
           Map.entry("removed", "atomic"),
           Map.entry("releaseCommands", "atomic"),
+          Map.entry("startingVersions", "atomic"),
           Map.entry("versions", "atomic"),
           Map.entry("services", "atomic"),
           Map.entry("data", "atomic"),

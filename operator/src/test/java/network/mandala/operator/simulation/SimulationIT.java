@@ -224,6 +224,15 @@ class SimulationIT {
         argumentSet(
             "a rollback during the first fetch of a repository that has lost its worker",
             List.of(git, step(Action.PUSH_SOURCE), step(Action.PUSH_GIT).withRounds(3), rollBack)),
+        argumentSet(
+            "a rollback to a version whose worker was rolling out when the next push came",
+            List.of(
+                step(Action.PUSH_SERVICES, WITHOUT_RELEASE_COMMAND),
+                step(Action.LEAVE_ALONE),
+                step(Action.PUSH_SERVICES, WITHOUT_RELEASE_COMMAND).withRounds(7),
+                step(Action.NIGHTLY_BACKUP).withRounds(10),
+                services,
+                rollBack)),
         argumentSet("a push after a rollback", List.of(services, services, rollBack, services)),
         argumentSet("a rollback of images ends", List.of(compose, compose, rollBack, rollForward)),
         argumentSet(

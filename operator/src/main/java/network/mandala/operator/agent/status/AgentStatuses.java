@@ -72,6 +72,7 @@ public final class AgentStatuses {
         WaitingTags.of(observed).filter(_ -> !isDesiredListed(observed)).orElse(null),
         PlannedCommands.after(observed, plan),
         ServedVersions.after(observed, plan, now),
+        ServedVersions.starting(observed, plan, now),
         ApplicationGate.arrivedVersion(observed),
         ServedVersions.stoppedVersion(observed, plan),
         plan instanceof AgentPlan.Leave

@@ -2,14 +2,17 @@ package network.mandala.operator.agent.status;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.AgentReason;
+import network.mandala.crds.agent.ReleaseState;
 import network.mandala.crds.agent.ServedVersion;
 import network.mandala.kubernetes.application.ApplicationVersion;
 import network.mandala.operator.agent.git.GitFetch;
 import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.agent.plan.AgentPlan;
 import network.mandala.operator.agent.plan.ApplicationGate;
+import network.mandala.operator.agent.plan.BuildStep;
 import network.mandala.operator.agent.release.DesiredRelease;
 import network.mandala.operator.agent.release.Releases;
 
@@ -21,22 +24,57 @@ final class ServedVersions {
   private ServedVersions() {}
 
   static List<ServedVersion> after(Observed observed, AgentPlan plan, Instant now) {
-    var before = observed.status().versions();
+    return Stream.concat(
+            withReleaseIn(ReleaseState.ACTIVE, observed, plan, now),
+            observed.status().versions().stream())
+        .distinct()
+        .limit(KEPT)
+        .toList();
+  }
+
+  /** The next push can replace the version in the annotation before a rollout ends. */
+  static List<ServedVersion> starting(Observed observed, AgentPlan plan, Instant now) {
+    return plan instanceof AgentPlan.Run
+        ? withReleaseIn(ReleaseState.ROLLING_OUT, observed, plan, now)
+            .distinct()
+            .limit(KEPT)
+            .toList()
+        : observed.status().startingVersions();
+  }
+
+  /** Those of the desired version and the starting ones whose release has this state. */
+  private static Stream<ServedVersion> withReleaseIn(
+      ReleaseState state, Observed observed, AgentPlan plan, Instant now) {
+    if (observed.spec().release() != null || !(plan instanceof AgentPlan.Run run)) {
+      return Stream.empty();
+    }
+    return Stream.concat(
+            desired(observed, run, now).stream(), observed.status().startingVersions().stream())
+        .filter(
+            version ->
+                Releases.find(run.releases(), version.release())
+                    .filter(release -> release.state() == state)
+                    .isPresent());
+  }
+
+  private static Optional<ServedVersion> desired(
+      Observed observed, AgentPlan.Run run, Instant now) {
     var version = ApplicationVersion.of(observed.agent()).orElse(null);
-    if (version == null
-        || observed.spec().release() != null
-        || !(plan instanceof AgentPlan.Run run)
-        || awaitsPlan(observed, now)
-        || stoppedVersion(observed, plan) != null
-        || !(DesiredRelease.of(observed) instanceof DesiredRelease.Runnable(var desired))
-        || Releases.active(run.releases())
-            .filter(active -> active.id().equals(desired.id()))
-            .isEmpty()) {
-      return before;
+    if (version == null || awaitsPlan(observed, now) || stoppedVersion(observed, run) != null) {
+      return Optional.empty();
     }
     var services = version.main().equals(observed.name()) ? version.services() : List.<String>of();
-    var served = new ServedVersion(version.id(), desired.id(), services);
-    return Stream.concat(Stream.of(served), before.stream()).distinct().limit(KEPT).toList();
+    return desiredRelease(observed, run).map(id -> new ServedVersion(version.id(), id, services));
+  }
+
+  /** A release that is built in this pass has no record yet. */
+  private static Optional<String> desiredRelease(Observed observed, AgentPlan.Run run) {
+    if (run.build() instanceof BuildStep.Done done) {
+      return Optional.of(done.target().id());
+    }
+    return DesiredRelease.of(observed) instanceof DesiredRelease.Runnable(var desired)
+        ? Optional.of(desired.id())
+        : Optional.empty();
   }
 
   /** The main agent's version when its rollback stopped this service, or null. */
