@@ -101,7 +101,8 @@ final class ApplicationChecks {
         reconciling == null
             || reconciling.getSpec().release() == null
             // A repository's first fetch completes the push that came before the rollback.
-            || reconciling.getSpec().source().commit() == null
+            || (reconciling.getSpec().source().git() != null
+                && reconciling.getSpec().source().commit() == null)
             || !Store.name(change.object()).equals(reconciling.getMetadata().getName() + WORKER)
             || change.after() == null
             || change.after().at(commit).asText().equals(reconciling.getSpec().source().commit()),
