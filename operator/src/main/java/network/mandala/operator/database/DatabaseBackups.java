@@ -164,7 +164,16 @@ public final class DatabaseBackups {
   }
 
   public boolean isRestore(Job job) {
-    return job.getMetadata().getName().startsWith(name + "-" + DatabaseTask.RESTORE.word() + "-");
+    return isRestoreOf(name, job);
+  }
+
+  /**
+   * @param database name of the database's objects
+   */
+  public static boolean isRestoreOf(String database, Job job) {
+    return job.getMetadata()
+        .getName()
+        .startsWith(database + "-" + DatabaseTask.RESTORE.word() + "-");
   }
 
   /** The backups that the last Job reported, newest first. */

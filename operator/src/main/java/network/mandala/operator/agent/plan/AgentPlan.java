@@ -10,6 +10,7 @@ import network.mandala.crds.agent.Release;
 import network.mandala.operator.agent.diagnosis.QuotaDiagnosis;
 import network.mandala.operator.agent.diagnosis.RolloutFailure;
 import network.mandala.operator.agent.git.FetchHold;
+import network.mandala.operator.agent.observed.LiveDeployment;
 import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.agent.release.DesiredRelease;
 import network.mandala.operator.agent.release.FrontendImage;
@@ -105,12 +106,22 @@ public sealed interface AgentPlan {
           suspend.project().funds().stage() == ProjectFunds.Stage.RECLAIMED
               ? List.of()
               : AgentDatabases.inputs(observed, true, null);
-      case Run run -> {
-        boolean complete =
-            Rollout.ofPods(observed, run.target()) == Rollout.COMPLETE
-                || AgentSleep.isScaledToZero(observed, run);
-        yield AgentDatabases.inputs(observed, false, complete ? run.target().content() : null);
-      }
+      case Run run ->
+          AgentDatabases.inputs(
+              observed, false, isComplete(observed, run) ? run.target().content() : null);
+    };
+  }
+
+  /** The Deployment of a sleeping agent is never rolled out, but an active release has been. */
+  private static boolean isComplete(Observed observed, Run run) {
+    return switch (Rollout.ofPods(observed, run.target())) {
+      case COMPLETE -> true;
+      case NOT_APPLIED -> false;
+      case UNDERWAY, TIMED_OUT ->
+          LiveDeployment.orZero(observed.deployment().getSpec().getReplicas()) == 0
+              && Releases.active(run.releases())
+                  .filter(release -> release.id().equals(run.target().id()))
+                  .isPresent();
     };
   }
 

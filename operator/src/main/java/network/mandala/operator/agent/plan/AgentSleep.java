@@ -44,12 +44,6 @@ public final class AgentSleep {
                 deployment.getMetadata().getGeneration()));
   }
 
-  /** Whether it sleeps without pods. Only a release that has completed its rollout does so. */
-  static boolean isScaledToZero(Observed observed, AgentPlan.Run run) {
-    return sleepsAt(observed, run).isPresent()
-        && LiveDeployment.orZero(observed.deployment().getSpec().getReplicas()) == 0;
-  }
-
   /** Whether it is scaling up from zero and has no ready pod yet. */
   public static boolean isWaking(Observed observed, AgentPlan.Run run, Instant now) {
     return sleepsAt(observed, run).filter(now::isBefore).isPresent() && !hasReadyPods(observed);

@@ -13,6 +13,9 @@ import network.mandala.operator.agent.diagnosis.QuotaDiagnosis;
 import network.mandala.operator.agent.observed.LiveDeployment;
 import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.agent.release.AgentSecrets;
+import network.mandala.operator.database.DatabaseBackups;
+import network.mandala.operator.database.DatabaseEngine;
+import network.mandala.operator.database.DatabaseInput;
 import network.mandala.operator.reconcile.Jobs;
 import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.reconcile.PodProblem;
@@ -70,7 +73,10 @@ public final class DataJobs {
   }
 
   private static boolean isRestore(Observed observed, Job job) {
-    return DatabaseWork.all(observed).anyMatch(work -> work.backups().isRestore(job));
+    return DatabaseEngine.parse(Labels.label(job, Labels.DATABASE))
+        .filter(
+            engine -> DatabaseBackups.isRestoreOf(DatabaseInput.name(observed.name(), engine), job))
+        .isPresent();
   }
 
   /** The pod of a deleted Job has some seconds to end. */
