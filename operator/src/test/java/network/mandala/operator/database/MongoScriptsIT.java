@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -111,7 +112,12 @@ class MongoScriptsIT {
   @Test
   void aRestoredServerIsTheSameOneToADriverThatStaysRunning() throws Exception {
     var backup = database.start().backup();
-    var before = hello(restarted(database), "");
+    restarted(database);
+    // MongoDB loads its keys in the background, and answers without a signed time until then.
+    var before =
+        await()
+            .atMost(Duration.ofMinutes(1))
+            .until(() -> hello(database, ""), answer -> answer.containsKey("$clusterTime"));
     var time = (Map<?, ?>) before.get("$clusterTime");
     var signature = (Map<?, ?>) time.get("signature");
     var signedTime =
