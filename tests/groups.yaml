@@ -1,6 +1,6 @@
 # The groups of ./mandala test. The first runs without options, with the unit tests and linters.
 #
-#   minutes   what it takes on two cores with full caches; --within starts a group only if that much time is left
+#   minutes   what it takes on two cores with full caches, and with packaging if it needs that; --within starts a group only if that much time is left
 #   sources   the folders that it tests; --changed also counts its own classes and script
 #   classes   patterns of *IT classes, after "network.mandala."; a class belongs to the first group that matches
 #   script    prints one line per check
@@ -18,19 +18,23 @@ prepare:
   - services/p2p/build.sh
   - cluster/service-images.sh mysql llama
 
-# Every group but core, stock-kernel and first-cluster is in one shard of about 30 minutes. Groups without a script share one run of Maven.
+# Every group but core, stock-kernel and first-cluster is in one shard. A shard takes about 30 minutes, unless it is one longer group.
+# Groups without a script share one run of Maven.
 shards:
   - [data, gpu, contract, day-two]
-  - [examples, builds, applications, access]
+  - [examples, builds, applications]
   - [workloads, tenants, strangers, assistants]
-  - [disruption, nodes, doctor, clone]
+  - [access, disruption, doctor]
+  - [nodes, clone, lifecycle]
   - [frameworks, openclaw, n8n]
   - [operator, ledger, payments, bridge]
-  - [models, lightning, soak, inference, mesh, images, fuzz]
-  - [restore, helm, lifecycle]
+  - [models, lightning, soak, inference, mesh, images]
+  - [fuzz, lint, helm]
+  - [restore]
   - [upgrade]
-  - [upgrade-second, upgrade-first]
-  - [server, languages, lint]
+  - [upgrade-second]
+  - [upgrade-first]
+  - [server, languages]
   - [commands, simulation, access-model, databases]
   - [console]
   - [benchmarks, benchmarks-scale]
@@ -39,7 +43,7 @@ shards:
 groups:
   - name: core
     about: Linters, unit tests, the ledger, each controller, one journey
-    minutes: 25
+    minutes: 32
     sources: [crds, lib/money, operator]
     prepare: [cluster/programs.sh kubernetes mysql registry]
     classes:
@@ -109,7 +113,7 @@ groups:
 
   - name: console
     about: A newcomer and the provider in Chromium, with axe and passkeys
-    minutes: 20
+    minutes: 23
     sources: [services/console, services/bridge, lib/tenant/api, lib/tenant/service,
       docs/README.md, docs/concepts.md, docs/concepts.svg, docs/tenants/console.md, docs/reference/credentials.md]
     prepare: [cluster/packages.sh chromium]
@@ -135,7 +139,7 @@ groups:
 
   - name: access
     about: Agents for members, private ones, allowed hosts, and paid calls from a balance and by BRC-105
-    minutes: 10
+    minutes: 12
     images: ["node:22-build"]
     sources: [services/activator, services/egress, lib/traffic/access, lib/traffic/proxy, services/bridge, lib/money, operator, charts]
     classes: ["tests.e2e.{Access,Egress,KilledActivator}IT"]
@@ -159,14 +163,14 @@ groups:
 
   - name: disruption
     about: Killed processes, and rollouts under load
-    minutes: 6
+    minutes: 10
     sources: [operator, services/activator, lib/traffic/proxy, charts]
     classes: ["tests.e2e.{Disturbed,ReleaseUnderLoad,SporeRollout}IT"]
     cluster: installed
 
   - name: nodes
     about: Nodes are drained, cut off, killed and added under requests and billing
-    minutes: 11
+    minutes: 16
     sources: [cluster, operator, billing, charts]
     classes: [tests.e2e.NodesIT]
     cluster: installed
@@ -205,7 +209,7 @@ groups:
 
   - name: restore
     about: The package, a backup, and its restore into an empty cluster
-    minutes: 17
+    minutes: 53
     sources: [cli/admin, dev/package, charts, tests/release]
     prepare: [mandala package]
     script: tests/release/test-restore.sh
@@ -213,7 +217,7 @@ groups:
 
   - name: helm
     about: A release from a registry, installed by Helm alone
-    minutes: 10
+    minutes: 16
     sources: [charts, dev/package, tests/release, operator/src/main/java/network/mandala/operator/image]
     prepare: [mandala package]
     script: tests/release/test-helm.sh
@@ -228,7 +232,7 @@ groups:
 
   - name: upgrade
     about: Upgrade from aafff766, rollback and restore
-    minutes: 30
+    minutes: 47
     sources: [cli/admin, charts, crds, lib/money, tests/release]
     prepare: [cluster/programs.sh metrics-server, mandala package]
     script: tests/release/test-upgrade.sh aafff766
@@ -236,7 +240,7 @@ groups:
 
   - name: upgrade-second
     about: Upgrade from 4ab611b0, rollback and restore
-    minutes: 15
+    minutes: 42
     sources: [cli/admin, charts, crds, lib/money, tests/release]
     prepare: [cluster/programs.sh metrics-server, mandala package]
     script: tests/release/test-upgrade.sh 4ab611b0
@@ -244,7 +248,7 @@ groups:
 
   - name: upgrade-first
     about: Upgrade from 45642b3, rollback and restore
-    minutes: 15
+    minutes: 41
     sources: [cli/admin, charts, crds, lib/money, tests/release]
     prepare: [cluster/programs.sh metrics-server, mandala package]
     script: tests/release/test-upgrade.sh 45642b3
@@ -259,7 +263,7 @@ groups:
 
   - name: server
     about: Installation, reboot, upgrade and removal of a server in a container
-    minutes: 12
+    minutes: 24
     sources: [cluster, cli/admin, dev/package, tests/release]
     prepare: [tests/cluster/fill-cache.sh, mandala package]
     script: tests/release/test-server.sh
@@ -291,7 +295,7 @@ groups:
 
   - name: access-model
     about: Random steps of members, credentials and money against a model; takes SEED and STEPS
-    minutes: 5
+    minutes: 9
     sources: [services/bridge, lib/tenant, lib/money]
     classes: [bridge.accessmodel.RandomAccessModelIT]
 
@@ -335,7 +339,7 @@ groups:
 
   - name: mesh
     about: Spores as processes, on one machine and on several
-    minutes: 6
+    minutes: 7
     sources: [standalone/mesh-host, lib/traffic/proxy, lib/network/p2p-client, services/p2p]
     prepare: [cluster/packages.sh bwrap=bubblewrap]
     classes: ["mesh.*"]

@@ -90,11 +90,12 @@ class TestGroupsTest {
   }
 
   @Test
-  void aShardTakesAboutHalfAnHour() {
+  void aShardTakesAboutHalfAnHourUnlessItIsOneGroupOfUpToAnHour() {
     for (int number : shardNumbers()) {
-      assertThat(GROUPS.shard(number).stream().mapToInt(TestGroup::minutes).sum())
+      var shard = GROUPS.shard(number);
+      assertThat(shard.stream().mapToInt(TestGroup::minutes).sum())
           .as("the minutes of shard %d", number)
-          .isBetween(20, Batch.MOST_MINUTES);
+          .isBetween(20, shard.size() == 1 ? 60 : Batch.MOST_MINUTES);
     }
   }
 
