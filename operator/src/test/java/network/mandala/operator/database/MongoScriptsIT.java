@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -112,12 +111,7 @@ class MongoScriptsIT {
   @Test
   void aRestoredServerIsTheSameOneToADriverThatStaysRunning() throws Exception {
     var backup = database.start().backup();
-    restarted(database);
-    // MongoDB loads its keys in the background, and answers without a signed time until then.
-    var before =
-        await()
-            .atMost(Duration.ofMinutes(1))
-            .until(() -> hello(database, ""), answer -> answer.containsKey("$clusterTime"));
+    var before = signedHello(restarted(database));
     var time = (Map<?, ?>) before.get("$clusterTime");
     var signature = (Map<?, ?>) time.get("signature");
     var signedTime =
@@ -126,7 +120,11 @@ class MongoScriptsIT {
 
     database.restore(backup).succeeded();
 
-    assertThat(hello(restarted(database), signedTime).get("electionId").toString())
+    assertThat(signedHello(restarted(database)))
+        .extractingByKey("$clusterTime")
+        .extracting("signature.keyId")
+        .isEqualTo(signature.get("keyId"));
+    assertThat(hello(database, signedTime).get("electionId").toString())
         .isGreaterThan(before.get("electionId").toString());
   }
 
@@ -275,6 +273,11 @@ class MongoScriptsIT {
           "{insert: fs.files, documents: [{_id: 1, filename: film, length: %d, chunkSize: %d}]}"
               .formatted(chunks * CHUNK_BYTES, CHUNK_BYTES));
     }
+  }
+
+  /** MongoDB loads its keys in the background, and answers without a signed time until then. */
+  private static Map<String, Object> signedHello(LocalDatabase server) {
+    return await().until(() -> hello(server, ""), answer -> answer.containsKey("$clusterTime"));
   }
 
   private static Map<String, Object> hello(LocalDatabase server, String fields) throws Exception {
