@@ -26,16 +26,18 @@ shards:
   - [workloads, tenants, strangers, assistants]
   - [access, disruption, doctor]
   - [nodes, clone, lifecycle]
-  - [frameworks, openclaw, n8n]
-  - [operator, ledger, payments, bridge]
+  - [frameworks, n8n]
+  - [openclaw, languages]
+  - [operator]
+  - [ledger, access-model, payments, bridge]
   - [models, lightning, soak, inference, mesh, images]
   - [fuzz, lint, helm]
   - [restore]
   - [upgrade]
   - [upgrade-second]
   - [upgrade-first]
-  - [server, languages]
-  - [commands, simulation, access-model, databases]
+  - [server]
+  - [commands, simulation, databases]
   - [console]
   - [benchmarks, benchmarks-scale]
   - [benchmarks-cluster]
@@ -58,7 +60,7 @@ groups:
 
   - name: examples
     about: Every example, the demo, and images on demand
-    minutes: 8
+    minutes: 9
     sources: [examples, cli/admin, cluster, lib/models/model-files]
     classes: ["tests.e2e.{Examples,Demo,Hello,Guestbook,ImageOnDemand}IT"]
     cluster: installed
@@ -66,7 +68,7 @@ groups:
 
   - name: builds
     about: Source, Dockerfiles, buildpacks and frontends on the cluster
-    minutes: 10
+    minutes: 13
     sources: [cli/tenant/src/main/java/network/mandala/cli/image, cluster/public-images.sh, cluster/public-names.sh, cluster/public-paths.sh, services/builder, lib/deploy/source, lib/deploy/plan, lib/deploy/registry, operator/src/main/java/network/mandala/operator/build]
     classes: ["tests.e2e.{Builds,ChangedLine,Dockerfile,FirstPush,Frontend,BadInput,Images}IT"]
     cluster: installed
@@ -74,7 +76,7 @@ groups:
 
   - name: applications
     about: Compose, PostgreSQL, release commands and Git with previews on the cluster
-    minutes: 7
+    minutes: 11
     sources: [services/builder, lib/deploy/source, lib/deploy/plan, lib/tenant/service, operator]
     classes: ["tests.e2e.{Compose,Postgres,Git,ReleaseCommand}IT"]
     cluster: installed
@@ -82,7 +84,7 @@ groups:
 
   - name: workloads
     about: Databases, releases, scaling, secrets, domains and isolation on the cluster
-    minutes: 7
+    minutes: 9
     sources: [operator, services/activator, lib/traffic/proxy, charts, crds]
     classes: ["tests.e2e.{Database,Releases,Scaling,Secrets,Delete,Domains,OneDomain,NetworkIsolation,Spore,PortForward}IT"]
     cluster: installed
@@ -186,7 +188,7 @@ groups:
 
   - name: frameworks
     about: MCP servers and agent frameworks with a real model
-    minutes: 5
+    minutes: 8
     sources: [tests/agents, lib/tenant/service/src/main/resources, services/gateway]
     script: tests/agents/test.sh mcp frameworks
     cluster: installed
@@ -202,7 +204,7 @@ groups:
 
   - name: n8n
     about: n8n, built from its package
-    minutes: 10
+    minutes: 21
     sources: [tests/agents, lib/tenant/service/src/main/resources]
     script: tests/agents/test.sh n8n
     cluster: installed
@@ -270,7 +272,7 @@ groups:
 
   - name: simulation
     about: Random steps of tenants, and faults, against the operator's invariants; takes SEED and STEPS
-    minutes: 5
+    minutes: 6
     sources: [operator, lib/tenant/service, lib/base/kubernetes]
     classes: [operator.simulation.RandomSimulationIT]
 
@@ -283,7 +285,7 @@ groups:
 
   - name: operator
     about: The controllers' other cases, the CRDs and the chart on an API server
-    minutes: 10
+    minutes: 21
     sources: [operator, webhook, services/activator, crds, charts, lib/base/kubernetes]
     classes: ["{operator,activator,crds}.*"]
 
@@ -346,7 +348,7 @@ groups:
 
   - name: commands
     about: The command line, the builder and the manual with their servers
-    minutes: 13
+    minutes: 16
     sources: [cli/tenant, cli/admin, cluster, services/builder, docs, lib/base/terminal, lib/base/text, lib/tenant/kubeconfig, lib/base/bucket, lib/base/legacy-settings, lib/deploy/registry, lib/deploy/source, lib/deploy/plan, lib/models/model-files]
     classes: ["{cli,admin,cluster,bucket,builder,registry,source,tests.docs}.*"]
 

@@ -62,9 +62,17 @@ record TestGroups(
     return shards.get(number - 1).stream().map(this::get).toList();
   }
 
-  /** Returns the number of the shard that a commit's hash selects. */
+  int minutesOfShard(int number) {
+    return shard(number).stream().mapToInt(TestGroup::minutes).sum();
+  }
+
+  /** Returns the number of the shard that a commit's hash selects, of those that fit into CI. */
   int shardOf(String commit) {
-    return new BigInteger(commit, 16).mod(BigInteger.valueOf(shards.size())).intValue() + 1;
+    int[] fitting =
+        IntStream.rangeClosed(1, shards.size())
+            .filter(number -> minutesOfShard(number) <= Batch.MOST_MINUTES)
+            .toArray();
+    return fitting[new BigInteger(commit, 16).mod(BigInteger.valueOf(fitting.length)).intValue()];
   }
 
   List<String> preparationOf(Batch batch) {

@@ -92,22 +92,25 @@ class TestGroupsTest {
   @Test
   void aShardTakesAboutHalfAnHourUnlessItIsOneGroupOfUpToAnHour() {
     for (int number : shardNumbers()) {
-      var shard = GROUPS.shard(number);
-      assertThat(shard.stream().mapToInt(TestGroup::minutes).sum())
+      assertThat(GROUPS.minutesOfShard(number))
           .as("the minutes of shard %d", number)
-          .isBetween(20, shard.size() == 1 ? 60 : Batch.MOST_MINUTES);
+          .isBetween(20, GROUPS.shard(number).size() == 1 ? 60 : Batch.MOST_MINUTES);
     }
   }
 
   @Test
-  void hashesSelectEveryShardAndNoOther() {
+  void hashesSelectEveryShardButThoseOfTheRestoreAndTheUpgrades() {
     var random = new Random(1);
+    var others =
+        shardNumbers().stream()
+            .filter(number -> !GROUPS.shard(number).getFirst().name().matches("restore|upgrade.*"))
+            .toList();
 
     assertThat(
             Stream.generate(() -> "%040x".formatted(new BigInteger(160, random)))
                 .limit(200)
                 .map(GROUPS::shardOf))
-        .hasSameElementsAs(shardNumbers());
+        .hasSameElementsAs(others);
     assertThatThrownBy(() -> GROUPS.shard(0)).hasMessageContaining("from 1 to");
     assertThatThrownBy(() -> GROUPS.shard(GROUPS.shards().size() + 1))
         .hasMessageContaining("from 1 to");
