@@ -18,7 +18,7 @@ prepare:
   - services/p2p/build.sh
   - cluster/service-images.sh mysql llama
 
-# Every group but core, stock-kernel and first-cluster is in one shard. A shard takes about 30 minutes, unless it is one longer group.
+# Every group but core, stock-kernel and first-cluster is in one shard. A shard takes 20 to 35 minutes, unless it is one longer group.
 # Groups without a script share one run of Maven.
 shards:
   - [data, gpu, contract, day-two]

@@ -8,7 +8,10 @@ import java.util.function.Function;
 
 /** Groups that share one installation and one run of Maven, so that their classes overlap. */
 record Batch(List<TestGroup> groups) {
-  /** A run that is stopped loses the results of its batch, so a batch is no longer than a shard. */
+  /**
+   * What CI has left for a shard after the core. A run that is stopped loses the results of its
+   * batch, so a batch is no longer than that.
+   */
   static final int MOST_MINUTES = 35;
 
   Batch {

@@ -59,7 +59,8 @@ final class TestCommand implements Callable<Integer> {
         names = "--shard",
         paramLabel = "N",
         arity = "0..1",
-        description = "Only the groups of this shard. Without N, the commit's hash selects one.")
+        description =
+            "Only the groups of this shard. Without N, the commit's hash selects one that fits into CI.")
     private List<Integer> shards;
 
     @Option(names = "--group", paramLabel = "NAME", split = ",", description = "Only these groups.")
