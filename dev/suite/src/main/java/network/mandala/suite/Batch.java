@@ -10,7 +10,7 @@ import java.util.function.Function;
 record Batch(List<TestGroup> groups) {
   /**
    * What CI has left for a shard after the core. A run that is stopped loses the results of its
-   * batch, so a batch is no longer than that.
+   * batch, so a batch of several groups is no longer than that.
    */
   static final int MOST_MINUTES = 35;
 
