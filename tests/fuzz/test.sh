@@ -29,8 +29,6 @@ replay() { JAVA_HOME=$JDK "$MAVEN" -B -q test -am -pl "$(column 1)" -Dtest="$(co
 fuzz_java() ( # module, class, method
   cd "$1"
   class_path=$(sed -n 's/.*name="surefire.test.class.path" value="\([^"]*\)".*/\1/p' "target/surefire-reports/TEST-$2.xml")
-  # Ignore rules are patterns by design, and a wrong one is refused.
-  [[ $2 != *IgnoreRules* ]] || export JAZZER_DISABLED_HOOKS=com.code_intelligence.jazzer.sanitizers.RegexInjection
   JAZZER_FUZZ=1 "$JDK/bin/java" -Xmx1g -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading -cp "$class_path" com.code_intelligence.jazzer.Jazzer \
     --target_class="$2" --target_method="$3" --instrumentation_includes='network.mandala.**' --max_duration="${SECONDS_EACH}s" \
     -max_total_time="$SECONDS_EACH" -timeout=30 >"$LOGS/$2.$3.log" 2>&1 </dev/null &&

@@ -16,6 +16,10 @@
       <artifactId>mandala-http</artifactId>
     </dependency>
     <dependency>
+      <groupId>network.mandala</groupId>
+      <artifactId>mandala-text</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>

@@ -104,6 +104,7 @@ lib/deploy/plan:
 
 lib/deploy/registry:
   - lib/base/http
+  - lib/base/text
 
 lib/deploy/source:
   - lib/base/http

@@ -6,9 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 import java.util.stream.IntStream;
+import network.mandala.text.Glob;
 
 /**
  * What of a folder is not packed: the rules below, then those of the file {@code .mandalaignore} at
@@ -22,6 +21,9 @@ import java.util.stream.IntStream;
  */
 final class IgnoreRules {
   static final String FILE = ".mandalaignore";
+
+  /** Every rule is tried on every path, so the rules are limited as the files are. */
+  private static final int MOST_KIBIBYTES = 128;
 
   private static final List<String> BUILT_IN =
       List.of(
@@ -50,7 +52,7 @@ final class IgnoreRules {
           "/cars_artifact_*",
           "/mandala_agent_*.tgz");
 
-  private record Rule(Pattern pattern, boolean foldersOnly, boolean leaveOut) {}
+  private record Rule(Glob pattern, boolean foldersOnly, boolean leaveOut) {}
 
   private final List<Rule> rules = new ArrayList<>();
 
@@ -62,7 +64,7 @@ final class IgnoreRules {
     BUILT_IN.forEach(rules::add);
     Path own = folder.resolve(FILE);
     if (Files.isRegularFile(own)) {
-      var bytes = Files.readAllBytes(own);
+      var bytes = read(own);
       boolean isUtf16 = bytes.length > 0 && (bytes[0] & 0xfe) == 0xfe;
       new String(bytes, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
           .replace("\ufeff", "")
@@ -78,13 +80,22 @@ final class IgnoreRules {
     return rules;
   }
 
+  private static byte[] read(Path file) throws IOException {
+    if (Files.size(file) > MOST_KIBIBYTES * 1024L) {
+      throw new SourceInvalid(
+          "%s is larger than %d KiB, which is the limit: name folders or patterns in place of single files."
+              .formatted(FILE, MOST_KIBIBYTES));
+    }
+    return Files.readAllBytes(file);
+  }
+
   /**
    * What the last rule that matches says of {@code path}, which is relative and has slashes; true
    * means: leave it out.
    */
   boolean leavesOut(String path, boolean folder) {
     for (var rule : rules.reversed()) {
-      if ((folder || !rule.foldersOnly()) && rule.pattern().matcher(path).matches()) {
+      if ((folder || !rule.foldersOnly()) && rule.pattern().matches(path)) {
         return rule.leaveOut();
       }
     }
@@ -94,7 +105,7 @@ final class IgnoreRules {
   /** Whether a rule takes {@code path} back by name, so that nothing else may leave it out. */
   boolean takesBack(String path) {
     for (var rule : rules.reversed()) {
-      if (rule.pattern().matcher(path).matches()) {
+      if (rule.pattern().matches(path)) {
         return !rule.leaveOut();
       }
     }
@@ -118,55 +129,12 @@ final class IgnoreRules {
     glob = foldersOnly ? glob.substring(0, glob.length() - 1) : glob;
     boolean anchored = glob.contains("/");
     glob = glob.startsWith("/") ? glob.substring(1) : glob;
-    try {
-      var pattern = Pattern.compile((anchored ? "" : "(?:.*/)?") + regex(glob));
-      rules.add(new Rule(pattern, foldersOnly, leaveOut));
-    } catch (PatternSyntaxException e) {
+    var pattern = Glob.of(anchored ? glob : "**/" + glob);
+    if (pattern.hasReversedRange()) {
       throw new SourceInvalid(
-          "The line "
-              + EntryPath.quote(line)
-              + " of "
-              + FILE
-              + " is not a valid pattern: "
-              + e.getDescription()
-              + ".",
-          e);
+          "The line %s of %s is not a valid pattern: write a range in ascending order, as in [a-z]."
+              .formatted(EntryPath.quote(line), FILE));
     }
-  }
-
-  private static String regex(String glob) {
-    var regex = new StringBuilder();
-    for (int i = 0; i < glob.length(); i++) {
-      char c = glob.charAt(i);
-      if (glob.startsWith("**/", i)) {
-        regex.append("(?:.*/)?");
-        i += 2;
-      } else if (glob.startsWith("**", i)) {
-        regex.append(".*");
-        i += 1;
-      } else if (c == '*') {
-        regex.append("[^/]*");
-      } else if (c == '?') {
-        regex.append("[^/]");
-      } else if (c == '[' && glob.indexOf(']', i + 2) > 0) {
-        int end = glob.indexOf(']', i + 2);
-        String inside =
-            glob.substring(i + 1, end)
-                .replace("\\", "\\\\")
-                .replace("[", "\\[")
-                .replace("&&", "&\\&");
-        regex
-            .append('[')
-            .append(inside.startsWith("!") ? "^" + inside.substring(1) : inside)
-            .append(']');
-        i = end;
-      } else if (c == '\\' && i + 1 < glob.length()) {
-        regex.append(Pattern.quote(glob.substring(i + 1, i + 2)));
-        i++;
-      } else {
-        regex.append(Pattern.quote(String.valueOf(c)));
-      }
-    }
-    return regex.toString();
+    rules.add(new Rule(pattern, foldersOnly, leaveOut));
   }
 }

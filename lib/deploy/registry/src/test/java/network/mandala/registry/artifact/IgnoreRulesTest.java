@@ -44,6 +44,29 @@ class IgnoreRulesTest {
     assertThat(IgnoreRules.of(List.of(pattern)).leavesOut(path, false)).isEqualTo(leavesOut);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"*", "**", "**/", "*a"})
+  void matchesARuleWithManyStars(String stars) {
+    var rules = IgnoreRules.of(List.of(stars.repeat(60) + "x"));
+    String path = "a/".repeat(40) + "a".repeat(200);
+
+    assertThat(rules.leavesOut(path, false)).isFalse();
+    assertThat(rules.leavesOut(stars.endsWith("/") ? path + "/x" : path + "x", false)).isTrue();
+  }
+
+  @Test
+  void readsAFileUpToTheLimitAndRefusesALargerOne(@TempDir Path folder) throws IOException {
+    var file = folder.resolve(".mandalaignore");
+    String rules = "#".repeat(128 * 1024 - 5) + "\nlast";
+    Files.writeString(file, rules);
+    assertThat(IgnoreRules.of(folder).leavesOut("last", false)).isTrue();
+
+    Files.writeString(file, rules + "\n");
+    assertThatThrownBy(() -> IgnoreRules.of(folder))
+        .isInstanceOf(SourceInvalid.class)
+        .hasMessageStartingWith(".mandalaignore is larger than 128 KiB");
+  }
+
   @Test
   void takesASlashAtTheEndForFoldersOnly() {
     var rules = IgnoreRules.of(List.of("build/"));
