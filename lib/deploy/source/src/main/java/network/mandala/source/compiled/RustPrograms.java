@@ -8,6 +8,7 @@ import java.util.Optional;
 import network.mandala.plan.PlanRefused;
 import network.mandala.source.SourceFiles;
 import network.mandala.source.host.DataFile;
+import network.mandala.text.Glob;
 
 /**
  * What Cargo makes of a folder.
@@ -65,22 +66,16 @@ record RustPrograms(List<RustProgram> all, boolean chosen) {
     return programs;
   }
 
-  /** Members are written as paths, which may end with a star. */
+  /** Members are written as globs. */
   private static List<String> members(SourceFiles files, JsonNode top) {
-    var patterns = new ArrayList<String>();
+    var patterns = new ArrayList<Glob>();
     for (JsonNode member : top.path("workspace").path("members")) {
-      patterns.add(
-          member
-              .asText()
-              .replaceFirst("^\\./", "")
-              .replace(".", "\\.")
-              .replace("**", ".+")
-              .replaceAll("(?<!\\.)\\*", "[^/]*"));
+      patterns.add(Glob.of(member.asText().replaceFirst("^\\./", "")));
     }
     return files.paths().stream()
         .filter(path -> path.endsWith("/Cargo.toml"))
         .map(path -> path.substring(0, path.length() - "/Cargo.toml".length()))
-        .filter(folder -> patterns.stream().anyMatch(folder::matches))
+        .filter(folder -> patterns.stream().anyMatch(pattern -> pattern.matches(folder)))
         .toList();
   }
 

@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import network.mandala.plan.BuildPlan;
 import network.mandala.plan.Found;
@@ -165,7 +166,8 @@ public final class RustRules implements LanguageRules {
           (choice.find() ? programs.named(choice.group(1)) : usual)
               .orElseThrow(RustRules::nothingToStart);
       steps.add(Step.build(build("/deps/bin/", program), command.from()));
-      return command.map(text -> run.replaceFirst("/deps/bin/" + program.name()));
+      return command.map(
+          text -> run.replaceFirst(Matcher.quoteReplacement("/deps/bin/" + program.name())));
     }
     var builds = new LinkedHashSet<String>();
     for (String word : Commands.missingPrograms(command.value(), files)) {

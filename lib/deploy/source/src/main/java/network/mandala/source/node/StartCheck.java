@@ -3,6 +3,7 @@ package network.mandala.source.node;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import network.mandala.plan.PlanRefused;
 
 /** Whether the file that a command runs is there, or is made before it runs. */
@@ -56,7 +57,7 @@ record StartCheck(Project project, Optional<Production> framework) {
     String name = file.substring(file.lastIndexOf('/') + 1).replaceFirst("\\.\\w+$", "");
     List<String> similar =
         project.files().paths().stream()
-            .filter(path -> path.matches("(.*/)?\\Q" + name + "\\E\\.([cm]?[jt]s)"))
+            .filter(path -> path.matches("(.*/)?" + Pattern.quote(name) + "\\.([cm]?[jt]s)"))
             .limit(3)
             .toList();
     return similar.isEmpty()

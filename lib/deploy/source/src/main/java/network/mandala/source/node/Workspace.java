@@ -1,8 +1,5 @@
 package network.mandala.source.node;
 
-import java.nio.file.FileSystems;
-import java.nio.file.Path;
-import java.nio.file.PathMatcher;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import network.mandala.source.SourceFiles;
+import network.mandala.text.Glob;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -56,13 +54,13 @@ record Workspace(Set<String> folders) {
     }
   }
 
-  private static boolean matches(List<PathMatcher> patterns, String folder) {
-    return patterns.stream().anyMatch(one -> one.matches(Path.of(folder)));
+  private static boolean matches(List<Glob> patterns, String folder) {
+    return patterns.stream().anyMatch(one -> one.matches(folder));
   }
 
-  private static PathMatcher pattern(String glob) {
-    String plain = glob.replaceFirst("^\\./", "").replaceFirst("/+$", "");
-    return FileSystems.getDefault().getPathMatcher("glob:" + plain);
+  private static Glob pattern(String glob) {
+    String plain = glob.replaceFirst("^\\./", "").replaceFirst("(?<!/)/++$", "");
+    return Glob.withAlternatives(plain);
   }
 
   boolean exists() {

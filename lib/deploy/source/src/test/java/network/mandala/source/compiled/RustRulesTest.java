@@ -99,6 +99,36 @@ class RustRulesTest {
         .hasMessageContaining("tides-api, tides-cli");
   }
 
+  @Test
+  void aDollarSignInAProgramsNameIsNoGroupReference() {
+    var files = FilesOf.of("Cargo.toml", CRATE, "src/bin/a$9.rs", "");
+    var plan = plan(files, PlanRequest.NONE.withCommand("cargo run", "Procfile"));
+
+    assertThat(plan.processes().getFirst().command()).contains("a$9");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "crates/c++,    crates/c++",
+    "api (old,      api (old",
+    "crates/ap?,    crates/api",
+    "crates/[!x]pi, crates/api",
+    "crates/**/api, crates/api",
+    "crates/api.*,  crates/api.old",
+  })
+  void readsAMemberAsAGlob(String member, String folder) {
+    var plan =
+        plan(
+            "Cargo.toml",
+            "[workspace]\nmembers = ['" + member + "']",
+            folder + "/Cargo.toml",
+            AXUM,
+            folder + "/src/main.rs",
+            "");
+
+    assertThat(plan.processes().getFirst().command()).isEqualTo("/deps/bin/tides");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

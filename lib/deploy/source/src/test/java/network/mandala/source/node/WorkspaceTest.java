@@ -12,6 +12,8 @@ import network.mandala.plan.PlanRefused;
 import network.mandala.plan.PlanRequest;
 import network.mandala.plan.Process;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class WorkspaceTest {
   private static final String SHOP =
@@ -36,6 +38,38 @@ class WorkspaceTest {
             "npm install --include=dev",
             "cd packages/money && npm run build",
             "cd apps/shop && npm run build");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "'{apps,packages}/*'",
+        "'apps/**/shop'",
+        "'apps/*','packages/[a'",
+        "'apps/*','{packages'",
+        "'apps/*','[z-a]'"
+      })
+  void findsThePackagesThatItsPatternsName(String patterns) {
+    var plan =
+        plan(
+            "{'workspaces':[" + patterns + "]}",
+            "apps/shop/package.json",
+            SHOP,
+            "apps/shop/index.js",
+            "");
+    assertThat(outcome(plan)).isEqualTo("cd apps/shop && node index.js");
+  }
+
+  @Test
+  void readsAPatternWithManyStars() {
+    var plan =
+        plan(
+            "{'workspaces':['" + "*".repeat(200) + "x','apps/*']}",
+            "apps/shop-of-our-company/package.json",
+            SHOP,
+            "apps/shop-of-our-company/index.js",
+            "");
+    assertThat(outcome(plan)).isEqualTo("cd apps/shop-of-our-company && node index.js");
   }
 
   @Test
