@@ -11,15 +11,16 @@ import java.util.function.IntPredicate;
  *
  * <p>{@code *}, {@code ?}, {@code [a-c]} and {@code [!a-c]} stay within a name, and {@code **} does
  * not. Two stars and a slash stand for any number of folders. A backslash outside brackets makes
- * the next character plain, and so is a bracket that is never closed.
+ * the next character plain. A bracket that is never closed is plain too.
  *
  * <p>A match costs at most the pattern's length times the path's length. A regular expression, and
- * thus the JDK's {@code PathMatcher}, backtracks for hours on a pattern with many stars.
+ * thus the JDK's {@code PathMatcher}, backtracks for hours on a pattern with many stars. Many
+ * patterns and many paths still multiply, so each match draws on a {@link StepBudget}.
  */
 public final class Glob {
   /** Replaces the offsets of a path where this part may begin with those where it may end. */
   private interface Part {
-    void advance(String path, BitSet offsets);
+    void advance(String path, BitSet offsets, StepBudget budget);
   }
 
   private final List<Part> parts = new ArrayList<>();
@@ -31,10 +32,11 @@ public final class Glob {
     int at = 0;
     while (at < pattern.length()) {
       char next = pattern.charAt(at);
-      int firstMember = pattern.startsWith("[!", at) || pattern.startsWith("[^", at) ? 2 : 1;
-      if (next == '[' && at + firstMember < lastBracket) {
-        int end = pattern.indexOf(']', at + firstMember + 1);
-        addClass(pattern.substring(at + firstMember, end), firstMember == 2);
+      boolean isNegated = pattern.startsWith("[!", at) || pattern.startsWith("[^", at);
+      int firstMember = at + (isNegated ? 2 : 1);
+      if (next == '[' && firstMember < lastBracket) {
+        int end = pattern.indexOf(']', firstMember + 1);
+        addClass(pattern.substring(firstMember, end), isNegated);
         at = end + 1;
       } else if (next == '{' && at < lastBrace) {
         int end = pattern.indexOf('}', at);
@@ -62,37 +64,39 @@ public final class Glob {
   }
 
   /** Whether the whole path matches. */
-  public boolean matches(String path) {
+  public boolean matches(String path, StepBudget budget) {
     var offsets = new BitSet(path.length() + 1);
     offsets.set(0);
-    advance(path, offsets);
+    advance(path, offsets, budget);
     return offsets.get(path.length());
   }
 
-  private void advance(String path, BitSet offsets) {
+  private void advance(String path, BitSet offsets, StepBudget budget) {
+    budget.spend(1);
     for (int i = 0; i < parts.size() && !offsets.isEmpty(); i++) {
-      parts.get(i).advance(path, offsets);
+      parts.get(i).advance(path, offsets, budget);
+      budget.spend(offsets.cardinality());
     }
   }
 
   /** Returns how many characters of the pattern it has read. */
   private int addWildcardOrCharacter(String pattern, int at) {
     if (pattern.startsWith("**/", at)) {
-      parts.add(Glob::anyFolders);
+      parts.add((path, offsets, _) -> anyFolders(path, offsets));
       return "**/".length();
     } else if (pattern.startsWith("**", at)) {
-      parts.add((path, offsets) -> offsets.set(offsets.nextSetBit(0), path.length() + 1));
+      parts.add((path, offsets, _) -> offsets.set(offsets.nextSetBit(0), path.length() + 1));
       return 2;
     } else if (pattern.startsWith("*", at)) {
-      parts.add(Glob::anyWithinName);
+      parts.add((path, offsets, _) -> anyWithinName(path, offsets));
       return 1;
     } else if (pattern.startsWith("?", at)) {
-      parts.add(oneCharacter(found -> found != '/'));
+      parts.add(oneCharacter(found -> found != '/', 1));
       return 1;
     }
     int escape = pattern.charAt(at) == '\\' && at + 1 < pattern.length() ? 1 : 0;
     int wanted = pattern.codePointAt(at + escape);
-    parts.add(oneCharacter(found -> found == wanted));
+    parts.add(oneCharacter(found -> found == wanted, 1));
     return escape + Character.charCount(wanted);
   }
 
@@ -109,28 +113,36 @@ public final class Glob {
       at += isRange ? "a-z".length() : 1;
     }
     parts.add(
-        oneCharacter(
-            found ->
-                found != '/' && ranges.stream().anyMatch(range -> range.test(found)) != isNegated));
+        oneCharacter(found -> found != '/' && isIn(ranges, found) != isNegated, ranges.size()));
+  }
+
+  private static boolean isIn(List<IntPredicate> ranges, int character) {
+    for (var range : ranges) {
+      if (range.test(character)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private void addAlternatives(String list) {
     var alternatives = Arrays.stream(list.split(",", -1)).map(Glob::of).toList();
     hasReversedRange |= alternatives.stream().anyMatch(Glob::hasReversedRange);
     parts.add(
-        (path, offsets) -> {
+        (path, offsets, budget) -> {
           var starts = (BitSet) offsets.clone();
           offsets.clear();
           for (var alternative : alternatives) {
             var ends = (BitSet) starts.clone();
-            alternative.advance(path, ends);
+            alternative.advance(path, ends, budget);
             offsets.or(ends);
           }
         });
   }
 
-  private static Part oneCharacter(IntPredicate accepts) {
-    return (path, offsets) -> {
+  private static Part oneCharacter(IntPredicate accepts, long stepsEach) {
+    return (path, offsets, budget) -> {
+      budget.spend(stepsEach * offsets.cardinality());
       offsets.clear(path.length());
       // It goes backward, so that it never takes a new offset for an old one.
       for (int at = offsets.length() - 1; at >= 0; at = offsets.previousSetBit(at - 1)) {

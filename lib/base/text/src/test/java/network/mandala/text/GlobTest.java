@@ -1,6 +1,7 @@
 package network.mandala.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class GlobTest {
+  private final StepBudget unlimited = new StepBudget(Long.MAX_VALUE, IllegalStateException::new);
+
   @ParameterizedTest(name = "{0} and {1}: {2}")
   @CsvSource(
       delimiter = '|',
@@ -38,7 +41,7 @@ class GlobTest {
           *[!😀]  | 😀      | false
           """)
   void matchesAPath(String pattern, String path, boolean matches) {
-    assertThat(Glob.of(pattern).matches(path)).isEqualTo(matches);
+    assertThat(Glob.of(pattern).matches(path, unlimited)).isEqualTo(matches);
   }
 
   @ParameterizedTest(name = "{0} and {1}: {2}")
@@ -54,7 +57,7 @@ class GlobTest {
           \\{a,b}        | {a,b}   | true
           """)
   void matchesEitherAlternative(String pattern, String path, boolean matches) {
-    assertThat(Glob.withAlternatives(pattern).matches(path)).isEqualTo(matches);
+    assertThat(Glob.withAlternatives(pattern).matches(path, unlimited)).isEqualTo(matches);
   }
 
   @ParameterizedTest
@@ -83,7 +86,7 @@ class GlobTest {
       var pattern = some(pieces, 4, random);
       String path = String.join("", some(List.of("a", "b", "/", "😀"), 6, random));
 
-      assertThat(Glob.withAlternatives(String.join("", pattern)).matches(path))
+      assertThat(Glob.withAlternatives(String.join("", pattern)).matches(path, unlimited))
           .as("%s and %s", pattern, path)
           .isEqualTo(
               path.matches(pattern.stream().map(expressions::get).collect(Collectors.joining())));
@@ -94,8 +97,17 @@ class GlobTest {
   void matchesManyAlternativesWithoutTryingEachCombination() {
     var glob = Glob.withAlternatives("{a,*}".repeat(10_000) + "x");
 
-    assertThat(glob.matches("a".repeat(200))).isFalse();
-    assertThat(glob.matches("a".repeat(200) + "x")).isTrue();
+    assertThat(glob.matches("a".repeat(200), unlimited)).isFalse();
+    assertThat(glob.matches("a".repeat(200) + "x", unlimited)).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', *, ''", "'', **/, ''", "[, b, ]", "{, ',', }"})
+  void spendsStepsOnEachKindOfPart(String start, String repeated, String end) {
+    var glob = Glob.withAlternatives(start + repeated.repeat(2_000) + end);
+    var budget = new StepBudget(1_000, () -> new IllegalStateException("spent"));
+
+    assertThatThrownBy(() -> glob.matches("a", budget)).hasMessage("spent");
   }
 
   private static List<String> some(List<String> choices, int most, Random random) {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import network.mandala.text.Glob;
+import network.mandala.text.StepBudget;
 
 /**
  * What of a folder is not packed: the rules below, then those of the file {@code .mandalaignore} at
@@ -22,8 +23,10 @@ import network.mandala.text.Glob;
 final class IgnoreRules {
   static final String FILE = ".mandalaignore";
 
-  /** Every rule is tried on every path, so the rules are limited as the files are. */
   private static final int MOST_KIBIBYTES = 128;
+
+  /** Every rule is tried on every path, and the bridge does so for any tenant. */
+  private static final long MOST_STEPS = 3_000_000_000L;
 
   private static final List<String> BUILT_IN =
       List.of(
@@ -55,6 +58,7 @@ final class IgnoreRules {
   private record Rule(Glob pattern, boolean foldersOnly, boolean leaveOut) {}
 
   private final List<Rule> rules = new ArrayList<>();
+  private final StepBudget budget = new StepBudget(MOST_STEPS, IgnoreRules::tooMuchWork);
 
   private IgnoreRules() {}
 
@@ -89,13 +93,18 @@ final class IgnoreRules {
     return Files.readAllBytes(file);
   }
 
+  private static SourceInvalid tooMuchWork() {
+    return new SourceInvalid(
+        FILE + " has too many patterns for so many files: remove lines, or name whole folders.");
+  }
+
   /**
    * What the last rule that matches says of {@code path}, which is relative and has slashes; true
    * means: leave it out.
    */
   boolean leavesOut(String path, boolean folder) {
     for (var rule : rules.reversed()) {
-      if ((folder || !rule.foldersOnly()) && rule.pattern().matches(path)) {
+      if ((folder || !rule.foldersOnly()) && rule.pattern().matches(path, budget)) {
         return rule.leaveOut();
       }
     }
@@ -105,7 +114,7 @@ final class IgnoreRules {
   /** Whether a rule takes {@code path} back by name, so that nothing else may leave it out. */
   boolean takesBack(String path) {
     for (var rule : rules.reversed()) {
-      if (rule.pattern().matches(path)) {
+      if (rule.pattern().matches(path, budget)) {
         return !rule.leaveOut();
       }
     }

@@ -8,6 +8,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,17 @@ class IgnoreRulesTest {
 
     assertThat(rules.leavesOut(path, false)).isFalse();
     assertThat(rules.leavesOut(stars.endsWith("/") ? path + "/x" : path + "x", false)).isTrue();
+  }
+
+  @Test
+  void refusesRulesWhoseWorkAddsUpOverManyPaths() {
+    var rules = IgnoreRules.of(List.of("*[" + "a".repeat(100_000) + "]x"));
+    String path = "a".repeat(200);
+    assertThat(rules.leavesOut(path, false)).isFalse();
+
+    assertThatThrownBy(() -> IntStream.range(0, 1_000).forEach(_ -> rules.leavesOut(path, false)))
+        .isInstanceOf(SourceInvalid.class)
+        .hasMessageStartingWith(".mandalaignore has too many patterns");
   }
 
   @Test

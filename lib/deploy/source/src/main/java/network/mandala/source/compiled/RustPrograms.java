@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import network.mandala.plan.PlanRefused;
+import network.mandala.source.MemberPatterns;
 import network.mandala.source.SourceFiles;
 import network.mandala.source.host.DataFile;
 import network.mandala.text.Glob;
@@ -75,7 +76,7 @@ record RustPrograms(List<RustProgram> all, boolean chosen) {
     return files.paths().stream()
         .filter(path -> path.endsWith("/Cargo.toml"))
         .map(path -> path.substring(0, path.length() - "/Cargo.toml".length()))
-        .filter(folder -> patterns.stream().anyMatch(pattern -> pattern.matches(folder)))
+        .filter(new MemberPatterns(patterns)::matches)
         .toList();
   }
 

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import network.mandala.source.MemberPatterns;
 import network.mandala.source.SourceFiles;
 import network.mandala.text.Glob;
 import org.snakeyaml.engine.v2.api.Load;
@@ -28,17 +29,19 @@ record Workspace(Set<String> folders) {
         .forEach(one -> patterns.add(one.asText()));
     files.text(SETTINGS).ifPresent(text -> patterns.addAll(packages(text)));
     var taken =
-        patterns.stream().filter(one -> !one.startsWith("!")).map(Workspace::pattern).toList();
+        new MemberPatterns(
+            patterns.stream().filter(one -> !one.startsWith("!")).map(Workspace::pattern).toList());
     var left =
-        patterns.stream()
-            .filter(one -> one.startsWith("!"))
-            .map(one -> pattern(one.substring(1)))
-            .toList();
+        new MemberPatterns(
+            patterns.stream()
+                .filter(one -> one.startsWith("!"))
+                .map(one -> pattern(one.substring(1)))
+                .toList());
     var folders =
         files.paths().stream()
             .filter(path -> path.endsWith("/" + PackageJson.NAME))
             .map(path -> path.substring(0, path.length() - PackageJson.NAME.length() - 1))
-            .filter(folder -> matches(taken, folder) && !matches(left, folder))
+            .filter(folder -> taken.matches(folder) && !left.matches(folder))
             .collect(Collectors.toCollection(TreeSet::new));
     return new Workspace(folders);
   }
@@ -52,10 +55,6 @@ record Workspace(Set<String> folders) {
     } catch (YamlEngineException broken) {
       return List.of();
     }
-  }
-
-  private static boolean matches(List<Glob> patterns, String folder) {
-    return patterns.stream().anyMatch(one -> one.matches(folder));
   }
 
   private static Glob pattern(String glob) {

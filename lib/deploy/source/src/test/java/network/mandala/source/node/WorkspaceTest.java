@@ -7,6 +7,8 @@ import static network.mandala.source.node.Plans.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import network.mandala.plan.Found;
 import network.mandala.plan.PlanRefused;
 import network.mandala.plan.PlanRequest;
@@ -70,6 +72,20 @@ class WorkspaceTest {
             "apps/shop-of-our-company/index.js",
             "");
     assertThat(outcome(plan)).isEqualTo("cd apps/shop-of-our-company && node index.js");
+  }
+
+  @Test
+  void refusesPatternsThatNeedTooMuchWork() {
+    String json = "{'workspaces':['*[" + "a".repeat(100_000) + "]x']}";
+    var files =
+        IntStream.range(0, 20)
+            .mapToObj(number -> "a".repeat(200 + number) + "/package.json")
+            .flatMap(path -> Stream.of(path, "{}"))
+            .toArray(String[]::new);
+
+    assertThatThrownBy(() -> plan(json, files))
+        .isInstanceOf(PlanRefused.class)
+        .hasMessageStartingWith("The workspace has too many patterns");
   }
 
   @Test

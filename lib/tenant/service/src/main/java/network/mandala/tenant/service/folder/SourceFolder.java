@@ -145,7 +145,7 @@ public record SourceFolder(Path folder, Set<String> without, String impliedManif
       return planner.get();
     } catch (PlanRefused refused) {
       throw new TenantError(ErrorCode.INVALID, refused.message(Setting::option), refused);
-    } catch (UncheckedIOException e) {
+    } catch (SourceRefused | UncheckedIOException e) {
       throw new TenantError(ErrorCode.INVALID, e.getMessage(), e);
     }
   }
@@ -160,8 +160,6 @@ public record SourceFolder(Path folder, Set<String> without, String impliedManif
                 .formatted(directory(choice), folder));
       }
       return files;
-    } catch (SourceRefused refused) {
-      throw new TenantError(ErrorCode.INVALID, refused.getMessage(), refused);
     } catch (IOException e) {
       throw new TenantError(ErrorCode.INVALID, "cannot read " + folder + ": " + e.getMessage(), e);
     }
