@@ -18,6 +18,9 @@ import java.util.function.IntPredicate;
  * patterns and many paths still multiply, so each match draws on a {@link StepBudget}.
  */
 public final class Glob {
+  /** Each match and each alternative allocates a set, which takes about this many steps. */
+  private static final int STEPS_TO_BEGIN = 10;
+
   /** Replaces the offsets of a path where this part may begin with those where it may end. */
   private interface Part {
     void advance(String path, BitSet offsets, StepBudget budget);
@@ -72,7 +75,7 @@ public final class Glob {
   }
 
   private void advance(String path, BitSet offsets, StepBudget budget) {
-    budget.spend(1);
+    budget.spend(STEPS_TO_BEGIN);
     for (int i = 0; i < parts.size() && !offsets.isEmpty(); i++) {
       parts.get(i).advance(path, offsets, budget);
       budget.spend(offsets.cardinality());

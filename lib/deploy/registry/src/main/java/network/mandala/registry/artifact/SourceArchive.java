@@ -71,6 +71,7 @@ public final class SourceArchive {
       try {
         var real = top.relativize(top.resolve(path).toRealPath()).toString().replace('\\', '/');
         return Stream.of(path, real)
+            .distinct()
             .anyMatch(one -> without.contains(one) || rules.leavesOutWithParents(one));
       } catch (IOException _) {
         // A link that leads nowhere is not sent either.

@@ -78,8 +78,6 @@ final class InstallGuides {
     return application.files().in(application.folder()).paths().stream()
         .filter(InstallGuides::isDocument)
         .filter(
-            path -> !application.files().isLeftOut(Application.resolve(application.folder(), path)))
-        .filter(
             path ->
                 isReadme(path)
                     || (ABOUT_INSTALLING.matcher(path).find() && !ASIDE.matcher(path).find()))
@@ -87,8 +85,9 @@ final class InstallGuides {
             Comparator.comparing((String path) -> !isReadme(path))
                 .thenComparing(path -> !path.contains("install"))
                 .thenComparing(String::length))
-        .limit(MOST_DOCUMENTS)
         .map(path -> Application.resolve(application.folder(), path))
+        .filter(path -> !application.files().isLeftOut(path))
+        .limit(MOST_DOCUMENTS)
         .toList();
   }
 

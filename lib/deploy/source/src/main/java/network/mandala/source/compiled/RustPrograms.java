@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import network.mandala.plan.PlanRefused;
-import network.mandala.source.MemberPatterns;
+import network.mandala.source.MemberMatcher;
 import network.mandala.source.SourceFiles;
 import network.mandala.source.host.DataFile;
 import network.mandala.text.Glob;
@@ -73,10 +73,11 @@ record RustPrograms(List<RustProgram> all, boolean chosen) {
     for (JsonNode member : top.path("workspace").path("members")) {
       patterns.add(Glob.of(member.asText().replaceFirst("^\\./", "")));
     }
+    var matcher = new MemberMatcher();
     return files.paths().stream()
         .filter(path -> path.endsWith("/Cargo.toml"))
         .map(path -> path.substring(0, path.length() - "/Cargo.toml".length()))
-        .filter(new MemberPatterns(patterns)::matches)
+        .filter(folder -> matcher.matches(patterns, folder))
         .toList();
   }
 

@@ -28,7 +28,7 @@ record FoldersWithPackages(Project project, String text) {
   }
 
   private List<Step> installation(String folder) {
-    var inside = Project.in(project.files().in(folder));
+    var inside = project.nested(folder);
     return inside.hasPackages(false)
         ? List.of(
             Step.install(

@@ -2,22 +2,40 @@ package network.mandala.source.node;
 
 import java.util.Optional;
 import java.util.stream.Stream;
+import network.mandala.source.MemberMatcher;
 import network.mandala.source.SourceFiles;
 
 /** A folder with its package.json and what installs its packages. */
 record Project(
-    SourceFiles files, PackageJson json, PackageManagerChoice manager, Workspace workspace) {
+    SourceFiles files,
+    PackageJson json,
+    PackageManagerChoice manager,
+    Workspace workspace,
+    MemberMatcher matcher) {
 
   static Project in(SourceFiles files) {
+    return in(files, new MemberMatcher());
+  }
+
+  private static Project in(SourceFiles files, MemberMatcher matcher) {
     var json = PackageJson.read(files);
     return new Project(
-        files, json, PackageManagerChoice.of(files, json), Workspace.of(files, json));
+        files,
+        json,
+        PackageManagerChoice.of(files, json),
+        Workspace.of(files, json, matcher),
+        matcher);
+  }
+
+  /** A folder that is installed by itself. Its workspace counts toward this project's limit. */
+  Project nested(String folder) {
+    return in(files.in(folder), matcher);
   }
 
   /** A package of its workspace. */
   Project member(String folder) {
     var inside = files.in(folder);
-    return new Project(inside, PackageJson.read(inside), manager, workspace);
+    return new Project(inside, PackageJson.read(inside), manager, workspace, matcher);
   }
 
   /** Whether there is anything to install. */

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import network.mandala.source.MemberPatterns;
+import network.mandala.source.MemberMatcher;
 import network.mandala.source.SourceFiles;
 import network.mandala.text.Glob;
 import org.snakeyaml.engine.v2.api.Load;
@@ -22,26 +22,24 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 record Workspace(Set<String> folders) {
   private static final String SETTINGS = "pnpm-workspace.yaml";
 
-  static Workspace of(SourceFiles files, PackageJson json) {
+  static Workspace of(SourceFiles files, PackageJson json, MemberMatcher matcher) {
     var patterns = new LinkedHashSet<String>();
     var listed = json.root().path("workspaces");
     (listed.isArray() ? listed : listed.path("packages"))
         .forEach(one -> patterns.add(one.asText()));
     files.text(SETTINGS).ifPresent(text -> patterns.addAll(packages(text)));
     var taken =
-        new MemberPatterns(
-            patterns.stream().filter(one -> !one.startsWith("!")).map(Workspace::pattern).toList());
+        patterns.stream().filter(one -> !one.startsWith("!")).map(Workspace::pattern).toList();
     var left =
-        new MemberPatterns(
-            patterns.stream()
-                .filter(one -> one.startsWith("!"))
-                .map(one -> pattern(one.substring(1)))
-                .toList());
+        patterns.stream()
+            .filter(one -> one.startsWith("!"))
+            .map(one -> pattern(one.substring(1)))
+            .toList();
     var folders =
         files.paths().stream()
             .filter(path -> path.endsWith("/" + PackageJson.NAME))
             .map(path -> path.substring(0, path.length() - PackageJson.NAME.length() - 1))
-            .filter(folder -> taken.matches(folder) && !left.matches(folder))
+            .filter(folder -> matcher.matches(taken, folder) && !matcher.matches(left, folder))
             .collect(Collectors.toCollection(TreeSet::new));
     return new Workspace(folders);
   }

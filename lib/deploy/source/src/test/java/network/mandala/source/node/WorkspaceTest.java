@@ -89,6 +89,28 @@ class WorkspaceTest {
   }
 
   @Test
+  void countsTheWorkOfNestedWorkspacesTogether() {
+    String costly = "{\"workspaces\":[\"*[" + "a".repeat(100_000) + "]x\"]}";
+    var folders = IntStream.range(0, 20).mapToObj(number -> "part" + number).toList();
+    var files =
+        folders.stream()
+            .flatMap(
+                folder ->
+                    Stream.of(
+                        folder + "/package.json",
+                        costly,
+                        folder + "/" + "a".repeat(200) + "/package.json",
+                        "{}"))
+            .toArray(String[]::new);
+    String start = "{'scripts':{'start':'cat %s/a.txt'}}";
+    assertThat(outcome(plan(start.formatted("part0"), files))).contains("part0/a.txt");
+
+    assertThatThrownBy(() -> plan(start.formatted(String.join("/a.txt ", folders)), files))
+        .isInstanceOf(PlanRefused.class)
+        .hasMessageStartingWith("The workspace has too many patterns");
+  }
+
+  @Test
   void programsThatItsOwnPackagesBringAreNotInstalledAgain() {
     var plan =
         plan(

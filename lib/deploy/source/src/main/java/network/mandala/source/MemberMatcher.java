@@ -5,23 +5,18 @@ import network.mandala.plan.PlanRefused;
 import network.mandala.text.Glob;
 import network.mandala.text.StepBudget;
 
-/** The globs with which a workspace names the folders of its members. Not thread-safe. */
-public final class MemberPatterns {
+/** Matches the globs with which workspaces name their members' folders. Not thread-safe. */
+public final class MemberMatcher {
   private static final long MOST_STEPS = 200_000_000;
 
-  private final List<Glob> patterns;
-  private final StepBudget budget = new StepBudget(MOST_STEPS, MemberPatterns::tooMuchWork);
-
-  public MemberPatterns(List<Glob> patterns) {
-    this.patterns = List.copyOf(patterns);
-  }
+  private final StepBudget budget = new StepBudget(MOST_STEPS, MemberMatcher::tooMuchWork);
 
   /**
    * Whether one of the patterns matches.
    *
    * @throws PlanRefused when all calls together need too much work
    */
-  public boolean matches(String folder) {
+  public boolean matches(List<Glob> patterns, String folder) {
     return patterns.stream().anyMatch(pattern -> pattern.matches(folder, budget));
   }
 
