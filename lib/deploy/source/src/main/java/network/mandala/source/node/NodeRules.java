@@ -88,7 +88,7 @@ public final class NodeRules implements LanguageRules {
 
   private static BuildPlan planFolder(Project root, String folder, PlanRequest request) {
     boolean together = root.workspace().folders().contains(folder);
-    var program = together ? root.member(folder) : Project.in(root.files().in(folder));
+    var program = together ? root.member(folder) : root.nested(folder);
     var framework = Frameworks.of(program);
     var outcome = new StartFinder(program, request, framework).find();
     var inside = new BuildSteps(program, request, framework, outcome.start());
