@@ -26,7 +26,8 @@ public final class DatabaseDiagnosis {
    * @param server null when there is none
    * @param pods of the server
    */
-  public static DatabaseHealth of(DatabaseInput input, StatefulSet server, List<Pod> pods) {
+  public static DatabaseHealth of(
+      DatabaseInput input, StatefulSet server, List<Pod> pods, String registryHost) {
     var diagnosis = new DatabaseDiagnosis(input);
     if (input.stopped()) {
       return diagnosis.problem(
@@ -62,7 +63,7 @@ public final class DatabaseDiagnosis {
         .flatMap(
             pod ->
                 ofImport(pod).or(() -> PodProblem.of(pod, DatabaseStatefulSet.CONTAINER)).stream())
-        .flatMap(problem -> diagnosis.explain(problem).stream())
+        .flatMap(problem -> diagnosis.explain(problem.withOwnRegistry(registryHost)).stream())
         .findFirst()
         .orElseGet(
             () ->

@@ -116,6 +116,7 @@ public final class JobController implements AutoCloseable {
                 actions,
                 exports,
                 platform.crds(),
+                config.registry().host(),
                 platform.clock()),
             configuration -> {
               Controllers.standard(configuration, settings.driftCheck());

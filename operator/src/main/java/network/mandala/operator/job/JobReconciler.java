@@ -43,6 +43,7 @@ final class JobReconciler implements Reconciler<InferenceJob>, Cleaner<Inference
   private final JobActions actions;
   private final JobExports exports;
   private final InstalledCrds crds;
+  private final String registryHost;
   private final Clock clock;
 
   JobReconciler(
@@ -52,8 +53,10 @@ final class JobReconciler implements Reconciler<InferenceJob>, Cleaner<Inference
       JobActions actions,
       JobExports exports,
       InstalledCrds crds,
+      String registryHost,
       Clock clock) {
     this.crds = crds;
+    this.registryHost = registryHost;
     this.exports = exports;
     this.eventSources = eventSources;
     this.scheduler = scheduler;
@@ -119,7 +122,8 @@ final class JobReconciler implements Reconciler<InferenceJob>, Cleaner<Inference
             .getSecondaryResource(Job.class)
             .map(
                 program ->
-                    ProgramState.of(program, podsOf(context), eventSources.quotasOf(namespace)))
+                    ProgramState.of(
+                        program, podsOf(context), eventSources.quotasOf(namespace), registryHost))
             .orElse(null),
         dispatch instanceof DispatchState.Unknown
                 && Observed.statusOf(job).phase() == JobPhase.RUNNING

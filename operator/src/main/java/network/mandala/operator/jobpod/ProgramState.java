@@ -27,7 +27,7 @@ public sealed interface ProgramState {
   /** It failed and is not retried. */
   record Failed(InferenceJobReason reason, String message) implements ProgramState {}
 
-  static ProgramState of(Job job, List<Pod> pods, List<ResourceQuota> quotas) {
+  static ProgramState of(Job job, List<Pod> pods, List<ResourceQuota> quotas, String registryHost) {
     if (hasFailed(job)) {
       return new Failed(
           InferenceJobReason.RUNNER_FAILED,
@@ -43,7 +43,7 @@ public sealed interface ProgramState {
         .filter(pod -> !pod.isMarkedForDeletion() && pod.getStatus() != null)
         .filter(pod -> !"Failed".equals(pod.getStatus().getPhase()))
         .max(Comparator.comparing(pod -> pod.getMetadata().getCreationTimestamp()))
-        .map(ProgramState::of)
+        .map(pod -> of(pod, registryHost))
         .orElseGet(() -> podless(job, quotas));
   }
 
@@ -69,7 +69,7 @@ public sealed interface ProgramState {
             .anyMatch(it -> "Failed".equals(it.getType()) && "True".equals(it.getStatus()));
   }
 
-  private static ProgramState of(Pod pod) {
+  private static ProgramState of(Pod pod, String registryHost) {
     var program = container(pod, ProgramJob.PROGRAM);
     var state = program.map(ContainerStatus::getState);
     var name = pod.getMetadata().getName();
@@ -82,7 +82,7 @@ public sealed interface ProgramState {
       return program
           .flatMap(PodProblem::of)
           .or(() -> PodProblem.of(pod, ProgramJob.PROGRAM))
-          .map(problem -> of(problem, end != null))
+          .map(problem -> of(problem.withOwnRegistry(registryHost), end != null))
           .orElseGet(() -> new Starting(InferenceJobReason.STARTING, "The pod is starting."));
     }
     var startedAt = Instant.parse(end.getStartedAt());

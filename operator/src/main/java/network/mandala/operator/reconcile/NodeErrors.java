@@ -30,6 +30,18 @@ final class NodeErrors {
           "failed to reserve container name",
           "rpc error: code = Unavailable");
 
+  /** From another registry, these mean a private image or a mistyped address. */
+  private static final List<String> OF_OWN_REGISTRY =
+      List.of(
+          // The kubelet gives up on the pull Secret after one second, and pulls without it.
+          "failed to fetch anonymous token",
+          // The kubelet has an outdated Secret, or the operator, which issues tokens, restarts.
+          "failed to fetch oauth token",
+          // CRI-O says this for missing or outdated credentials.
+          "unable to retrieve auth token",
+          // The registry restarts.
+          "connection refused");
+
   private NodeErrors() {}
 
   /**
@@ -37,5 +49,14 @@ final class NodeErrors {
    */
   static boolean isTransient(String message) {
     return MESSAGES.stream().anyMatch(message::contains);
+  }
+
+  /**
+   * @param message of a failed pull, in which containerd quotes the image and CRI-O names its URL
+   * @param host of the installation's registry, for which every tenant's pod has a pull Secret
+   */
+  static boolean isOfRegistry(String message, String host) {
+    return (message.contains('"' + host + "/") || message.contains("docker://" + host + "/"))
+        && OF_OWN_REGISTRY.stream().anyMatch(message::contains);
   }
 }

@@ -76,6 +76,18 @@ public sealed interface PodProblem {
   record NotReady(Instant since, boolean started) implements PodProblem {}
 
   /**
+   * Turns a failed pull into a {@link NodeError} if the node was not let into the installation's
+   * registry, which no tenant can cause or mend.
+   *
+   * @param host of that registry, as in image references
+   */
+  default PodProblem withOwnRegistry(String host) {
+    return this instanceof ImagePullFailed(var message) && NodeErrors.isOfRegistry(message, host)
+        ? new NodeError(message)
+        : this;
+  }
+
+  /**
    * Whether the pod's status is about a pod that is meant to run. A pod that was evicted or shut
    * down with its node stays in the API beside its replacement.
    */

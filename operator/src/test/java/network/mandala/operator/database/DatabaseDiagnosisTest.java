@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSetStatusBuilder;
 import java.util.List;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.DatabaseState;
+import network.mandala.operator.reconcile.PullErrors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,7 +35,7 @@ class DatabaseDiagnosisTest {
       int ready, int updated, int pods, long observed, DatabaseState state) {
     var server = server(INPUT, ready, updated, pods, observed);
 
-    assertThat(DatabaseDiagnosis.of(INPUT, server, List.of()).state()).isEqualTo(state);
+    assertThat(DatabaseDiagnosis.of(INPUT, server, List.of(), "registry").state()).isEqualTo(state);
   }
 
   @Test
@@ -54,9 +55,13 @@ class DatabaseDiagnosisTest {
             ADatabase.of(DatabaseEngine.MYSQL).claims(),
             null);
 
-    assertThat(DatabaseDiagnosis.of(rotated, server(INPUT, 1, 1, 1, 1), List.of()).isReady())
+    assertThat(
+            DatabaseDiagnosis.of(rotated, server(INPUT, 1, 1, 1, 1), List.of(), "registry")
+                .isReady())
         .isFalse();
-    assertThat(DatabaseDiagnosis.of(rotated, server(rotated, 1, 1, 1, 1), List.of()).isReady())
+    assertThat(
+            DatabaseDiagnosis.of(rotated, server(rotated, 1, 1, 1, 1), List.of(), "registry")
+                .isReady())
         .isTrue();
   }
 
@@ -66,7 +71,8 @@ class DatabaseDiagnosisTest {
     var container = server.getSpec().getTemplate().getSpec().getContainers().getFirst();
     container.getResources().getLimits().put("memory", Quantity.parse("128Mi"));
 
-    var health = DatabaseDiagnosis.of(INPUT, server, List.of(crashed(137, "OOMKilled", "")));
+    var health =
+        DatabaseDiagnosis.of(INPUT, server, List.of(crashed(137, "OOMKilled", "")), "registry");
 
     assertThat(health.state()).isEqualTo(DatabaseState.PREPARING);
   }
@@ -75,7 +81,7 @@ class DatabaseDiagnosisTest {
   void aCrashOnAFullVolumeNamesItsSize() {
     var full = crashed(1, "Error", "Operating system error 28: No space left on device");
 
-    assertThat(DatabaseDiagnosis.of(INPUT, null, List.of(full)).message())
+    assertThat(DatabaseDiagnosis.of(INPUT, null, List.of(full), "registry").message())
         .contains("databases.mysql.size with 'mandala agent set' or on the console's Data tab");
   }
 
@@ -83,7 +89,10 @@ class DatabaseDiagnosisTest {
   void whatACrashedServerSaidIsReportedWithoutItsPassword() {
     var problem =
         DatabaseDiagnosis.of(
-            INPUT, null, List.of(crashed(1, "Error", "bad password mdb" + "x".repeat(40))));
+            INPUT,
+            null,
+            List.of(crashed(1, "Error", "bad password mdb" + "x".repeat(40))),
+            "registry");
 
     assertThat(problem.state()).isEqualTo(DatabaseState.FAILED);
     assertThat(problem.reason()).isEqualTo(AgentReason.DATABASE_FAILED);
@@ -94,17 +103,30 @@ class DatabaseDiagnosisTest {
 
   @Test
   void aCleanExitIsNotAFailure() {
-    var problem = DatabaseDiagnosis.of(INPUT, null, List.of(crashed(0, "Completed", "")));
+    var problem =
+        DatabaseDiagnosis.of(INPUT, null, List.of(crashed(0, "Completed", "")), "registry");
 
     assertThat(problem.state()).isEqualTo(DatabaseState.PREPARING);
   }
 
   @Test
   void outOfMemoryNamesTheFieldToRaise() {
-    var problem = DatabaseDiagnosis.of(INPUT, null, List.of(crashed(137, "OOMKilled", "")));
+    var problem =
+        DatabaseDiagnosis.of(INPUT, null, List.of(crashed(137, "OOMKilled", "")), "registry");
 
     assertThat(problem.reason()).isEqualTo(AgentReason.OUT_OF_MEMORY);
     assertThat(problem.message()).contains("512Mi", "spec.databases.mysql.memory");
+  }
+
+  @Test
+  void aPullWithoutThePullSecretDoesNotFailTheDatabase() {
+    var message = PullErrors.anonymous("registry/mysql:9");
+    var state = new ContainerStateBuilder().withNewWaiting(message, "ErrImagePull").build();
+
+    var problem = DatabaseDiagnosis.of(INPUT, null, List.of(pod(state, null)), "registry");
+
+    assertThat(problem.state()).isEqualTo(DatabaseState.PREPARING);
+    assertThat(problem.reason()).isEqualTo(AgentReason.NODE_ERROR);
   }
 
   @Test
@@ -117,7 +139,7 @@ class DatabaseDiagnosisTest {
             .endWaiting()
             .build();
 
-    var problem = DatabaseDiagnosis.of(INPUT, null, List.of(pod(state, null)));
+    var problem = DatabaseDiagnosis.of(INPUT, null, List.of(pod(state, null)), "registry");
 
     assertThat(problem.state()).isEqualTo(DatabaseState.FAILED);
     assertThat(problem.message()).contains("registry/mysql:9", "no such host", "images.mysql");
@@ -144,7 +166,7 @@ class DatabaseDiagnosisTest {
             .endStatus()
             .build();
 
-    var problem = DatabaseDiagnosis.of(INPUT, null, List.of(pod));
+    var problem = DatabaseDiagnosis.of(INPUT, null, List.of(pod), "registry");
 
     assertThat(problem.reason()).isEqualTo(reason);
     assertThat(problem.message()).contains(words);

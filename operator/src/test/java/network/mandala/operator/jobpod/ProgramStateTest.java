@@ -28,9 +28,10 @@ class ProgramStateTest {
           {waiting: {reason: ImagePullBackOff, message: "no such image"}}       | IMAGE_CANNOT_BE_PULLED | no such image.
           {waiting: {reason: CreateContainerConfigError, message: "runs as root"}} | PROGRAM_FAILED      | numeric USER
           {waiting: {reason: ErrImagePull, message: "pull QPS exceeded"}}       | STARTING               | It retries automatically
+          {waiting: {reason: ErrImagePull, message: '"registry/a": failed to fetch anonymous token'}} | STARTING | It retries automatically
           """)
   void aProgramThatDoesNotBeginSaysWhy(String state, InferenceJobReason reason, String words) {
-    assertThat(ProgramState.of(JOB, List.of(pod(state, READY)), List.of()))
+    assertThat(ProgramState.of(JOB, List.of(pod(state, READY)), List.of(), "registry"))
         .isInstanceOfSatisfying(
             ProgramState.Starting.class,
             starting -> {
@@ -43,7 +44,7 @@ class ProgramStateTest {
   void aContainerThatItsNodeLostFailsTheJobWithoutBlamingTheProgram() {
     var lost = pod("{terminated: {exitCode: 255, reason: Unknown}}", READY);
 
-    assertThat(ProgramState.of(JOB, List.of(lost), List.of()))
+    assertThat(ProgramState.of(JOB, List.of(lost), List.of(), "registry"))
         .isInstanceOfSatisfying(
             ProgramState.Failed.class,
             failed -> assertThat(failed.reason()).isEqualTo(InferenceJobReason.RUNNER_FAILED));
@@ -56,9 +57,11 @@ class ProgramStateTest {
             + " '2026-01-01T00:00:09Z'}}";
     var from = Instant.parse("2026-01-01T00:00:00Z");
 
-    assertThat(ProgramState.of(JOB, List.of(pod(end, READY)), List.of()))
+    assertThat(ProgramState.of(JOB, List.of(pod(end, READY)), List.of(), "registry"))
         .isEqualTo(new ProgramState.Ended("sum-1", "10.0.0.7", from, from.plusSeconds(9)));
-    assertThat(ProgramState.of(JOB, List.of(pod(end, "{name: output, ready: false}")), List.of()))
+    assertThat(
+            ProgramState.of(
+                JOB, List.of(pod(end, "{name: output, ready: false}")), List.of(), "registry"))
         .isEqualTo(new ProgramState.Running("sum-1", from));
   }
 
@@ -72,7 +75,7 @@ class ProgramStateTest {
           {terminated: {exitCode: 137, reason: OOMKilled}}      | more memory than spec.program.resources.memoryLimit
           """)
   void aProgramThatFailedIsNotTriedAgain(String state, String words) {
-    assertThat(ProgramState.of(JOB, List.of(pod(state, READY)), List.of()))
+    assertThat(ProgramState.of(JOB, List.of(pod(state, READY)), List.of(), "registry"))
         .isInstanceOfSatisfying(
             ProgramState.Failed.class,
             failed -> {
@@ -86,13 +89,14 @@ class ProgramStateTest {
     var lost = pod("{}", READY);
     lost.getStatus().setPhase("Failed");
 
-    assertThat(ProgramState.of(JOB, List.of(lost), List.of()))
+    assertThat(ProgramState.of(JOB, List.of(lost), List.of(), "registry"))
         .isInstanceOf(ProgramState.Starting.class);
     assertThat(
             ProgramState.of(
                 job("{}", "{conditions: [{type: Failed, status: 'True'}]}"),
                 List.of(lost),
-                List.of()))
+                List.of(),
+                "registry"))
         .isInstanceOf(ProgramState.Failed.class);
   }
 
@@ -107,7 +111,7 @@ class ProgramStateTest {
             """,
             Pod.class);
 
-    assertThat(ProgramState.of(JOB, List.of(pod), List.of()))
+    assertThat(ProgramState.of(JOB, List.of(pod), List.of(), "registry"))
         .isEqualTo(
             new ProgramState.Starting(
                 InferenceJobReason.UNSCHEDULABLE,
@@ -130,7 +134,7 @@ class ProgramStateTest {
                 + " '2'}}}]}}}",
             "{}");
 
-    assertThat(ProgramState.of(job, List.of(), List.of(quota)))
+    assertThat(ProgramState.of(job, List.of(), List.of(quota), "registry"))
         .isInstanceOfSatisfying(
             ProgramState.Starting.class,
             starting -> {
@@ -141,7 +145,7 @@ class ProgramStateTest {
 
   @Test
   void aJobThatKueueHoldsBackSaysSo() {
-    assertThat(ProgramState.of(job("{suspend: true}", "{}"), List.of(), List.of()))
+    assertThat(ProgramState.of(job("{suspend: true}", "{}"), List.of(), List.of(), "registry"))
         .isInstanceOfSatisfying(
             ProgramState.Starting.class,
             starting ->

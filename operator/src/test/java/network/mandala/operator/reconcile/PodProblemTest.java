@@ -52,6 +52,28 @@ class PodProblemTest {
   }
 
   @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          NodeError       | image "r.example/p/a:1": failed to authorize: failed to fetch anonymous token: 401 Unauthorized
+          NodeError       | image "r.example/p/a:1": failed to authorize: failed to fetch oauth token: 401 Unauthorized
+          NodeError       | image "r.example/p/a:1": failed to do request: dial tcp 192.0.2.1:443: connect: connection refused
+          NodeError       | initializing source docker://r.example/p/a:1: unable to retrieve auth token: invalid username/password
+          ImagePullFailed | image "r.example/p/a:1": r.example/p/a:1: not found
+          ImagePullFailed | image "r.example/q/a:1": pull access denied: server message: insufficient_scope: authorization failed
+          ImagePullFailed | image "ghcr.io/p/a:1": failed to authorize: failed to fetch anonymous token: 401 Unauthorized
+          ImagePullFailed | image "ghcr.io/r.example/a:1": failed to authorize: failed to fetch anonymous token: 401 Unauthorized
+          ImagePullFailed | image "other.example/p/a:1": failed to authorize: failed to fetch anonymous token: 401 Unauthorized
+          ImagePullFailed | image "r.example:5000/p/a:1": failed to do request: dial tcp 192.0.2.1:5000: connect: connection refused
+          """)
+  void failingToReachOrSignInToTheOwnRegistryIsANodeError(String problem, String message) {
+    var found = new PodProblem.ImagePullFailed(message).withOwnRegistry("r.example");
+
+    assertThat(found.getClass().getSimpleName()).isEqualTo(problem);
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "Unknown,                '',                        NodeError",
     "ContainerStatusUnknown, could not be located,      NodeError",

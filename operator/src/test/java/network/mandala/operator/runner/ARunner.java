@@ -214,6 +214,16 @@ final class ARunner {
     return this;
   }
 
+  ARunner withFailedPull(String message) {
+    var pod = pod();
+    var container = new ContainerStatusBuilder().withName("runner").withNewState();
+    pod.getStatus()
+        .getContainerStatuses()
+        .add(container.withNewWaiting(message, "ErrImagePull").endState().build());
+    pods.add(pod);
+    return this;
+  }
+
   ARunner withPodThatNoNodeTakes(String message) {
     var pod = pod();
     pod.getStatus()

@@ -13,6 +13,7 @@ import network.mandala.inference.RunnerAllowlist;
 import network.mandala.operator.funding.ProjectFunds;
 import network.mandala.operator.model.ModelAnswer;
 import network.mandala.operator.reconcile.Conditions;
+import network.mandala.operator.reconcile.PullErrors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -92,6 +93,16 @@ class RunnerStatusesTest {
     var status = runner.withPodThatEnded(exitCode, how, said).status();
 
     assertReady(status, Conditions.FALSE, reason, message);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"registry/demo/model:1, NodeError", "ghcr.io/demo/model:1, ImageCannotBePulled"})
+  void aPullWithoutCredentialsIsTheNodesErrorOnlyInTheOwnRegistry(String image, String reason) {
+    var runner = ARunner.asking(ARunner.LLAMA).runsWith(0);
+
+    var status = runner.withFailedPull(PullErrors.anonymous(image)).status();
+
+    assertReady(status, Conditions.FALSE, reason, image);
   }
 
   @Test

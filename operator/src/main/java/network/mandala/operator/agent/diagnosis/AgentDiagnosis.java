@@ -27,7 +27,12 @@ public final class AgentDiagnosis {
     return EgressDiagnosis.of(observed)
         .or(
             () ->
-                PodDiagnosis.of(pods, target.content(), observed.settings().rolloutTimeout(), now))
+                PodDiagnosis.of(
+                    pods,
+                    target.content(),
+                    observed.settings().registryHost(),
+                    observed.settings().rolloutTimeout(),
+                    now))
         .map(problem -> withSymptoms(problem, observed, target, now))
         .or(() -> LostNodeDiagnosis.ofRelease(observed, target))
         .or(() -> QuotaDiagnosis.ofDeployment(observed, observed.deployment()))

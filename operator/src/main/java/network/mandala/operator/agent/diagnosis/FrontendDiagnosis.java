@@ -27,7 +27,12 @@ public final class FrontendDiagnosis {
         observed.podsOf(Labels.COMPONENT_FRONTEND).stream()
             .filter(pod -> FrontendImage.forPods(observed, content).equals(imageOf(pod)))
             .toList();
-    return PodDiagnosis.of(pods, asProgram(content), observed.settings().rolloutTimeout(), now)
+    return PodDiagnosis.of(
+            pods,
+            asProgram(content),
+            observed.settings().registryHost(),
+            observed.settings().rolloutTimeout(),
+            now)
         .map(problem -> withFrontendAdvice(problem, observed.name()))
         .or(() -> QuotaDiagnosis.ofDeployment(observed, observed.frontend().deployment()))
         .map(problem -> new Problem(problem.reason(), "Frontend: " + problem.message()));

@@ -38,19 +38,26 @@ public final class PodDiagnosis {
       " If it starts slowly, raise spec.healthCheck.startupSeconds with 'mandala agent set'.";
 
   private final ReleaseContent content;
+  private final String registryHost;
   private final Duration rolloutTimeout;
   private final Instant now;
 
-  private PodDiagnosis(ReleaseContent content, Duration rolloutTimeout, Instant now) {
+  private PodDiagnosis(
+      ReleaseContent content, String registryHost, Duration rolloutTimeout, Instant now) {
     this.content = content;
+    this.registryHost = registryHost;
     this.rolloutTimeout = rolloutTimeout;
     this.now = now;
   }
 
   /** The most specific problem among the pods; empty if none is known. */
   public static Optional<Problem> of(
-      List<Pod> pods, ReleaseContent content, Duration rolloutTimeout, Instant now) {
-    var diagnosis = new PodDiagnosis(content, rolloutTimeout, now);
+      List<Pod> pods,
+      ReleaseContent content,
+      String registryHost,
+      Duration rolloutTimeout,
+      Instant now) {
+    var diagnosis = new PodDiagnosis(content, registryHost, rolloutTimeout, now);
     return pods.stream()
         .filter(PodProblem::isActive)
         .flatMap(pod -> diagnosis.of(pod).stream())
@@ -58,9 +65,9 @@ public final class PodDiagnosis {
   }
 
   /** Why a pod has not started; empty if it has, or nothing is known. */
-  public static Optional<Problem> ofPending(Pod pod, ReleaseContent content) {
+  public static Optional<Problem> ofPending(Pod pod, ReleaseContent content, String registryHost) {
     return pod.getStatus() != null && "Pending".equals(pod.getStatus().getPhase())
-        ? of(List.of(pod), content, Duration.ZERO, Instant.EPOCH)
+        ? of(List.of(pod), content, registryHost, Duration.ZERO, Instant.EPOCH)
         : Optional.empty();
   }
 
@@ -96,7 +103,7 @@ public final class PodDiagnosis {
   }
 
   private Optional<Problem> explain(PodProblem problem) {
-    return switch (problem) {
+    return switch (problem.withOwnRegistry(registryHost)) {
       case PodProblem.Creating() -> Optional.empty();
       case PodProblem.Unschedulable pod ->
           Optional.of(

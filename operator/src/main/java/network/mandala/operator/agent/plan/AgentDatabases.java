@@ -254,7 +254,7 @@ public final class AgentDatabases {
   private static DatabaseHealth problem(Observed observed, DatabaseInput input) {
     var server = server(observed, input.engine()).orElse(null);
     var pods = pods(observed, Labels.COMPONENT_DATABASE, input.engine());
-    var problem = DatabaseDiagnosis.of(input, server, pods);
+    var problem = DatabaseDiagnosis.of(input, server, pods, observed.settings().registryHost());
     if (problem.isReady()) {
       var work = new DatabaseWork(observed, input.engine());
       return work.volumeRefusal()

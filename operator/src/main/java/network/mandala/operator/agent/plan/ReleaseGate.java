@@ -181,7 +181,10 @@ final class ReleaseGate {
       return QuotaDiagnosis.ofJob(observed, job, "The release command").orElse(STARTING);
     }
     return pods.stream()
-        .flatMap(pod -> PodDiagnosis.ofPending(pod, target.content()).stream())
+        .flatMap(
+            pod ->
+                PodDiagnosis.ofPending(pod, target.content(), observed.settings().registryHost())
+                    .stream())
         .findFirst()
         .orElse(RUNNING);
   }

@@ -146,7 +146,12 @@ public final class ScheduledRuns {
         pods.stream()
             .filter(pod -> pod.getStatus() != null && "Pending".equals(pod.getStatus().getPhase()))
             .toList();
-    return PodDiagnosis.of(waiting, target.content(), observed.settings().rolloutTimeout(), now)
+    return PodDiagnosis.of(
+            waiting,
+            target.content(),
+            observed.settings().registryHost(),
+            observed.settings().rolloutTimeout(),
+            now)
         .map(Redaction.of(observed)::apply);
   }
 

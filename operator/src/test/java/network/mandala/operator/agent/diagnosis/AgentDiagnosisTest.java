@@ -9,6 +9,7 @@ import network.mandala.operator.agent.APod;
 import network.mandala.operator.agent.AnAgent;
 import network.mandala.operator.agent.release.Target;
 import network.mandala.operator.reconcile.Problem;
+import network.mandala.operator.reconcile.PullErrors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +28,16 @@ class AgentDiagnosisTest {
 
     assertThat(AgentReason.needsTenant(problem.reason().word())).isFalse();
     assertThat(problem.message()).contains("secret cache: timed out. It retries automatically.");
+  }
+
+  @Test
+  void aPullWithoutThePullSecretIsNotTheTenantsToMend() {
+    var message = PullErrors.anonymous("registry.example.org/demo/app:1");
+
+    var problem = diagnose(SPEC, APod.of(TARGET).waiting("ErrImagePull", message)).orElseThrow();
+
+    assertThat(AgentReason.needsTenant(problem.reason().word())).isFalse();
+    assertThat(problem.message()).contains("401 Unauthorized. It retries automatically.");
   }
 
   @Test

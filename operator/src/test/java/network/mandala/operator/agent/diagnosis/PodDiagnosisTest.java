@@ -33,7 +33,8 @@ class PodDiagnosisTest {
     var pod = creating(target);
 
     var problem =
-        PodDiagnosis.of(List.of(pod), target.content(), Duration.ofMinutes(10), NOW).orElseThrow();
+        PodDiagnosis.of(List.of(pod), target.content(), "registry", Duration.ofMinutes(10), NOW)
+            .orElseThrow();
 
     assertThat(problem.reason()).isEqualTo(reason);
     assertThat(problem.message()).contains("/k needs the key word of Secret mine");
@@ -45,7 +46,8 @@ class PodDiagnosisTest {
     var target = AnAgent.asking("{source: {image: a}, storage: {size: 1Gi}}").target("a");
 
     var problem =
-        PodDiagnosis.of(List.of(creating(target)), target.content(), Duration.ofMinutes(10), NOW);
+        PodDiagnosis.of(
+            List.of(creating(target)), target.content(), "registry", Duration.ofMinutes(10), NOW);
 
     assertThat(problem.orElseThrow().message()).contains("its image or its volume");
   }
@@ -375,6 +377,7 @@ class PodDiagnosisTest {
                         .endedBefore(1, "Error", "boom", 2)
                         .pod()),
                 TARGET.content(),
+                "registry",
                 Duration.ofMinutes(5),
                 NOW)
             .orElseThrow();
@@ -387,7 +390,8 @@ class PodDiagnosisTest {
   }
 
   private static Optional<Problem> diagnose(Target target, APod pod) {
-    return PodDiagnosis.of(List.of(pod.pod()), target.content(), Duration.ofMinutes(5), NOW);
+    return PodDiagnosis.of(
+        List.of(pod.pod()), target.content(), "registry", Duration.ofMinutes(5), NOW);
   }
 
   private static Problem found(Pod pod) {
@@ -395,6 +399,6 @@ class PodDiagnosisTest {
   }
 
   private static Optional<Problem> diagnose(Pod... pods) {
-    return PodDiagnosis.of(List.of(pods), TARGET.content(), Duration.ofMinutes(5), NOW);
+    return PodDiagnosis.of(List.of(pods), TARGET.content(), "registry", Duration.ofMinutes(5), NOW);
   }
 }

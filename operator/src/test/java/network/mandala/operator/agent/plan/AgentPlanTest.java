@@ -28,6 +28,7 @@ import network.mandala.operator.build.BuildJob;
 import network.mandala.operator.funding.ProjectFunds;
 import network.mandala.operator.project.ProjectGate;
 import network.mandala.operator.reconcile.Problem;
+import network.mandala.operator.reconcile.PullErrors;
 import network.mandala.operator.registry.TagAnswer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -151,6 +152,15 @@ class AgentPlanTest {
       assertThat(plan.held().message()).contains(message);
       assertThat(plan.held().message().split(" min")).hasSizeLessThan(3);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"registry.example.org/demo/a:2, ROLLING_OUT", "ghcr.io/demo/a:2, FAILED"})
+  void aPullWithoutThePullSecretDoesNotFailTheRelease(String image, ReleaseState state) {
+    var agent = brokenRollout();
+    var pod = APod.of(agent.target("a:2")).waiting("ErrImagePull", PullErrors.anonymous(image));
+
+    assertThat(run(agent.with(pod.pod())).releases().getFirst().state()).isEqualTo(state);
   }
 
   @Test
