@@ -366,7 +366,7 @@ groups:
 
   - name: fuzz
     about: Every fuzz target, guided by coverage
-    minutes: 7
+    minutes: 13
     sources: [tests/fuzz]
     script: tests/fuzz/test.sh
 
