@@ -63,7 +63,7 @@ public final class DatabaseDiagnosis {
         .flatMap(
             pod ->
                 ofImport(pod).or(() -> PodProblem.of(pod, DatabaseStatefulSet.CONTAINER)).stream())
-        .flatMap(problem -> diagnosis.explain(problem.withOwnRegistry(registryHost)).stream())
+        .flatMap(problem -> diagnosis.explain(problem.givenOwnRegistry(registryHost)).stream())
         .findFirst()
         .orElseGet(
             () ->

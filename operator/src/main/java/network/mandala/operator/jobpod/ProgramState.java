@@ -82,7 +82,7 @@ public sealed interface ProgramState {
       return program
           .flatMap(PodProblem::of)
           .or(() -> PodProblem.of(pod, ProgramJob.PROGRAM))
-          .map(problem -> of(problem.withOwnRegistry(registryHost), end != null))
+          .map(problem -> of(problem.givenOwnRegistry(registryHost), end != null))
           .orElseGet(() -> new Starting(InferenceJobReason.STARTING, "The pod is starting."));
     }
     var startedAt = Instant.parse(end.getStartedAt());

@@ -39,8 +39,10 @@ final class NodeErrors {
           "failed to fetch oauth token",
           // CRI-O says this for missing or outdated credentials.
           "unable to retrieve auth token",
-          // The registry restarts.
-          "connection refused");
+          // The registry restarts, or the provider has yet to give the node a way to it.
+          "dial tcp",
+          "TLS handshake timeout",
+          "x509:");
 
   private NodeErrors() {}
 
@@ -52,10 +54,12 @@ final class NodeErrors {
   }
 
   /**
+   * Before Kubernetes 1.32, the message of a back-off lacks its cause, and is not recognized.
+   *
    * @param message of a failed pull, in which containerd quotes the image and CRI-O names its URL
    * @param host of the installation's registry, for which every tenant's pod has a pull Secret
    */
-  static boolean isOfRegistry(String message, String host) {
+  static boolean isAccessFailure(String message, String host) {
     return (message.contains('"' + host + "/") || message.contains("docker://" + host + "/"))
         && OF_OWN_REGISTRY.stream().anyMatch(message::contains);
   }

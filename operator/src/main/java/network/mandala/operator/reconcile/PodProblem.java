@@ -76,14 +76,16 @@ public sealed interface PodProblem {
   record NotReady(Instant since, boolean started) implements PodProblem {}
 
   /**
-   * Turns a failed pull into a {@link NodeError} if the node was not let into the installation's
-   * registry, which no tenant can cause or mend.
+   * Turns a failed pull into a {@link NodeError} if the node could not reach or sign in to the
+   * installation's registry, which no tenant can cause or mend.
    *
    * @param host of that registry, as in image references
    */
-  default PodProblem withOwnRegistry(String host) {
-    return this instanceof ImagePullFailed(var message) && NodeErrors.isOfRegistry(message, host)
-        ? new NodeError(message)
+  default PodProblem givenOwnRegistry(String host) {
+    // The doctor recognizes a failed pull by the word ErrImagePull.
+    return this instanceof ImagePullFailed(var message) && NodeErrors.isAccessFailure(message, host)
+        ? new NodeError(
+            "It cannot reach or sign in to the installation's registry (ErrImagePull): " + message)
         : this;
   }
 

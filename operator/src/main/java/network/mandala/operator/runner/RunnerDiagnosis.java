@@ -82,7 +82,7 @@ final class RunnerDiagnosis {
 
   private Problem explain(PodProblem problem) {
     var resources = observed.spec().resources();
-    return switch (problem.withOwnRegistry(observed.settings().registryHost())) {
+    return switch (problem.givenOwnRegistry(observed.settings().registryHost())) {
       case PodProblem.Unschedulable(var message) ->
           missingClaim(message)
               .orElseGet(

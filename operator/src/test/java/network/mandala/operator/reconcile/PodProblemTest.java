@@ -59,6 +59,10 @@ class PodProblemTest {
           NodeError       | image "r.example/p/a:1": failed to authorize: failed to fetch anonymous token: 401 Unauthorized
           NodeError       | image "r.example/p/a:1": failed to authorize: failed to fetch oauth token: 401 Unauthorized
           NodeError       | image "r.example/p/a:1": failed to do request: dial tcp 192.0.2.1:443: connect: connection refused
+          NodeError       | image "r.example/p/a:1": failed to do request: dial tcp 192.0.2.1:443: i/o timeout
+          NodeError       | image "r.example/p/a:1": failed to do request: net/http: TLS handshake timeout
+          NodeError       | image "r.example/p/a:1": failed to do request: x509: certificate signed by unknown authority
+          NodeError       | Back-off pulling image "r.example/p/a:1": ErrImagePull: failed to fetch anonymous token
           NodeError       | initializing source docker://r.example/p/a:1: unable to retrieve auth token: invalid username/password
           ImagePullFailed | image "r.example/p/a:1": r.example/p/a:1: not found
           ImagePullFailed | image "r.example/q/a:1": pull access denied: server message: insufficient_scope: authorization failed
@@ -68,7 +72,7 @@ class PodProblemTest {
           ImagePullFailed | image "r.example:5000/p/a:1": failed to do request: dial tcp 192.0.2.1:5000: connect: connection refused
           """)
   void failingToReachOrSignInToTheOwnRegistryIsANodeError(String problem, String message) {
-    var found = new PodProblem.ImagePullFailed(message).withOwnRegistry("r.example");
+    var found = new PodProblem.ImagePullFailed(message).givenOwnRegistry("r.example");
 
     assertThat(found.getClass().getSimpleName()).isEqualTo(problem);
   }

@@ -103,7 +103,7 @@ public final class PodDiagnosis {
   }
 
   private Optional<Problem> explain(PodProblem problem) {
-    return switch (problem.withOwnRegistry(registryHost)) {
+    return switch (problem.givenOwnRegistry(registryHost)) {
       case PodProblem.Creating() -> Optional.empty();
       case PodProblem.Unschedulable pod ->
           Optional.of(

@@ -37,7 +37,8 @@ class AgentDiagnosisTest {
     var problem = diagnose(SPEC, APod.of(TARGET).waiting("ErrImagePull", message)).orElseThrow();
 
     assertThat(AgentReason.needsTenant(problem.reason().word())).isFalse();
-    assertThat(problem.message()).contains("401 Unauthorized. It retries automatically.");
+    assertThat(problem.message())
+        .contains("registry (ErrImagePull)", "401 Unauthorized. It retries automatically.");
   }
 
   @Test
