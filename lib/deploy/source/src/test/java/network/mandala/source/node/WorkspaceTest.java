@@ -111,6 +111,25 @@ class WorkspaceTest {
   }
 
   @Test
+  void countsTheWorkspaceOfAProgramsFolderWithTheOneAboveIt() {
+    String costly = "{\"workspaces\":[\"*[" + "a".repeat(100_000) + "]x\"]}";
+    var members =
+        IntStream.range(0, 6)
+            .mapToObj(number -> "a".repeat(200) + number + "/package.json")
+            .flatMap(file -> Stream.of(file, "{}", "web/" + file, "{}"));
+    var files =
+        Stream.concat(members, Stream.of("web/package.json", costly, "web/index.js", ""))
+            .toArray(String[]::new);
+    var rules = new NodeRules();
+    assertThat(outcome(rules.planFolder(folder("{}", files), "web", PlanRequest.NONE)))
+        .contains("index.js");
+
+    assertThatThrownBy(() -> rules.planFolder(folder(costly, files), "web", PlanRequest.NONE))
+        .isInstanceOf(PlanRefused.class)
+        .hasMessageStartingWith("The workspace has too many patterns");
+  }
+
+  @Test
   void programsThatItsOwnPackagesBringAreNotInstalledAgain() {
     var plan =
         plan(
