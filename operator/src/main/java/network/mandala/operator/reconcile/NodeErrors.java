@@ -42,7 +42,9 @@ final class NodeErrors {
           // The registry restarts, or the provider has yet to give the node a way to it.
           "dial tcp",
           "TLS handshake timeout",
-          "x509:");
+          "x509: certificate",
+          "x509: cannot validate",
+          "HTTP response to HTTPS");
 
   private NodeErrors() {}
 

@@ -64,7 +64,9 @@ class PodProblemTest {
           NodeError       | image "r.example/p/a:1": failed to do request: x509: certificate signed by unknown authority
           NodeError       | Back-off pulling image "r.example/p/a:1": ErrImagePull: failed to fetch anonymous token
           NodeError       | initializing source docker://r.example/p/a:1: unable to retrieve auth token: invalid username/password
+          NodeError       | image "r.example/p/a:1": http: server gave HTTP response to HTTPS client
           ImagePullFailed | image "r.example/p/a:1": r.example/p/a:1: not found
+          ImagePullFailed | image "r.example/p/a:x509": r.example/p/a:x509: not found
           ImagePullFailed | image "r.example/q/a:1": pull access denied: server message: insufficient_scope: authorization failed
           ImagePullFailed | image "ghcr.io/p/a:1": failed to authorize: failed to fetch anonymous token: 401 Unauthorized
           ImagePullFailed | image "ghcr.io/r.example/a:1": failed to authorize: failed to fetch anonymous token: 401 Unauthorized
