@@ -4,11 +4,13 @@ import static network.mandala.tests.e2e.CommandLine.mandala;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
@@ -19,6 +21,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectStatus;
+import network.mandala.kubernetes.tenant.ProjectCopy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -312,8 +315,8 @@ class DisturbedIT {
 
   /**
    * Every object of the project, its own and its agents', with its version. Not pods: of those the
-   * kubelet says what it likes, and the operator may not write them. Of the Project what the ledger
-   * says is left out: its agents are charged all the time.
+   * kubelet says what it likes, and the operator may not write them. Of the Project and of its copy
+   * for tenants, what the ledger says is left out: its agents are charged all the time.
    */
   private static Map<String, String> versions() {
     var versions = new TreeMap<String, String>();
@@ -335,7 +338,17 @@ class DisturbedIT {
             status.agents(),
             status.conditions());
     versions.put("Project", project.getMetadata().getGeneration() + " " + withoutBalance);
+    versions.put("ConfigMap/" + ProjectCopy.NAME, copyWithoutBalance());
     return versions;
+  }
+
+  private static String copyWithoutBalance() {
+    var configMaps = TestCluster.client().configMaps().inNamespace(PROJECT.namespace());
+    var data = new TreeMap<>(configMaps.withName(ProjectCopy.NAME).get().getData());
+    var project =
+        new KubernetesSerialization().unmarshal(data.remove(ProjectCopy.PROJECT), ObjectNode.class);
+    project.withObject("/status").remove("balance");
+    return data + " " + project;
   }
 
   private static String version(HasMetadata object) {
