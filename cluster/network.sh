@@ -50,6 +50,7 @@ network_up() {
     in_netns ip link set "$NODE_LINK" up
     in_netns ip route add default via "$HOST_IP"
     refuse_unused_addresses "$POD_CIDR"
+    choose_pod_network
     is_of_earlier_release || in_netns iptables -w -t nat -A POSTROUTING -s "$POD_CIDR" -o "$NODE_LINK" -j MASQUERADE # pods reach the internet
   fi
   ip route replace "$SERVICE_CIDR" via "$NODE_IP" # so that the host reaches services, such as the registry, by their address

@@ -38,12 +38,11 @@ enter_node_namespace() {
   IN_NODE=(nsenter --target "$pid" --net --mount --)
 }
 
-# Pods are routed and not bridged: so iptables sees all packets between them, with or without the kernel's br_netfilter.
 write_pod_network() {
   mkdir -p "$STATE/cni"
   cat >"$STATE/cni/10-pods.conflist" <<K
 {"cniVersion": "1.0.0", "name": "pods", "plugins": [
-  {"type": "ptp", "ipam": {"type": "host-local", "ranges": [[{"subnet": "$NODE_POD_CIDR"}]], "routes": [{"dst": "0.0.0.0/0"}]}},
+  {$(pod_network_plugin), "ipam": {"type": "host-local", "ranges": [[{"subnet": "$NODE_POD_CIDR"}]], "routes": [{"dst": "0.0.0.0/0"}]}},
   {"type": "portmap", "capabilities": {"portMappings": true}, "snat": true}]}
 K
   write_containerd_config "$CACHE/packages/kubernetes/lib/cni" "$STATE/cni"
@@ -61,7 +60,9 @@ K
 
 # The default socket, because cAdvisor looks for containerd there and has no metrics per container without it.
 # restrict_oom_score_adj: without CAP_SYS_RESOURCE runc may not lower a pod's score ("can't get final child's PID").
+# The handler runsc is for tests, which get gVisor's programs themselves.
 write_containerd_config() { # folder of CNI plugins, folder of CNI configuration
+  touch "$STATE/runsc.toml"
   cat >"$STATE/containerd.toml" <<K
 version = 3
 root = "$STATE/containerd"
@@ -74,6 +75,11 @@ state = "/run/containerd"
   config_path = "$STATE/registries"
 [plugins."io.containerd.cri.v1.runtime"]
   restrict_oom_score_adj = true
+[plugins."io.containerd.cri.v1.runtime".containerd.runtimes.runc]
+  runtime_type = "io.containerd.runc.v2"
+[plugins."io.containerd.cri.v1.runtime".containerd.runtimes.runsc]
+  runtime_type = "io.containerd.runsc.v1"
+  options = {TypeUrl = "io.containerd.runsc.v1.options", ConfigPath = "$STATE/runsc.toml"}
 [plugins."io.containerd.cri.v1.runtime".cni]
   bin_dirs = ["$1"]
   conf_dir = "$2"

@@ -24,7 +24,7 @@ add_worker() {
   local number=1
   while [ -d "$STATE/workers/worker-$number" ]; do number=$((number + 1)); done
   mkdir -p "$STATE/workers/worker-$number"
-  block_pods_without_rules # an earlier release's rule drops the packets of other nodes' pods
+  protect_pod_network # an earlier release's rule drops the packets of other nodes' pods
   apply_ingress
   with_progress "adding the node worker-$number" start_worker "worker-$number"
 }
@@ -46,7 +46,7 @@ remove_worker() { # name
 policies() { # off or on
   case $1 in
     off) stop_network_policies ;;
-    on) enter_node_namespace; block_pods_without_rules; pid_of network-policies >/dev/null || start_network_policies ;;
+    on) enter_node_namespace; protect_pod_network; pid_of network-policies >/dev/null || start_network_policies ;;
     *) usage ;;
   esac
 }

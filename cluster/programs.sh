@@ -23,6 +23,7 @@ for part in lib conda go debian sid; do
   . "$HERE/$part.sh"
 done
 FIRST=(kubernetes containerd registry pause gateway-api node)
+CNI_PLUGINS="bridge|host-local|loopback|portmap|ptp"
 
 title() {
   case $1 in
@@ -36,7 +37,8 @@ title() {
 
 version() { # name: what its files depend on
   case $1 in
-    kubernetes | prometheus | linters | seaweedfs | compose | mysql) cat "$HERE/packages/$1.lock" ;;
+    kubernetes) cat "$HERE/packages/$1.lock" - <<<"$CNI_PLUGINS" ;;
+    prometheus | linters | seaweedfs | compose | mysql) cat "$HERE/packages/$1.lock" ;;
     containerd) pinned_version containerd ;;
     registry) cat /etc/os-release 2>/dev/null || true ;; # the release of Debian or Ubuntu decides the version
     *) find "$HERE/programs/$1" -type f -print0 | LC_ALL=C sort -z | xargs -0 cat ;;
@@ -93,7 +95,7 @@ debian_programs() { # name -> its programs, each as NAME:NAME-IN-DEBIAN
 get_kubernetes() { # folder, the folder that it will be
   conda_install kubernetes "$1" "$2"
   (cd "$1/bin" && rm -f kubeadm kubectl-convert kube-aggregator kube-log-runner mounter cnitool etcdctl jq onig-config scmp_sys_resolver)
-  (cd "$1/lib/cni" && find . -type f ! -name host-local ! -name loopback ! -name portmap ! -name ptp -delete)
+  (cd "$1/lib/cni" && find . -type f -regextype egrep ! -regex "\./($CNI_PLUGINS)" -delete)
   rm -rf "$1"/{include,share,man,conda-meta}
   if command -v strip >/dev/null; then strip "$1"/bin/{traefik,etcd,runc}; fi # a third of them is for debuggers
 }

@@ -16,6 +16,7 @@ for part in lib settings server-host; do
 done
 export KUBECONFIG=$ROOT/etc/rancher/k3s/k3s.yaml
 KUBELET_SETTINGS=$ROOT/var/lib/rancher/k3s/agent/etc/kubelet.conf.d/50-mandala.conf
+LINK_LOCAL=$ROOT/usr/local/sbin/mandala-link-local
 PINNED=mandala.network/pinned
 
 kubectl() { k3s kubectl "$@"; }
@@ -46,8 +47,37 @@ limit_processes() {
   done
 }
 
+# The unit runs at each boot before K3s, and again at each start of K3s. A further node does not keep this folder, so it gets a copy.
+close_link_local() {
+  install -D -m 755 "$HERE/link-local.sh" "$LINK_LOCAL"
+  cat >"$UNITS/mandala-link-local.service" <<K
+[Unit]
+Description=Keeps pods from using IPv6 link-local addresses
+After=firewalld.service nftables.service netfilter-persistent.service ufw.service
+Before=k3s.service k3s-agent.service
+
+[Service]
+Type=oneshot
+ExecStart=$LINK_LOCAL close cni0
+
+[Install]
+WantedBy=multi-user.target k3s.service k3s-agent.service
+K
+  systemctl daemon-reload
+  systemctl enable --now --quiet mandala-link-local.service ||
+    die "IPv6 link-local addresses stay open between tenants: see journalctl --unit mandala-link-local, then run this again"
+}
+
+open_link_local() {
+  [ -f "$UNITS/mandala-link-local.service" ] || return 0
+  systemctl disable --quiet mandala-link-local.service
+  "$LINK_LOCAL" open cni0
+  rm "$UNITS/mandala-link-local.service" "$LINK_LOCAL"
+}
+
 prepare_node() {
   load_build_profile
+  close_link_local
   limit_processes
 }
 
@@ -154,6 +184,7 @@ remove() {
   [ ! -f "$KUBECONFIG" ] || is_ready || die "K3s does not answer, so nothing was removed: start it with systemctl start k3s, or uninstall it"
   if [ -f "$UNITS/mandala-volumes.timer" ]; then systemctl disable --now --quiet mandala-volumes.timer; fi
   rm -f "$UNITS"/mandala-volumes.{service,timer} "$KUBELET_SETTINGS"
+  open_link_local
   systemctl daemon-reload
   if [ -f "$KUBECONFIG" ]; then # else K3s was uninstalled, with all that it held
     remove_release

@@ -54,7 +54,7 @@ start_cluster() {
   ensure_controllers
   if [ -n "$has_tenants" ]; then # none of their pods may start before policies can be enforced
     "$HERE/programs.sh" node
-    block_pods_without_rules
+    protect_pod_network
   fi
   apply -f "$CACHE/packages/gateway-api/crds"
   apply_addons network-policies coredns traefik local-path gateway
@@ -64,9 +64,8 @@ start_cluster() {
   wait_for "the node's readiness" 90 kubelet node_is_ready
   "$HERE/programs.sh" node
   add_images local-path-provisioner registry
-  create_set_of_pods
   ensure network-policies start_network_policies
-  block_pods_without_rules
+  protect_pod_network
   wait_for_addons
 }
 
@@ -132,6 +131,7 @@ echo "$HERE" >"$STATE/checkout"
 unfinished=yes
 "$HERE/build-profile.sh" load
 with_progress "starting Kubernetes" start_cluster
+say_if_pods_are_routed
 if ! is_of_earlier_release; then
   make_node_image
   "$HERE/service-images.sh" mysql

@@ -39,6 +39,7 @@ configure_worker_network() {
   in_netns ip link set "$NODE_LINK" up
   in_netns ip route add default via "$CONTROL_PLANE_IP"
   refuse_unused_addresses "$NODE_POD_CIDR"
+  choose_pod_network
   in_netns sysctl -qw net.ipv4.ip_forward=1
 }
 
@@ -88,7 +89,7 @@ start_worker() ( # name
   "${IN_NODE[@]}" mount --bind "$STATE/volumes" "$CONTROL_PLANE_STATE/volumes"
   start_containerd
   copy_imported_images "$CONTROL_PLANE_STATE" "$images" "$CONTAINERD_ADDRESS"
-  block_pods_without_rules
+  protect_pod_network
   register_worker
   start_kube_proxy
   start_kubelet

@@ -37,7 +37,12 @@ subjects: [{kind: ServiceAccount, name: local-path-provisioner, namespace: local
 ---
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
-metadata: {name: local-path, annotations: {storageclass.kubernetes.io/is-default-class: "true"}}
+metadata:
+  name: local-path
+  annotations:
+    storageclass.kubernetes.io/is-default-class: "true"
+    # As on K3s, the kubelet then applies fsGroup, and reports the whole disk for each volume.
+    defaultVolumeType: local # development
 provisioner: rancher.io/local-path
 volumeBindingMode: WaitForFirstConsumer
 reclaimPolicy: Delete

@@ -78,12 +78,11 @@ test_policies() {
   server=$(pod_field server status.podIP)
   check "an agent runs under the runtime's AppArmor profile" says 'containerd.*\(enforce\)' in_agent server cat /proc/1/attr/current
   check "it reaches an agent of its project by name" within 60 says '^server-' in_agent client wget -q -O- server/hostname
-  # A pod's packets are dropped until it has its rules, which under emulation can take longer than TCP tries.
-  check "its very first connection to a pod outside the project fails" says 'No route to host|Connection timed out' in_project logs "$(pod_field client metadata.name)"
-  check "a later one is refused" refuses 'No route to host' in_agent client wget -q -O- "$outsider:8080/hostname"
-  check "another project on the worker cannot reach it" refuses 'No route to host' as_neighbor in_agent neighbor wget -q -O- "$server:8080/hostname"
+  check "its very first connection to a pod outside the project fails" says 'Connection refused' in_project logs "$(pod_field client metadata.name)"
+  check "a later one is refused" refuses 'Connection refused' in_agent client wget -q -O- "$outsider:8080/hostname"
+  check "another project on the worker cannot reach it" refuses 'Connection refused' as_neighbor in_agent neighbor wget -q -O- "$server:8080/hostname"
   check "a pod of its project on another node reaches it" call_from_first_node "$server"
-  check "another pod of that node cannot" refuses 'No route to host' kubectl exec stock-kernel-outsider -- wget -q -O- "$server:8080/hostname"
+  check "another pod of that node cannot" refuses 'Connection refused' kubectl exec stock-kernel-outsider -- wget -q -O- "$server:8080/hostname"
   delete_outsider; delete_agents; as_neighbor delete_agents
 }
 

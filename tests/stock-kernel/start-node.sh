@@ -32,7 +32,7 @@ systemd-run --quiet --wait -p IOWeight=50 true # for a unit with other controlle
 start_node_namespace
 enter_node_namespace
 start_containerd
-block_pods_without_rules
+protect_pod_network
 start_kube_proxy
 start_kubelet
 wait_for "the readiness of $NODE_NAME" 30 kubelet node_is_ready

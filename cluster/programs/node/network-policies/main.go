@@ -1,4 +1,5 @@
-// Enforces NetworkPolicies on the one node of the local cluster, with kube-router's firewall and without its routes, proxy and BGP.
+// Enforces NetworkPolicies on a node of the local cluster, with kube-router's firewall and without its routes, proxy and BGP.
+// Without --allowed-set it drives that firewall as K3s does, with its gaps.
 package main
 
 import (
@@ -46,12 +47,19 @@ func main() {
 
 	tables, sets, err := netpol.NewIPTablesHandlers(config)
 	check(err)
-	sets[core.IPv4Protocol] = admission{sets[core.IPv4Protocol], *allowed}
-	podsOfSync, policiesOfSync := withPodSnapshot(pods, policies)
+	podsOfSync, policiesOfSync := pods, policies
+	if *allowed != "" {
+		sets[core.IPv4Protocol] = admission{sets[core.IPv4Protocol], *allowed}
+		podsOfSync, policiesOfSync = withPodSnapshot(pods, policies)
+	}
 	controller, err := netpol.NewNetworkPolicyController(client, config, podsOfSync, policiesOfSync, namespaces, &sync.Mutex{}, tables, sets)
 	check(err)
+	podHandler := controller.PodEventHandler
+	if *allowed != "" {
+		podHandler = onRuleChange(controller.RequestFullSync)
+	}
 	for informer, handler := range map[cache.SharedIndexInformer]cache.ResourceEventHandler{
-		pods: onRuleChange(controller.RequestFullSync), namespaces: controller.NamespaceEventHandler, policies: controller.NetworkPolicyEventHandler,
+		pods: podHandler, namespaces: controller.NamespaceEventHandler, policies: controller.NetworkPolicyEventHandler,
 	} {
 		_, err = informer.AddEventHandler(handler)
 		check(err)

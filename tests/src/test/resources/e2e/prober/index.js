@@ -3,17 +3,18 @@ const http = require('node:http');
 const net = require('node:net');
 const dns = require('node:dns/promises');
 const fs = require('node:fs');
+const os = require('node:os');
 
 const TIMEOUT_MILLIS = 3000;
 
-// open: somebody took the connection. refused: the way is free, nobody listens. shut: nothing came back, or the network said no.
+// kube-router rejects like a port at which nobody listens, so "shut" means something only where the test knows of a listener.
 function connect(host, port) {
   return new Promise((resolve) => {
     const socket = net.connect({ host, port });
     const end = (answer) => { socket.destroy(); resolve(answer); };
     socket.setTimeout(TIMEOUT_MILLIS, () => end('shut'));
     socket.on('connect', () => end('open'));
-    socket.on('error', (error) => end(error.code === 'ECONNREFUSED' ? 'refused' : 'shut'));
+    socket.on('error', () => end('shut'));
   });
 }
 
@@ -29,6 +30,7 @@ const actions = {
   '/connect': (query) => connect(query.get('host'), Number(query.get('port'))),
   '/resolve': (query) => resolve(query.get('name')),
   '/exists': (query) => String(fs.existsSync(query.get('path'))),
+  '/link-local': () => os.networkInterfaces().eth0.find(({ address }) => address.startsWith('fe80:'))?.address ?? '',
   '/user': () => String(process.getuid()),
 };
 

@@ -41,6 +41,7 @@ record StandInMachine(Path root) {
             "server-host.sh",
             "server-k3s.sh",
             "measure-volumes.sh",
+            "link-local.sh",
             "k3s/traefik.yaml",
             "k3s/kubelet.yaml")) {
       var copy = root.resolve("unpacked/cluster").resolve(file);
