@@ -60,10 +60,18 @@ class NetworkIsolationIT {
     assertThat(connect(host, port)).as(what).isEqualTo("shut");
   }
 
-  @ParameterizedTest
-  @CsvSource({"etcd,10.40.0.2,2379", "the kubelet's health,10.40.0.2,10248"})
-  void isKeptFromWhatDoesNotListenHere(String what, String host, int port) {
-    assertThat(connect(host, port)).as(what).isEqualTo("shut");
+  /** Network policies do not cover these addresses, which pods on K3s' bridge have. */
+  @Test
+  void isKeptFromLinkLocalAddresses() {
+    var victim =
+        Web.get(
+                prober.replace("//prober." + INTRUDER.name(), "//victim." + NEIGHBOUR.name())
+                    + "link-local")
+            .body();
+    assertThat(connect(ask("/link-local") + "%eth0", 8080)).as("its own").isEqualTo("open");
+
+    assertThat(victim).startsWith("fe80:");
+    assertThat(connect(victim + "%eth0", 8080)).isEqualTo("shut");
   }
 
   /** tests/cluster/metadata-stand-in.sh listens there. */

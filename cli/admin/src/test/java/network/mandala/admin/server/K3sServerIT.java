@@ -144,9 +144,13 @@ class K3sServerIT {
         .content()
         .contains(
             "ExecStart=" + root + "/var/lib/mandala-server/package/cluster/server-k3s.sh measure");
+    assertThat(root.resolve("etc/systemd/system/mandala-link-local.service"))
+        .content()
+        .contains("ExecStart=" + root + "/usr/local/sbin/mandala-link-local close cni0");
     assertThat(machine.takeCalls())
         .containsSubsequence(
             "apparmor_parser --replace " + root + "/etc/apparmor.d/mandala-build",
+            "systemctl enable --now --quiet mandala-link-local.service",
             "systemctl restart k3s",
             "systemctl enable --now --quiet mandala-volumes.timer");
   }
