@@ -415,6 +415,9 @@ spec:
             memory: "1Gi"
             ephemeral-storage: "64Mi"
         securityContext:
+          capabilities:
+            drop:
+            - "NET_RAW"
           runAsGroup: 0
           runAsUser: 0
         terminationMessagePolicy: "FallbackToLogsOnError"

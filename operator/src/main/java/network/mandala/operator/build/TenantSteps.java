@@ -22,8 +22,8 @@ final class TenantSteps {
   private TenantSteps() {}
 
   /**
-   * Uses the runtime's default capabilities and no seccomp profile. Buildah needs that to create
-   * namespaces for each RUN, where it applies seccomp and drops capabilities itself.
+   * Uses most of the runtime's default capabilities and no seccomp profile. Buildah needs that to
+   * create namespaces for each RUN, where it applies seccomp and drops capabilities itself.
    */
   static Container dockerfile(BuildInput input, BuildLimits limits) {
     var variables = new TreeMap<String, String>();
@@ -89,7 +89,15 @@ final class TenantSteps {
         // Its last lines become the message of the condition.
         .withTerminationMessagePolicy("FallbackToLogsOnError")
         .withSecurityContext(
-            new SecurityContextBuilder().withRunAsUser(ROOT).withRunAsGroup(ROOT).build())
+            new SecurityContextBuilder()
+                .withRunAsUser(ROOT)
+                .withRunAsGroup(ROOT)
+                // The pod's network belongs to its user namespace. With raw sockets, a build could
+                // pose as another pod of its node.
+                .withNewCapabilities()
+                .withDrop("NET_RAW")
+                .endCapabilities()
+                .build())
         .addAllToVolumeMounts(BuildVolumes.trustMounts(limits));
   }
 }

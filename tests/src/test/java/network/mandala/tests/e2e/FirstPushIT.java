@@ -96,7 +96,7 @@ class FirstPushIT {
     push("packs").ok();
 
     assertThat(mandala("agent", "build-log", "packs", "--project", PROJECT.name()).ok())
-        .contains("There is a layer of an earlier build");
+        .contains("There is a layer of an earlier build", "Raw sockets: 0");
   }
 
   @Test
