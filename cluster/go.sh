@@ -1,6 +1,8 @@
 # Compiles the Go programs that are nowhere to be had ready-made. Sourced after lib.sh and conda.sh, not run.
 # shellcheck shell=bash
 GO_MINOR=26 # Go 1.26 or later
+# These programs mostly wait: they are compiled for a short build, without inlining and without tables for debuggers.
+SHORT_BUILD='all=-l -dwarf=false'
 
 find_go() { # prints the folder of a Go that is new enough; without one it comes from conda-forge
   local go
@@ -43,8 +45,29 @@ go_build() { # name, target: the tools that its go.mod names, and our own progra
   go_environment
   mkdir -p "$2/bin"
   folder=$(with_overlay "$HERE/programs/$1" "$2/source")
-  # These programs mostly wait: they are compiled for a short build, without inlining and without tables for debuggers.
   # shellcheck disable=SC2046 # one word per package
-  (cd "$folder" && GOGC=400 go build -gcflags 'all=-l -dwarf=false' -trimpath -ldflags '-s -w' -o "$2/bin/" $(go list tool) $(own_programs "$folder"))
+  (cd "$folder" && GOGC=400 go build -gcflags "$SHORT_BUILD" -trimpath -ldflags '-s -w' -o "$2/bin/" $(go list tool) $(own_programs "$folder"))
   rm -rf "$2/source"
+}
+
+compile_static_program() { # name, target, flag of go build...
+  PATH=$(find_go):$PATH
+  GOOS=linux CGO_ENABLED=0 GOTOOLCHAIN=local go build -buildvcs=false -trimpath -ldflags '-s -w' "${@:3}" -o "$2.new/$1" .
+  mv "$2.new" "$2"
+  find "$CACHE/packages" -maxdepth 1 -name "$1-*" -mtime +30 -exec rm -rf {} +
+}
+
+# Prints the path of a program for one of Mandala's images, which is compiled once for each state of its sources.
+provide_static_program() { # folder, title, flag of go build...
+  local name=${1##*/} version target
+  cd "$1" || exit
+  version=$(find . \( -name '*.go' ! -name '*_test.go' -o -name go.mod -o -name build.sh \) -print0 | LC_ALL=C sort -z | xargs -0 cat | sha256sum | cut -c1-12)
+  target=$CACHE/packages/$name-$version
+  if [ ! -d "$target" ]; then
+    mkdir -p "$CACHE/packages"
+    exec 9>"$CACHE/packages/.$name.lock"; flock 9 # Checkouts share this cache.
+    [ -d "$target" ] || with_progress "compiling $2" compile_static_program "$name" "$target" "${@:3}"
+  fi
+  touch -c "$target" 2>/dev/null || true # What is in use is not removed as old.
+  echo "$target/$name"
 }

@@ -85,16 +85,16 @@ groups:
   - name: workloads
     about: Databases, releases, scaling, secrets, domains and isolation on the cluster
     minutes: 9
-    sources: [operator, services/activator, lib/traffic/proxy, charts, crds]
+    sources: [operator, services/activator, services/network-wait, cluster/link-local.sh, lib/traffic/proxy, charts, crds]
     classes: ["tests.e2e.{Database,Releases,Scaling,Secrets,Delete,Domains,OneDomain,NetworkIsolation,Spore,PortForward}IT"]
     cluster: installed
     images: ["node:22-build", "nginx:1", "mongo:8", "redis:8", "pebble:2"]
 
   - name: data
-    about: Removed data, and backups of databases under writes
+    about: Removed data, backups of databases under writes, and each engine with only a key
     minutes: 9
     sources: [cli/admin, lib/base/kubernetes, lib/tenant/service, operator]
-    classes: ["tests.e2e.{RemovedData,VolumeBackup}IT"]
+    classes: ["tests.e2e.{RemovedData,VolumeBackup,DatabasesByKey}IT"]
     cluster: installed
     images: ["postgres:18", "node:22-build", "mongo:8", "redis:8"]
 

@@ -389,6 +389,8 @@ network:
   deniedCidrs: []
   # Tenants' outgoing ports 25, 465 and 587: open or closed. Empty: closed when new, and an upgrade keeps what it had.
   mail: ""
+  # A tenant's program starts only once its pod's network policies hold. Turn it off only if your network holds a new pod's packets itself.
+  awaitPolicies: true
   # Load balancers and host-network controllers that may connect to agents, on any port. Leave pod ranges out.
   loadBalancerCidrs: []
   dns:

@@ -61,7 +61,14 @@ module_of() { case $1 in runner*) echo runner-image ;; backup) echo cli ;; *) ec
 hash_file_of() { if [ "$1" = backup ]; then echo "$(cli_folder)/cli.hash"; else echo "$processes/$(module_of "$1").hash"; fi; }
 
 # What an image has beside its jars: a program that the process starts, or the console's files. Its path changes with its sources.
-addition_of() { case $1 in market) "$REPOSITORY/services/p2p/build.sh" ;; activator) "$REPOSITORY/services/egress/build.sh" ;; bridge) "$HERE/console.sh" ;; esac; }
+addition_of() {
+  case $1 in
+    market) "$REPOSITORY/services/p2p/build.sh" ;;
+    activator) "$REPOSITORY/services/egress/build.sh" ;;
+    builder) "$REPOSITORY/services/network-wait/build.sh" ;;
+    bridge) "$HERE/console.sh" ;;
+  esac
+}
 
 # A change of one process leaves the images of the others as they are.
 tag_of() { # name of an image, its addition

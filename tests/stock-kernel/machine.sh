@@ -53,7 +53,7 @@ join_cluster() {
 
 start_webhook() {
   (cd "$STATE/pki" && issue webhook /CN=stock-kernel IP:127.0.0.1)
-  launch webhook nsenter --net=/run/netns/"${NETNS%-worker-*}" env -C "$CHECKOUT" REGISTRY="$REGISTRY" \
+  launch webhook nsenter --net=/run/netns/"${NETNS%-worker-*}" env -C "$CHECKOUT" \
     socat "OPENSSL-LISTEN:9449,bind=127.0.0.1,fork,reuseaddr,verify=0,cert=$STATE/pki/webhook.crt,key=$STATE/pki/webhook.key" EXEC:tests/stock-kernel/admit-pod.sh
   apply -f - <<K
 apiVersion: admissionregistration.k8s.io/v1

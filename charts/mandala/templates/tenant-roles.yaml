@@ -122,3 +122,36 @@ spec:
     selector:
       matchExpressions: [{key: mandala.network/component, operator: NotIn, values: [agent, one-off]}]
     parameterNotFoundAction: Allow
+---
+# The first container of a pod runs before the pod's network policies hold.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: mandala-exec-container
+  labels: {{- include "mandala.labels" . | nindent 4 }}
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    namespaceSelector:
+      matchExpressions: [{key: mandala.network/project, operator: Exists}]
+    resourceRules:
+      - apiGroups: [""]
+        apiVersions: [v1]
+        operations: [CONNECT]
+        resources: [pods/exec]
+  matchConditions:
+    - name: may-not-make-pods
+      expression: "!authorizer.group('').resource('pods').namespace(request.namespace).check('create').allowed()"
+  validations:
+    - expression: "!has(object.container) || object.container != 'network'"
+      reason: Forbidden
+      message: commands do not run in the container network; name the container agent
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: mandala-exec-container
+  labels: {{- include "mandala.labels" . | nindent 4 }}
+spec:
+  policyName: mandala-exec-container
+  validationActions: [Deny]

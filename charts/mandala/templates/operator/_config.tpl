@@ -130,6 +130,7 @@ network:
   {{- end }}
   deniedCidrs: {{- toYaml .Values.network.deniedCidrs | nindent 4 }}
   mail: {{ include "mandala.mail" . }}
+  awaitPolicies: {{ ne (toString .Values.network.awaitPolicies) "false" }}
   dns:
     namespace: {{ .Values.network.dns.namespace }}
     podLabels: {{- toYaml .Values.network.dns.podLabels | nindent 6 }}

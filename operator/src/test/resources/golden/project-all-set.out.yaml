@@ -151,7 +151,15 @@ spec:
     - namespaceSelector:
         matchLabels:
           kubernetes.io/metadata.name: "traefik"
-  - to:
+  - ports:
+    - endPort: 10249
+      port: 1
+      protocol: "TCP"
+    - endPort: 65535
+      port: 10251
+      protocol: "TCP"
+    - protocol: "UDP"
+    to:
     - ipBlock:
         cidr: "10.5.0.0/16"
   podSelector:
@@ -898,7 +906,15 @@ spec:
     - namespaceSelector:
         matchLabels:
           kubernetes.io/metadata.name: "traefik"
-  - to:
+  - ports:
+    - endPort: 10249
+      port: 1
+      protocol: "TCP"
+    - endPort: 65535
+      port: 10251
+      protocol: "TCP"
+    - protocol: "UDP"
+    to:
     - ipBlock:
         cidr: "10.5.0.0/16"
   podSelector:

@@ -44,6 +44,7 @@ import network.mandala.operator.reconcile.Children;
 import network.mandala.operator.reconcile.Controllers;
 import network.mandala.operator.reconcile.Events;
 import network.mandala.operator.reconcile.InstalledCrds;
+import network.mandala.operator.reconcile.NetworkWait;
 import network.mandala.operator.reconcile.Platform;
 import network.mandala.operator.registry.GarbageCollection;
 import network.mandala.operator.registry.ModelPrune;
@@ -309,7 +310,13 @@ public final class OperatorProcess implements Running {
       throws IOException {
     var events = new Events(client, clock, identity);
     var platform =
-        new Platform(client, new Children(client, metrics), events, metrics, clock, crds);
+        new Platform(
+            client,
+            new Children(client, metrics, NetworkWait.of(config)),
+            events,
+            metrics,
+            clock,
+            crds);
     var ledger = new LedgerClient(config.money(), config.leaderElection().namespace(), platform);
     lifecycle.closeOnShutdown(ledger);
     lifecycle.onLeading(ledger::start);

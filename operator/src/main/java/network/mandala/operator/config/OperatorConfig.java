@@ -156,7 +156,11 @@ public record OperatorConfig(
 
   /** Network rules for tenants. */
   public record Network(
-      List<String> deniedCidrs, List<String> loadBalancerCidrs, Mail mail, Dns dns) {}
+      List<String> deniedCidrs,
+      List<String> loadBalancerCidrs,
+      Mail mail,
+      boolean awaitPolicies,
+      Dns dns) {}
 
   /** The cluster's name servers. */
   public record Dns(String namespace, Map<String, String> podLabels, List<String> cidrs) {}
@@ -353,6 +357,10 @@ public record OperatorConfig(
                         "open",
                         "outgoing mail ports of projects without spec.isolation.mail")
                     .toUpperCase(Locale.ROOT)),
+            in.flag(
+                "network.awaitPolicies",
+                true,
+                "whether a project's pods wait at their start until their network policies are enforced"),
             new Dns(
                 in.text("network.dns.namespace", "kube-system", "namespace of the name servers"),
                 in.map(

@@ -108,6 +108,11 @@ public enum DatabaseEngine {
     };
   }
 
+  /** Returns host:port for the name of a database's objects, and nothing for another name. */
+  public static Optional<String> findAddress(String name) {
+    return parse(name.substring(name.lastIndexOf('-') + 1)).map(engine -> name + ":" + engine.port);
+  }
+
   public static Optional<DatabaseEngine> parse(String word) {
     return Arrays.stream(values()).filter(engine -> engine.word.equals(word)).findFirst();
   }

@@ -24,6 +24,7 @@ import network.mandala.crds.project.Mail;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.operator.config.OperatorConfig;
 import network.mandala.operator.reconcile.Labels;
+import network.mandala.operator.reconcile.NetworkWait;
 
 /**
  * A project's network policies: default deny, with these exceptions. Agents accept traffic from the
@@ -221,7 +222,9 @@ final class ProjectPolicies {
             pods(config.registry().namespace(), config.registry().tokenPodLabels())));
     // The registry may be behind the ingress controller.
     out.addAll(publicAddresses());
-    config.build().allowedCidrs().forEach(cidr -> out.add(to(List.of(), block(cidr, List.of()))));
+    // Those ranges may hold the nodes.
+    var ports = ClosedPorts.allBut(List.of(NetworkWait.KUBELET_PORT));
+    config.build().allowedCidrs().forEach(cidr -> out.add(to(ports, block(cidr, List.of()))));
     if (egress == Egress.INTERNET) {
       out.addAll(internet());
     }
@@ -371,7 +374,7 @@ final class ProjectPolicies {
         .withTo(
             block(ALL_IPV4, Stream.concat(SPECIAL_IPV4.stream(), denied4).distinct().toList()),
             block(GLOBAL_IPV6, Stream.concat(SPECIAL_IPV6.stream(), denied6).distinct().toList()))
-        .withPorts(MailPorts.allowed(mail))
+        .withPorts(ClosedPorts.allowed(mail))
         .build();
   }
 

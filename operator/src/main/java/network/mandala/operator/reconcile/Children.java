@@ -53,12 +53,14 @@ public final class Children {
 
   private final KubernetesClient client;
   private final MeterRegistry metrics;
+  private final NetworkWait networkWait;
   private final RecentChecks checks = new RecentChecks();
   private final Semaphore newServices = new Semaphore(NEW_SERVICES_AT_ONCE, true);
 
-  public Children(KubernetesClient client, MeterRegistry metrics) {
+  public Children(KubernetesClient client, MeterRegistry metrics, NetworkWait networkWait) {
     this.client = client;
     this.metrics = metrics;
+    this.networkWait = networkWait;
   }
 
   /**
@@ -133,7 +135,11 @@ public final class Children {
       prepare(child);
       if (seen == null) {
         create(kind, child, child.getMetadata().getResourceVersion());
-      } else if (!checks.hasPassed(child, seen)) {
+        return;
+      }
+      networkWait.keepImage(
+          child, seen, (wanted, running) -> Drift.between(asMap(wanted), asMap(running)).isEmpty());
+      if (!checks.hasPassed(child, seen)) {
         update(kind, child, seen);
       }
     }
@@ -275,6 +281,7 @@ public final class Children {
               ? List.of()
               : List.of(owner));
       ForkLabel.inherit(primary, child);
+      networkWait.prepend(child);
       GpuPod.hideUnrequested(child);
       NodePlacement.confine(child, this::project);
     }
@@ -322,7 +329,7 @@ public final class Children {
   }
 
   @SuppressWarnings("unchecked")
-  private Map<String, Object> asMap(HasMetadata object) {
+  private Map<String, Object> asMap(Object object) {
     return client.getKubernetesSerialization().convertValue(object, Map.class);
   }
 

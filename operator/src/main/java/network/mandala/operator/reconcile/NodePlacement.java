@@ -33,7 +33,7 @@ final class NodePlacement {
                         }));
   }
 
-  private static Optional<String> projectOf(String namespace) {
+  static Optional<String> projectOf(String namespace) {
     return namespace.startsWith(Namespaces.BUILDS_PREFIX)
         ? Optional.of(namespace.substring(Namespaces.BUILDS_PREFIX.length()))
         : Namespaces.projectOf(namespace);

@@ -109,6 +109,12 @@ public sealed interface PodProblem {
         .<PodProblem>map(Unschedulable::new)
         .or(
             () ->
+                pod.getStatus().getInitContainerStatuses().stream()
+                    .filter(status -> NetworkWait.CONTAINER.equals(status.getName()))
+                    .findFirst()
+                    .flatMap(PodProblem::of))
+        .or(
+            () ->
                 pod.getStatus().getContainerStatuses().stream()
                     .filter(status -> container.equals(status.getName()))
                     .filter(status -> !Boolean.TRUE.equals(status.getReady()))
@@ -118,6 +124,30 @@ public sealed interface PodProblem {
 
   /** Reads one container or init container, whether it is ready or not. */
   static Optional<PodProblem> of(ContainerStatus status) {
+    var problem = ofState(status);
+    return NetworkWait.CONTAINER.equals(status.getName())
+        ? problem.flatMap(PodProblem::ofNetworkWait)
+        : problem;
+  }
+
+  /** That container is ours, so no tenant can mend it. */
+  private static Optional<PodProblem> ofNetworkWait(PodProblem problem) {
+    return Optional.ofNullable(
+        switch (problem) {
+          case Exited exited when exited.exitCode() == 0 -> null;
+          case Exited exited when exited.log().isBlank() ->
+              new NodeError("The wait for the pod's network was stopped.");
+          case Exited exited -> new NodeError(Conditions.sentence(exited.log().strip()));
+          case ImagePullFailed(var message) ->
+              new NodeError("It cannot pull Mandala's own image (ErrImagePull): " + message);
+          case Misconfigured(var message) -> new NodeError(message);
+          case StartFailed(var message) -> new NodeError(message);
+          case NotReady _ -> new Creating();
+          case Unschedulable _, Creating _, NodeError _, OutOfMemory _ -> problem;
+        });
+  }
+
+  private static Optional<PodProblem> ofState(ContainerStatus status) {
     var state = status.getState();
     if (state == null) {
       return Optional.empty();
@@ -135,7 +165,8 @@ public sealed interface PodProblem {
       case "CreateContainerConfigError" -> Optional.of(new Misconfigured(message));
       case "CreateContainerError", "RunContainerError" -> Optional.of(new StartFailed(message));
       case "CrashLoopBackOff" -> lastExit(status).or(() -> Optional.of(new StartFailed(message)));
-      case "ContainerCreating" -> lastExit(status).or(() -> Optional.of(new Creating()));
+      case "ContainerCreating", "PodInitializing" ->
+          lastExit(status).or(() -> Optional.of(new Creating()));
       default -> lastExit(status).or(() -> running(status));
     };
   }

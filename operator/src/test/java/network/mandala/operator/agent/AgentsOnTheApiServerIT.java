@@ -5,10 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.agent.AgentCondition;
@@ -219,6 +222,27 @@ class AgentsOnTheApiServerIT {
 
     assertThat(tenant.get("again").getStatus().releases()).isEqualTo(before.releases());
     tenant.delete("again");
+  }
+
+  @Test
+  void theNetworkWaitOfAnEarlierReleaseStaysUntilThePodsChange() {
+    tenant.run("kept", "{source: {image: a}}");
+    var deployment =
+        api.client().apps().deployments().inNamespace(tenant.namespace()).withName("kept");
+    Supplier<String> image =
+        () ->
+            deployment.get().getSpec().getTemplate().getSpec().getInitContainers().getFirst().getImage();
+    var current = image.get();
+
+    deployment.patch(
+        PatchContext.of(PatchType.JSON),
+        "[{\"op\": \"replace\", \"path\": \"/spec/template/spec/initContainers/0/image\", \"value\": \"builder:earlier\"}]");
+    tenant.awaitSettled("kept", operator);
+    assertThat(image.get()).isEqualTo("builder:earlier");
+
+    tenant.apply("kept", "{source: {image: a}, restartedAt: '2026-03-01T12:00:00Z'}");
+    await().atMost(SOON).until(image::get, current::equals);
+    tenant.delete("kept");
   }
 
   @Test

@@ -291,6 +291,8 @@ class ChartInstallIT {
         .untilAsserted(
             () -> {
               assertThat(exec("tenant-exec", "agent")).contains("does not have a host assigned");
+              assertThat(exec("tenant-exec", "agent", "network"))
+                  .contains("do not run in the container network");
               assertThat(exec("tenant-exec", "build")).contains("in the pods of agents only");
               assertThat(exec("tenant-exec", "database")).contains("in the pods of agents only");
             });
@@ -425,13 +427,18 @@ class ChartInstallIT {
 
   /** What the server says. */
   private static String exec(String user, String pod) {
+    return exec(user, pod, "");
+  }
+
+  private static String exec(String user, String pod, String container) {
     var config = new ConfigBuilder(API.client().getConfiguration());
     if (user != null) {
       config.withImpersonateUsername(user);
     }
     try (var client = new KubernetesClientBuilder().withConfig(config.build()).build()) {
       return client.raw(
-          "/api/v1/namespaces/mandala-project-demo/pods/" + pod + "/exec?command=ls&stdout=true");
+          "/api/v1/namespaces/mandala-project-demo/pods/%s/exec?command=ls&stdout=true&container=%s"
+              .formatted(pod, container));
     } catch (KubernetesClientException e) {
       return e.getMessage();
     }

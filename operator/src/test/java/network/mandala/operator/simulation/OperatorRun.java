@@ -38,6 +38,7 @@ import network.mandala.operator.reconcile.Children;
 import network.mandala.operator.reconcile.Controllers;
 import network.mandala.operator.reconcile.Events;
 import network.mandala.operator.reconcile.LeanSerialization;
+import network.mandala.operator.reconcile.NetworkWait;
 import network.mandala.operator.reconcile.Platform;
 import network.mandala.operator.registry.RegistryCleaner;
 import network.mandala.operator.registry.RegistryGrants;
@@ -102,7 +103,9 @@ final class OperatorRun implements AutoCloseable {
     var projects = new ProjectController(stale, timers);
     var grants = new RegistryGrants(servers.key(), "test", "test", projects.directory(), clock);
     var events = new Events(client, clock, "test");
-    var platform = new Platform(client, new Children(client, metrics), events, metrics, clock);
+    var platform =
+        new Platform(
+            client, new Children(client, metrics, NetworkWait.of(config)), events, metrics, clock);
     var money =
         lifecycle.closeOnShutdown(new LedgerClient(config.money(), "mandala-system", platform));
     var context =

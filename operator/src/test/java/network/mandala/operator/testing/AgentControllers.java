@@ -27,6 +27,7 @@ import network.mandala.operator.project.ProjectController;
 import network.mandala.operator.reconcile.Background;
 import network.mandala.operator.reconcile.Children;
 import network.mandala.operator.reconcile.Events;
+import network.mandala.operator.reconcile.NetworkWait;
 import network.mandala.operator.reconcile.Platform;
 import network.mandala.operator.registry.RegistryCleaner;
 import network.mandala.operator.registry.RegistryGrants;
@@ -93,7 +94,7 @@ public final class AgentControllers implements BeforeAllCallback, AfterAllCallba
     var platform =
         new Platform(
             client,
-            new Children(client, metrics),
+            new Children(client, metrics, NetworkWait.of(config)),
             new Events(client, clock, "test"),
             metrics,
             clock);

@@ -147,8 +147,8 @@ class GpusIT {
 
     awaitReason(FIRST, "vllm", "CrashLooping");
     assertThat(pods(FIRST, "vllm").getFirst().getStatus().getInitContainerStatuses())
-        .singleElement()
-        .satisfies(copy -> assertThat(copy.getState().getTerminated().getExitCode()).isZero());
+        .hasSize(2)
+        .allSatisfy(copy -> assertThat(copy.getState().getTerminated().getExitCode()).isZero());
     mandala("runner", "delete", "vllm", "--yes", "--project", FIRST.name()).ok();
   }
 

@@ -26,6 +26,9 @@ class JourneyIT {
         .as("the images of its build")
         .isNotEmpty()
         .noneMatch(image -> image.endsWith("-build"));
+    assertThat(SHOP.pods("hello-node"))
+        .extracting(pod -> pod.getSpec().getInitContainers().getFirst().getName())
+        .containsOnly("network");
 
     var probe = "/connect?port=80&host=hello-node." + SHOP.namespace();
     assertThat(get(push(SHOP, Sources.test("prober")), probe)).isEqualTo("open");

@@ -106,7 +106,11 @@ class VolumeBackupIT {
     var old =
         TestCluster.await()
             .until(
-                pod::get, found -> found != null && !found.getSpec().getInitContainers().isEmpty());
+                pod::get,
+                found ->
+                    found != null
+                        && found.getSpec().getInitContainers().stream()
+                            .anyMatch(step -> step.getName().equals("import")));
     pod.delete();
     TestCluster.await()
         .until(

@@ -16,17 +16,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import network.mandala.crds.project.PodSecurity;
+import network.mandala.crds.reference.SecretKey;
 import network.mandala.operator.agent.observed.AgentNames;
 import network.mandala.operator.agent.observed.AgentSettings;
 import network.mandala.operator.agent.observed.LiveDeployment;
 import network.mandala.operator.agent.release.ReleaseContent;
 import network.mandala.operator.agent.release.Target;
+import network.mandala.operator.database.DatabaseEngine;
 import network.mandala.operator.image.PullPolicy;
 import network.mandala.operator.project.ProjectGate;
 import network.mandala.operator.reconcile.ContainerResources;
 import network.mandala.operator.reconcile.GpuPod;
 import network.mandala.operator.reconcile.Labels;
+import network.mandala.operator.reconcile.NetworkWait;
 import network.mandala.operator.reconcile.RestrictedSecurityContext;
 
 /**
@@ -86,7 +90,8 @@ public record AgentPod(
             .withSecurityContext(
                 RestrictedSecurityContext.pod().withRunAsUser(content.runAsUser()).build())
             .withHostAliases(hostAliases())
-            .withInitContainers(KeptFolders.initContainers(content, container))
+            .withInitContainers(NetworkWait.forDatabases(settings.images().builder(), databases()))
+            .addAllToInitContainers(KeptFolders.initContainers(content, container))
             .withContainers(container)
             .withVolumes(volumes(content));
     if (project.podSecurity() == PodSecurity.RESTRICTED) {
@@ -114,6 +119,20 @@ public record AgentPod(
       pod.withTolerations(GpuPod.toleration(ContainerResources.GPU));
     }
     return pod.build();
+  }
+
+  /** The addresses of the databases whose variables the program gets, its own and other agents'. */
+  private List<String> databases() {
+    var content = target.content();
+    return Stream.concat(
+            content.databases().stream()
+                .filter(use -> !use.variables().isEmpty())
+                .map(use -> use.name(agent.name())),
+            content.connectionsOrNone().secrets().values().stream().map(SecretKey::name))
+        .flatMap(name -> DatabaseEngine.findAddress(name).stream())
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   /** A pod may list each address once. */

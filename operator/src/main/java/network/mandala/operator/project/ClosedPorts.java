@@ -7,21 +7,25 @@ import java.util.ArrayList;
 import java.util.List;
 import network.mandala.crds.project.Mail;
 
-/** Closes the ports for sending mail. A NetworkPolicy can only allow, so it lists all others. */
-final class MailPorts {
+/** Closes single TCP ports. A NetworkPolicy can only allow, so it lists all others. */
+final class ClosedPorts {
   private static final List<Integer> MAIL = List.of(25, 465, 587);
   private static final int LAST = 65_535;
 
-  private MailPorts() {}
+  private ClosedPorts() {}
 
   /** The ports of the rule for the internet; empty allows all. */
   static List<NetworkPolicyPort> allowed(Mail mail) {
-    if (mail == Mail.OPEN) {
-      return List.of();
-    }
+    return mail == Mail.OPEN ? List.of() : allBut(MAIL);
+  }
+
+  /**
+   * @param closedPorts ascending
+   */
+  static List<NetworkPolicyPort> allBut(List<Integer> closedPorts) {
     var ports = new ArrayList<NetworkPolicyPort>();
     int first = 1;
-    for (int closed : MAIL) {
+    for (int closed : closedPorts) {
       ports.add(tcp(first, closed - 1));
       first = closed + 1;
     }

@@ -1,0 +1,3 @@
+module mandala.network/network-wait
+
+go 1.26.0

@@ -1,0 +1,76 @@
+// The first container of every pod in a project. It ends when the pod's network policies are enforced and its databases answer.
+package main
+
+import (
+	"errors"
+	"flag"
+	"fmt"
+	"net"
+	"net/netip"
+	"os"
+	"os/signal"
+	"strings"
+	"syscall"
+	"time"
+)
+
+const (
+	kubeletPort = "10250"
+	// A build's Job tries again after this code, which is EX_TEMPFAIL of sysexits.h.
+	tryAgain = 75
+)
+
+var usualLimits = limits{pause: 100 * time.Millisecond, partly: 10 * time.Second, total: 2 * time.Minute}
+
+func main() {
+	policies := flag.Bool("policies", false, "wait until the API server and the node of NODE_ADDRESSES are out of reach")
+	flag.Parse()
+	stop := make(chan os.Signal, 1)
+	signal.Notify(stop, syscall.SIGTERM)
+	ended := make(chan error)
+	go func() { ended <- run(*policies, flag.Args()) }()
+	select {
+	case <-stop:
+		os.Exit(tryAgain)
+	case err := <-ended:
+		if err != nil {
+			fmt.Fprintln(os.Stderr, err)
+			os.Exit(tryAgain)
+		}
+	}
+}
+
+func run(policies bool, databases []string) error {
+	if policies {
+		forbidden, err := forbiddenAddresses(os.Getenv)
+		if err != nil {
+			return err
+		}
+		if err := awaitPolicies(forbidden, reachable, usualLimits); err != nil {
+			return err
+		}
+	}
+	for _, silent := range awaitDatabases(databases, usualLimits) {
+		fmt.Fprintf(os.Stderr, "mandala: the database at %s has not answered for %s, so the program starts without it\n", silent, usualLimits.total)
+	}
+	return nil
+}
+
+// These listen whenever a pod starts, and no policy of a project opens them.
+func forbiddenAddresses(getenv func(string) string) ([]netip.AddrPort, error) {
+	names := []string{net.JoinHostPort(getenv("KUBERNETES_SERVICE_HOST"), getenv("KUBERNETES_SERVICE_PORT"))}
+	for node := range strings.SplitSeq(getenv("NODE_ADDRESSES"), ",") {
+		names = append(names, net.JoinHostPort(node, kubeletPort))
+	}
+	var addresses []netip.AddrPort
+	for _, name := range names {
+		// Some clouds name their API server, and a pod without DNS cannot look it up. The node is enough then.
+		if address, err := netip.ParseAddrPort(name); err == nil {
+			addresses = append(addresses, address)
+		}
+	}
+	if len(addresses) == 0 {
+		return nil, errors.New("this pod was told the address of neither its node nor the API server")
+	}
+	return addresses, nil
+}

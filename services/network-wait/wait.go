@@ -1,0 +1,64 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"net"
+	"net/netip"
+	"slices"
+	"time"
+)
+
+type limits struct {
+	pause time.Duration
+	// After this long, one closed address is enough. Some networks never keep a pod from its node, and a provider can open the API server's
+	// range to builds. It is not enough at once, because a firewall can close the kubelet's port, and kube-proxy can be late after a boot.
+	partly time.Duration
+	total  time.Duration
+}
+
+// A network may enforce a new pod's policies late: kube-router does so only after the kubelet has reported the pod's address.
+func awaitPolicies(forbidden []netip.AddrPort, reachable func([]netip.AddrPort) ([]netip.AddrPort, error), limits limits) error {
+	start := time.Now()
+	lastOpen := map[netip.AddrPort]time.Time{}
+	for _, address := range forbidden {
+		lastOpen[address] = start
+	}
+	for ; ; time.Sleep(limits.pause) {
+		asked := time.Now()
+		open, err := reachable(forbidden)
+		if err != nil {
+			return fmt.Errorf("the pod's network could not be tried: %w", err)
+		}
+		for _, address := range open {
+			lastOpen[address] = time.Now()
+		}
+		staysClosed := func(address netip.AddrPort) bool { return asked.Sub(lastOpen[address]) > limits.partly }
+		if len(open) == 0 || slices.ContainsFunc(forbidden, staysClosed) {
+			return nil
+		}
+		if time.Since(start) > limits.total {
+			return fmt.Errorf("the cluster has not enforced this pod's network policies for %s, so its program was not started", limits.total)
+		}
+	}
+}
+
+// Returns those that stay silent. The program then starts all the same, because it may serve without them, and its owner may need a shell.
+func awaitDatabases(addresses []string, limits limits) []string {
+	for start := time.Now(); ; time.Sleep(limits.pause) {
+		addresses = slices.DeleteFunc(addresses, needsNoWait)
+		if len(addresses) == 0 || time.Since(start) > limits.total {
+			return addresses
+		}
+	}
+}
+
+// A name without a Service will not get one by waiting.
+func needsNoWait(address string) bool {
+	connection, err := net.DialTimeout("tcp", address, 2*time.Second)
+	if err == nil {
+		connection.Close()
+	}
+	var lookup *net.DNSError
+	return err == nil || errors.As(err, &lookup) && lookup.IsNotFound
+}
