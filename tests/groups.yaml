@@ -280,7 +280,7 @@ groups:
     about: The scripts that start, dump and load databases, with the servers of their images
     minutes: 8
     sources: [lib/base/kubernetes/src/main/resources, operator/src/main/java/network/mandala/operator/database, cluster/services]
-    prepare: [cluster/service-images.sh postgres mongo redis]
+    prepare: [cluster/packages.sh, cluster/service-images.sh postgres mongo redis]
     classes: ["operator.database.*"]
 
   - name: operator

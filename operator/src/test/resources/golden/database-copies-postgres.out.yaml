@@ -274,6 +274,24 @@ spec:
                 done
               }
 
+              server_listens() {
+                if command -v bash >/dev/null; then
+                  # shellcheck disable=SC2016
+                  timeout 5 bash -c ': <>"/dev/tcp/$DATABASE_HOST/$DATABASE_PORT"' 2>/dev/null
+                elif command -v nc >/dev/null; then
+                  nc -z -w 5 "$DATABASE_HOST" "$DATABASE_PORT"
+                fi
+              }
+
+              # The server's network policy refuses a new pod until the node has heard of its address. If the server stays away, the engine's client
+              # says why. A pod of tools runs several commands, and only its first one waits.
+              await_server() {
+                [ ! -e /tmp/awaited ] || return 0
+                deadline=$(($(date +%s) + 30))
+                until server_listens || [ "$(date +%s)" -ge "$deadline" ]; do sleep 0.2; done
+                : >/tmp/awaited
+              }
+
               begin_work() {
                 remove_leftovers
                 make_work "$folder"
@@ -349,6 +367,7 @@ spec:
               keep_newest "$folder" "$COPIES_KEPT"
               if grep -qsx backup "$folder/.needs-room"; then await_growth; fi
               begin_work
+              await_server
               room=$((BACKUPS_BYTES - $(bytes_of_newest "$folder" "$((COPIES_KEPT - 1))") - $(bytes_of_newest "$folder/imports" 1000)))
 
               make_backup() {
@@ -702,6 +721,24 @@ spec:
             done
           }
 
+          server_listens() {
+            if command -v bash >/dev/null; then
+              # shellcheck disable=SC2016
+              timeout 5 bash -c ': <>"/dev/tcp/$DATABASE_HOST/$DATABASE_PORT"' 2>/dev/null
+            elif command -v nc >/dev/null; then
+              nc -z -w 5 "$DATABASE_HOST" "$DATABASE_PORT"
+            fi
+          }
+
+          # The server's network policy refuses a new pod until the node has heard of its address. If the server stays away, the engine's client
+          # says why. A pod of tools runs several commands, and only its first one waits.
+          await_server() {
+            [ ! -e /tmp/awaited ] || return 0
+            deadline=$(($(date +%s) + 30))
+            until server_listens || [ "$(date +%s)" -ge "$deadline" ]; do sleep 0.2; done
+            : >/tmp/awaited
+          }
+
           begin_work() {
             remove_leftovers
             make_work "$folder"
@@ -777,6 +814,7 @@ spec:
           keep_newest "$folder" "$COPIES_KEPT"
           if grep -qsx backup "$folder/.needs-room"; then await_growth; fi
           begin_work
+          await_server
           room=$((BACKUPS_BYTES - $(bytes_of_newest "$folder" "$((COPIES_KEPT - 1))") - $(bytes_of_newest "$folder/imports" 1000)))
 
           make_backup() {
@@ -1836,6 +1874,24 @@ spec:
             done
           }
 
+          server_listens() {
+            if command -v bash >/dev/null; then
+              # shellcheck disable=SC2016
+              timeout 5 bash -c ': <>"/dev/tcp/$DATABASE_HOST/$DATABASE_PORT"' 2>/dev/null
+            elif command -v nc >/dev/null; then
+              nc -z -w 5 "$DATABASE_HOST" "$DATABASE_PORT"
+            fi
+          }
+
+          # The server's network policy refuses a new pod until the node has heard of its address. If the server stays away, the engine's client
+          # says why. A pod of tools runs several commands, and only its first one waits.
+          await_server() {
+            [ ! -e /tmp/awaited ] || return 0
+            deadline=$(($(date +%s) + 30))
+            until server_listens || [ "$(date +%s)" -ge "$deadline" ]; do sleep 0.2; done
+            : >/tmp/awaited
+          }
+
           begin_work() {
             remove_leftovers
             make_work "$folder"
@@ -1908,15 +1964,6 @@ spec:
             } >/dev/termination-log
           }
           # Restores the backup $COPY, or loads the dump of an import that was staged under this name.
-          server_listens() {
-            if command -v bash >/dev/null; then
-              # shellcheck disable=SC2016
-              timeout 5 bash -c ': <>"/dev/tcp/$DATABASE_HOST/$DATABASE_PORT"' 2>/dev/null
-            elif command -v nc >/dev/null; then
-              nc -z -w 5 "$DATABASE_HOST" "$DATABASE_PORT"
-            fi
-          }
-
           print_failure_of_restore() {
             print_errors
             if is_disk_full; then print_no_room "this restore"; fi
@@ -1926,8 +1973,7 @@ spec:
           find_copy
           if grep -qsx backup "$folder/.needs-room"; then await_growth; fi
           begin_work
-          # A new pod may not be let through to the server yet.
-          for _ in 1 2 3 4 5 6 7 8 9 10; do server_listens && break; sleep 2; done
+          await_server
           attempt restore_copy
           cat "$log" >&2
           if [ "$status" != 0 ]; then

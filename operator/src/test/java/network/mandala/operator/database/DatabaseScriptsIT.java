@@ -2,8 +2,10 @@ package network.mandala.operator.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DatabaseScriptsIT {
 
@@ -28,6 +30,27 @@ class DatabaseScriptsIT {
       try (var restored = LocalDatabase.startedFrom(engine, dump)) {
         assertThat(read(restored, engine)).isEqualTo("saved");
       }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"backup", "restore", "export", "shell", "tunnel", "stage"})
+  void aNewPodWhoseFirstConnectionsAreRefusedTriesAgain(String action) throws Exception {
+    try (var database = LocalDatabase.started(DatabaseEngine.REDIS)) {
+      var backup = database.backup();
+      var dump = database.export();
+      database.pods().refuseConnections(DatabaseEngine.REDIS.port(), 3);
+
+      var pod =
+          switch (action) {
+            case "backup" -> database.job(DatabaseTask.BACKUP, "");
+            case "restore" -> database.restore(backup);
+            case "stage" -> database.stage(dump);
+            case "shell" -> database.tool(Path.of("/dev/null"), action, "ping");
+            default -> database.tool(Path.of("/dev/null"), action);
+          };
+
+      assertThat(pod.exitCode()).as(pod::errors).isZero();
     }
   }
 

@@ -77,10 +77,15 @@ final class LocalPods implements AutoCloseable {
 
   /** Replaces a volume with an empty one that holds only so much. */
   void limit(String volume, int kibibytes) throws IOException {
-    var command = entered();
-    command.addAll(List.of("mount", "-t", "tmpfs", "-o", "size=" + kibibytes + "k", "tmpfs"));
-    command.add(folder.resolve(volume).toString());
-    assertThat(new ProcessBuilder(command).start().onExit().join().exitValue()).isZero();
+    var size = "size=" + kibibytes + "k";
+    runOnNode("mount", "-t", "tmpfs", "-o", size, "tmpfs", folder.resolve(volume).toString());
+  }
+
+  /** Rejects the next connections to a port, as K3s does until it knows of a new pod. */
+  void refuseConnections(int port, int count) throws IOException {
+    var rule =
+        "iptables -A INPUT -p tcp --syn --dport %d -m limit --limit 1/hour --limit-burst %d -j REJECT";
+    runOnNode(rule.formatted(port, count).split(" "));
   }
 
   /** Starts a command with the environment and the volumes of a container, and a fresh /tmp. */
@@ -148,6 +153,12 @@ final class LocalPods implements AutoCloseable {
     namespaces.getOutputStream().close();
     namespaces.onExit().join();
     new ProcessBuilder("rm", "-rf", folder.toString()).start().onExit().join();
+  }
+
+  private void runOnNode(String... words) throws IOException {
+    var command = entered();
+    command.addAll(List.of(words));
+    assertThat(new ProcessBuilder(command).start().onExit().join().exitValue()).isZero();
   }
 
   private List<String> entered() {

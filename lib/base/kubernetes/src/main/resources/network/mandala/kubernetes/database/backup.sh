@@ -2,6 +2,7 @@
 keep_newest "$folder" "$COPIES_KEPT"
 if grep -qsx backup "$folder/.needs-room"; then await_growth; fi
 begin_work
+await_server
 room=$((BACKUPS_BYTES - $(bytes_of_newest "$folder" "$((COPIES_KEPT - 1))") - $(bytes_of_newest "$folder/imports" 1000)))
 
 make_backup() {

@@ -73,6 +73,24 @@ remove_leftovers() {
   done
 }
 
+server_listens() {
+  if command -v bash >/dev/null; then
+    # shellcheck disable=SC2016
+    timeout 5 bash -c ': <>"/dev/tcp/$DATABASE_HOST/$DATABASE_PORT"' 2>/dev/null
+  elif command -v nc >/dev/null; then
+    nc -z -w 5 "$DATABASE_HOST" "$DATABASE_PORT"
+  fi
+}
+
+# The server's network policy refuses a new pod until the node has heard of its address. If the server stays away, the engine's client
+# says why. A pod of tools runs several commands, and only its first one waits.
+await_server() {
+  [ ! -e /tmp/awaited ] || return 0
+  deadline=$(($(date +%s) + 30))
+  until server_listens || [ "$(date +%s)" -ge "$deadline" ]; do sleep 0.2; done
+  : >/tmp/awaited
+}
+
 begin_work() {
   remove_leftovers
   make_work "$folder"

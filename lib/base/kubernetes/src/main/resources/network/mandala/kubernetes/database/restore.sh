@@ -1,13 +1,4 @@
 # Restores the backup $COPY, or loads the dump of an import that was staged under this name.
-server_listens() {
-  if command -v bash >/dev/null; then
-    # shellcheck disable=SC2016
-    timeout 5 bash -c ': <>"/dev/tcp/$DATABASE_HOST/$DATABASE_PORT"' 2>/dev/null
-  elif command -v nc >/dev/null; then
-    nc -z -w 5 "$DATABASE_HOST" "$DATABASE_PORT"
-  fi
-}
-
 print_failure_of_restore() {
   print_errors
   if is_disk_full; then print_no_room "this restore"; fi
@@ -17,8 +8,7 @@ print_failure_of_restore() {
 find_copy
 if grep -qsx backup "$folder/.needs-room"; then await_growth; fi
 begin_work
-# A new pod may not be let through to the server yet.
-for _ in 1 2 3 4 5 6 7 8 9 10; do server_listens && break; sleep 2; done
+await_server
 attempt restore_copy
 cat "$log" >&2
 if [ "$status" != 0 ]; then

@@ -56,6 +56,7 @@ stage() {
 
 action=$1
 shift
+[ "$action" = discard ] || await_server
 case $action in
   shell) open_shell "$@" ;;
   export)
