@@ -30,6 +30,20 @@ class MySqlRoundTripIT {
       CREATE PROCEDURE later() DO 1;
       """;
 
+  /** The public image's mysqldump is newer than ours, and reads masking policies unless told. */
+  private static final String CLIENT_OF_9_7 =
+      """
+      mysqldump() {
+        case $* in
+          *--help) echo '  --masking-policies  Dump masking policies.'; return ;;
+          *--skip-masking-policies*) ;;
+          *) echo 'mysqldump: Error: SELECT command denied' >&2 ;;
+        esac
+        for word; do shift; [ "$word" = --skip-masking-policies ] || set -- "$@" "$word"; done
+        command mysqldump "$@"
+      }
+      """;
+
   private static LocalDatabase database;
   private static LocalMySql mysql;
 
@@ -221,6 +235,14 @@ class MySqlRoundTripIT {
 
     assertThat(restore.notes()).singleElement().asString().contains("the view stale");
     assertThat(contents(mysql)).isEqualTo(before);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", CLIENT_OF_9_7})
+  void aGoodDumpPrintsNoError(String client) {
+    var script = client + DatabaseEngine.MYSQL.script().dump("/volume");
+
+    assertThat(database.run(script, Path.of("/dev/null")).succeeded().errors()).isEmpty();
   }
 
   private static String contents(LocalMySql server) throws IOException {

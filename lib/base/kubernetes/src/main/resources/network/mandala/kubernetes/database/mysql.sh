@@ -41,6 +41,8 @@ dump_database() { # its collation
     printf '%s\n' "-- Left out: the view $view, which refers to something that does not exist" | tee -a "$work/left-out"
   done <"$work/views"
   [ $# = 0 ] || sed 's/^-- Left/note: left/' "$work/left-out" >&2
+  # From 9.7 on, it complains that this user may not read the server's masking policies. Older ones would complain of the option.
+  if mysqldump --no-defaults --help | grep -q -e --masking-policies; then set -- "$@" --skip-masking-policies; fi
   # Not --hex-blob: loading a large row would need twice the memory.
   MYSQL_PWD=$DATABASE_PASSWORD checked mysqldump --no-defaults "$address" --user="$DATABASE_USER" "$method" --no-tablespaces \
     --set-gtid-purged=OFF --routines --triggers --events --column-statistics --max-allowed-packet=1G "$@" "$DATABASE_NAME" |
