@@ -252,10 +252,14 @@ spec:
             done
           }
 
-          # Only a volume without data gets the mark, so neither an older database nor an imported one has it.
+          # Only a volume without data gets the mark, so neither an older database nor an imported one has it. The runtime makes a folder
+          # for each volume that an image declares, as MongoDB's does.
           is_new_volume() {
             for entry in /data/*; do
-              [ ! -e "$entry" ] || [ "$entry" = /data/lost+found ] || return 1
+              case $entry in
+                /data/lost+found | /data/db | /data/configdb) ;;
+                *) [ ! -e "$entry" ] || return 1 ;;
+              esac
             done
           }
           if is_new_volume; then echo >"$mark" || true; fi
