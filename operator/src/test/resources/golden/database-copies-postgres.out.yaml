@@ -105,6 +105,11 @@ spec:
               }
               # What all PostgreSQL scripts begin with.
               export PGHOST="$DATABASE_HOST" PGUSER="$DATABASE_USER" PGPASSWORD="$DATABASE_PASSWORD" PGDATABASE="$DATABASE_NAME" PGCONNECT_TIMEOUT=20 PGSSLMODE=disable
+              # Some of PostgreSQL's programs exit if their user has no name, and the public image has none for ours.
+              if ! id -un >/dev/null 2>&1; then
+                echo "postgres:x:$(id -u):$(id -g)::/tmp:/bin/false" >/tmp/passwd
+                export LD_PRELOAD=libnss_wrapper.so NSS_WRAPPER_PASSWD=/tmp/passwd NSS_WRAPPER_GROUP=/etc/group
+              fi
               # What a tenant has set for its user or database must not stop a dump or a load.
               unlimited='-c statement_timeout=0 -c lock_timeout=0 -c idle_in_transaction_session_timeout=0 -c default_transaction_read_only=off -c role=none'
 
@@ -179,12 +184,8 @@ spec:
               SQL
               }
 
-              # initdb insists on a name for the pod's user. The built-in locale sorts alike in every image, so a new libc damages no index.
+              # The built-in locale sorts alike in every image, so a new libc damages no index.
               create_cluster() ( # folder
-                if ! id -un >/dev/null 2>&1; then
-                  echo "postgres:x:$(id -u):$(id -g)::/tmp:/bin/false" >/tmp/passwd
-                  export LD_PRELOAD=libnss_wrapper.so NSS_WRAPPER_PASSWD=/tmp/passwd NSS_WRAPPER_GROUP=/etc/group
-                fi
                 if initdb --help | grep -q builtin-locale; then set -- "$1" --locale-provider=builtin; fi
                 initdb --username="$PGUSER" --encoding=UTF8 --locale=C.UTF-8 --auth=trust --pgdata "$@" >/dev/null
               )
@@ -552,6 +553,11 @@ spec:
           }
           # What all PostgreSQL scripts begin with.
           export PGHOST="$DATABASE_HOST" PGUSER="$DATABASE_USER" PGPASSWORD="$DATABASE_PASSWORD" PGDATABASE="$DATABASE_NAME" PGCONNECT_TIMEOUT=20 PGSSLMODE=disable
+          # Some of PostgreSQL's programs exit if their user has no name, and the public image has none for ours.
+          if ! id -un >/dev/null 2>&1; then
+            echo "postgres:x:$(id -u):$(id -g)::/tmp:/bin/false" >/tmp/passwd
+            export LD_PRELOAD=libnss_wrapper.so NSS_WRAPPER_PASSWD=/tmp/passwd NSS_WRAPPER_GROUP=/etc/group
+          fi
           # What a tenant has set for its user or database must not stop a dump or a load.
           unlimited='-c statement_timeout=0 -c lock_timeout=0 -c idle_in_transaction_session_timeout=0 -c default_transaction_read_only=off -c role=none'
 
@@ -626,12 +632,8 @@ spec:
           SQL
           }
 
-          # initdb insists on a name for the pod's user. The built-in locale sorts alike in every image, so a new libc damages no index.
+          # The built-in locale sorts alike in every image, so a new libc damages no index.
           create_cluster() ( # folder
-            if ! id -un >/dev/null 2>&1; then
-              echo "postgres:x:$(id -u):$(id -g)::/tmp:/bin/false" >/tmp/passwd
-              export LD_PRELOAD=libnss_wrapper.so NSS_WRAPPER_PASSWD=/tmp/passwd NSS_WRAPPER_GROUP=/etc/group
-            fi
             if initdb --help | grep -q builtin-locale; then set -- "$1" --locale-provider=builtin; fi
             initdb --username="$PGUSER" --encoding=UTF8 --locale=C.UTF-8 --auth=trust --pgdata "$@" >/dev/null
           )
@@ -995,6 +997,11 @@ spec:
           }
           # What all PostgreSQL scripts begin with.
           export PGHOST="$DATABASE_HOST" PGUSER="$DATABASE_USER" PGPASSWORD="$DATABASE_PASSWORD" PGDATABASE="$DATABASE_NAME" PGCONNECT_TIMEOUT=20 PGSSLMODE=disable
+          # Some of PostgreSQL's programs exit if their user has no name, and the public image has none for ours.
+          if ! id -un >/dev/null 2>&1; then
+            echo "postgres:x:$(id -u):$(id -g)::/tmp:/bin/false" >/tmp/passwd
+            export LD_PRELOAD=libnss_wrapper.so NSS_WRAPPER_PASSWD=/tmp/passwd NSS_WRAPPER_GROUP=/etc/group
+          fi
           # What a tenant has set for its user or database must not stop a dump or a load.
           unlimited='-c statement_timeout=0 -c lock_timeout=0 -c idle_in_transaction_session_timeout=0 -c default_transaction_read_only=off -c role=none'
 
@@ -1069,12 +1076,8 @@ spec:
           SQL
           }
 
-          # initdb insists on a name for the pod's user. The built-in locale sorts alike in every image, so a new libc damages no index.
+          # The built-in locale sorts alike in every image, so a new libc damages no index.
           create_cluster() ( # folder
-            if ! id -un >/dev/null 2>&1; then
-              echo "postgres:x:$(id -u):$(id -g)::/tmp:/bin/false" >/tmp/passwd
-              export LD_PRELOAD=libnss_wrapper.so NSS_WRAPPER_PASSWD=/tmp/passwd NSS_WRAPPER_GROUP=/etc/group
-            fi
             if initdb --help | grep -q builtin-locale; then set -- "$1" --locale-provider=builtin; fi
             initdb --username="$PGUSER" --encoding=UTF8 --locale=C.UTF-8 --auth=trust --pgdata "$@" >/dev/null
           )
