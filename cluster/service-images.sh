@@ -5,7 +5,7 @@
 # Result: $MANDALA_CACHE/images/service-<name>-<hash>, a folder in the OCI image layout, with service-<name> as a link to the current one.
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-for part in lib settings images debian sid conda; do
+for part in lib settings images debian sid conda stand-ins; do
   # shellcheck source=/dev/null
   . "$HERE/$part.sh"
 done
@@ -15,7 +15,8 @@ PATH=$PATH:/usr/sbin:/sbin
 defaults() {
   TITLE="" IMAGE="" CONFIG="" RUNS_AS=$USER_ID:$USER_ID
   CONDA=""           # the lock file in packages/, which becomes /opt/<name>
-  COMMANDS=()        # its programs that stay, with the libraries that they need; they are on the path
+  COMMANDS=()        # its programs that stay, with the libraries that they need
+  COMMANDS_IN=/usr/local/bin # the folder of the path that has them
   KEEP=()            # patterns of other files that stay
   PACKAGES=()        # Debian packages
   FROM_SID=""        # set when they are from sid; sid.sh pins the first one
@@ -24,7 +25,26 @@ defaults() {
   ENVIRONMENT=()     # variables of the image, each as NAME=value
   LABELS=""          # of the image, a line for each: name=value, as JSON has it between quotes
   DATA_NEEDS=""      # a word in images of existing clusters whose data only they can read
-  finish() { :; }    # folder of the image's upper layer: what else there is to do
+  prepare() { :; }   # folder of the image's upper layer: what the packages find there
+  finish() { :; }    # that folder: what else there is to do
+  # A stand-in for a public image sets these. It gets neither our user nor our variables.
+  PUBLIC_USER=""     # what the public image runs as: root, unless its Dockerfile names a user
+  USERS=()           # each as NAME:ID:HOME
+  VOLUMES=()         # the folders that it declares
+  LACKS=()           # files of Debian's layer that it does without
+}
+
+# As JSON members. A stand-in's recipe names what else it has in CONFIG.
+image_config() {
+  local path=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin config variable volumes
+  if [ -z "$PUBLIC_USER" ]; then config=$(common_config "$RUNS_AS"); else
+    [[ :$path: == *:$COMMANDS_IN:* ]] || path+=:$COMMANDS_IN
+    config="\"Env\":[\"PATH=$path\"]"
+    [ "$PUBLIC_USER" = root ] || config+=",\"User\":\"$PUBLIC_USER\""
+  fi
+  for variable in "${ENVIRONMENT[@]}"; do config=${config/\"PATH=/\"$variable\",\"PATH=}; done
+  if [ "${#VOLUMES[@]}" -gt 0 ]; then volumes=$(printf '"%s":{},' "${VOLUMES[@]}") config+=",\"Volumes\":{${volumes%,}}"; fi
+  echo "$config${CONFIG:+,$CONFIG}"
 }
 
 # Puts programs of conda-forge into an image. Most of what comes with them is for those who compile: it stays out.
@@ -35,14 +55,14 @@ add_conda() { # upper folder
   # shellcheck disable=SC2206 # patterns
   files=("${COMMANDS[@]/#/bin/}" ${KEEP[@]})
   mapfile -t -O "${#files[@]}" files < <(needed_libraries "${files[@]}")
-  mkdir -p "$target/ssl" "$1/usr/local/bin"
+  mkdir -p "$target/ssl" "$1$COMMANDS_IN"
   tar --create --dereference --hard-dereference "${files[@]}" | tar --extract --directory "$target" --no-same-owner
   cd /
   if command -v strip >/dev/null; then
     find "$target" -type f \( -path '*/bin/*' -o -name '*.so*' \) -exec strip --strip-unneeded {} + 2>/dev/null || true # some are scripts
   fi
   ln -s /etc/ssl/certs/ca-certificates.crt "$target/ssl/cert.pem" # one place to trust a certificate, for all programs of the image
-  for command in "${COMMANDS[@]}"; do ln -s "$home/bin/$command" "$1/usr/local/bin/$command"; done
+  for command in "${COMMANDS[@]}"; do ln -s "$home/bin/$command" "$1$COMMANDS_IN/$command"; done
 }
 
 # The base image is made by another process, while packages are fetched here.
@@ -63,31 +83,33 @@ install_from_sid() { # lower, upper
 }
 
 make_image() { # name, target; the recipe's variables are set
-  local work=$IMAGES/.service-$1 layout lower upper layers labels config program package variable
+  local work=$IMAGES/.service-$1 layout lower upper layers labels program package
   layout=$work/layout lower=$work/debian upper=$work/upper
   make_work "$work"; mkdir "$upper"
-  labels=$LABELS$'\n' config=$(common_config "$RUNS_AS")
-  for variable in "${ENVIRONMENT[@]}"; do config=${config/\"LANG=/\"$variable\",\"LANG=}; done
+  labels=$LABELS$'\n'
   if [ -n "$CONDA" ]; then add_conda "$upper"; labels+=$(lock_lines "$CONDA" | awk '$5 == "asked" {print "network.mandala." $1 "=" $2}')$'\n'; fi
   await_debian
   layers=$(layout_on "$layout" "$IMAGES/$(debian_image)")
   if [ "${#PACKAGES[@]}" -gt 0 ]; then
     unpack_layer "$layout" "$layers" "$lower"
+    prepare "$upper"
     if [ -n "$FROM_SID" ]; then install_from_sid "$lower" "$upper"; else install_over "$lower" "$upper" "" "${PACKAGES[@]}"; fi
     finish_upper "$upper"
     for package in "${PACKAGES[@]}"; do labels+="network.mandala.$package=$(package_version "$upper" "$package")"$'\n'; done
   fi
   for program in "${PROGRAMS_INSIDE[@]}"; do install -D -m 755 "$CACHE/bin/$program" "$upper/usr/local/bin/$program"; done
+  [ -z "$PUBLIC_USER" ] || replace_users "$upper" "$layout/blobs/sha256/$(cut -d' ' -f2 <<<"$layers")" "${USERS[@]}"
+  hide_files "$upper" "${LACKS[@]}"
   finish "$upper"
   layers+=$'\n'$(layout_layer "$layout" "$upper")
-  layout_image "$layout" "$REGISTRY/$IMAGE" "$config${CONFIG:+,$CONFIG}" "$labels" "$layers"
+  layout_image "$layout" "$REGISTRY/$IMAGE" "$(image_config)" "$labels" "$layers"
   layout_end "$layout" "$2"
 }
 
 recipe_hash() { # name: what the image depends on
   local program
   {
-    cat "$HERE"/{service-images,debian,images}.sh "$HERE/services/$1.sh"; architecture
+    cat "$HERE"/{service-images,stand-ins,debian,images}.sh "$HERE/services/$1.sh"; architecture
     debian_image
     [ -z "$FILES" ] || find "$HERE/$FILES" -type f -print0 | LC_ALL=C sort -z | xargs -0 cat
     [ -z "$CONDA" ] || lock_lines "$CONDA"

@@ -7,7 +7,7 @@ write_row() { answers "shop.kept.localhost/postgres/write/$1" "$1" && rows+=("$1
 postgres_answers() { curl -sS --fail --max-time 10 "http://shop.kept.localhost:$HTTP_PORT/postgres/read"; }
 
 create_postgres_agent() { # folder with the agent shop
-  "$HERE/provide-images.sh" postgres:18 &&
+  "$HERE/provide-images.sh" postgres:18 postgres-with-user:18 &&
     echo '{"schema": "mandala-agent", "schemaVersion": "1.0", "agent": {}, "databases": {"postgres": true}}' >"$1/agent-manifest.json" &&
     mandala agent push "$1" --project kept --name shop && eventually postgres_answers && write_row first
 }

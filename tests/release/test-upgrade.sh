@@ -60,7 +60,7 @@ install_earlier_release() {
     "$HERE/import-images.sh" "$file" || return 1
     settings+=(--set "images.$name=$reference") references+=("$reference")
   done <earlier.images
-  [ "$TENANT" = basic ] || settings+=(-f git.yaml)
+  [ "$TENANT" = basic ] || settings+=(-f git.yaml --set "images.postgres.18=$REGISTRY/mandala/postgres-with-user:18")
   "$EARLIER_CLUSTER/host-settings.sh" >earlier-host.yaml &&
     helm install mandala earlier/charts/mandala --create-namespace --wait -f earlier/charts/mandala/values-local.yaml -f earlier-host.yaml "${settings[@]}" &&
     push_to_registry "${references[@]}"
@@ -96,7 +96,7 @@ pays_again() { # satoshis
 # As docs/providers/upgrade.md says it.
 upgrade() {
   release=current
-  [ -f mandala.yaml ] || helm get values mandala --output yaml >mandala.yaml
+  [ -f mandala.yaml ] || helm get values mandala --output yaml | sed 's/postgres-with-user/postgres/' >mandala.yaml
   install
 }
 

@@ -7,6 +7,8 @@ layout=$(readlink -f "$1") pod=$2
 shift 2
 blob() { echo "$layout/blobs/${1/://}"; }
 manifest=$(blob "$(jq -r '.manifests[0].digest' "$layout/index.json")")
+config=$(blob "$(jq -r .config.digest "$manifest")")
+volumes=$(jq -r '.config.Volumes // {} | keys[]' "$config")
 root=${layout%/*/*}/tests/roots/${layout##*/}
 
 unpack() (
@@ -15,12 +17,17 @@ unpack() (
   rm -rf "$root.new"
   mkdir -p "$root.new"/{data,backups,volume,tmp,proc,dev,sys}
   for layer in $(jq -r '.layers[].digest' "$manifest"); do tar --extract --file "$(blob "$layer")" --directory "$root.new"; done
+  find "$root.new" -name '.wh.*' | while read -r mark; do rm -rf "$mark" "${mark/\/.wh./\/}"; done
   touch "$root.new/etc/hosts"
   mv "$root.new" "$root"
 )
 mkdir -p "${root%/*}"
 [ -d "$root" ] || unpack 9>"$root.lock"
 
+for volume in $volumes; do
+  mkdir -p "$pod/volumes${volume%/*}"
+  cp -a "$root$volume" "$pod/volumes$volume"
+done
 mount --bind -o ro "$root" "$root"
 [ ! -d "$pod/../layer" ] || mount -t overlay -o "ro,lowerdir=$(readlink -f "$pod/../layer"):$root" overlay "$root"
 mount -t proc proc "$root/proc"
@@ -39,8 +46,15 @@ while [ "$1" != -- ]; do
   shift
 done
 shift
-mapfile -t environment < <(jq -r '.config.Env[]' "$(blob "$(jq -r .config.digest "$manifest")")")
+# For each volume that the image declares, containerd mounts a copy of the image's folder. Where that is inside a volume of the pod, the
+# mount point stays behind in it, and belongs to root.
+for volume in $volumes; do
+  mkdir -p "$root$volume"
+  mount --bind "$pod/volumes$volume" "$root$volume"
+done
+mapfile -t environment < <(jq -r '.config.Env[]' "$config")
 while [ "$1" != -- ]; do environment+=("$1"); shift; done
 shift
 printf '%s\0' "${environment[@]}" >"$pod/environment"
-exec chroot --userspec=65532:65532 --groups=65532 "$root" env -i HOME=/ "${environment[@]}" "$@"
+folder=$(jq -r '.config.WorkingDir // "/"' "$config")
+exec chroot --userspec=65532:65532 --groups=65532 "$root" env -i --chdir="$folder" HOME=/ "${environment[@]}" "$@"
