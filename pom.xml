@@ -4,7 +4,7 @@
   <groupId>network.mandala</groupId>
   <artifactId>mandala</artifactId>
   <!-- .ci/java/pom.xml repeats this version. -->
-  <version>0.1.0</version>
+  <version>0.2.0</version>
   <packaging>pom</packaging>
   <name>Mandala for Kubernetes</name>
   <description>Host other people's agents, services and inference jobs on Kubernetes, and be paid in satoshis.</description>

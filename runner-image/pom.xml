@@ -4,7 +4,7 @@
   <parent>
     <groupId>network.mandala</groupId>
     <artifactId>mandala</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
   </parent>
   <artifactId>mandala-runner-image</artifactId>
   <name>Mandala: the container that serves a model</name>

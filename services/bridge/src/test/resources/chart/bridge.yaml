@@ -10,7 +10,7 @@ domains:
       - 10.0.0.10:5353
     timeout: "3s"
 public:
-  version: "0.1.0"
+  version: "0.2.0"
   topUpUrl: ""
   inferenceUrl: "https://infer.example.com/v1"
   gpusByDefault: false

@@ -22,7 +22,7 @@ manifest:
   roles: "node"
   bands: {}
   formats: "text"
-  version: "0.1.0"
+  version: "0.2.0"
 relays:
   discover: false
   publish: false

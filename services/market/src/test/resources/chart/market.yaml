@@ -1,6 +1,6 @@
 name: "a.example"
 region: "eu-west"
-version: "0.1.0"
+version: "0.2.0"
 bridge:
   url: "https://bridge.a.example"
   serviceUrl: http://mandala-bridge.mandala-system.svc:7777

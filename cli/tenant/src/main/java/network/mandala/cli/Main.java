@@ -55,7 +55,7 @@ import picocli.CommandLine.Command;
     name = "mandala",
     description = "Hosts agents, signed services and models on Kubernetes.",
     mixinStandardHelpOptions = true,
-    version = "mandala 0.1.0")
+    version = "mandala 0.2.0")
 public final class Main {
   private static final List<Class<?>> COMMANDS =
       List.of(

@@ -37,12 +37,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * One installation's way back and forth, with the real Helm and the charts of the released commits.
- * Revisions 1 to 3 are those, and 4 is this checkout.
+ * Revisions 1 to 4 are those, and 5 is this checkout.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RollbackIT {
 
-  private static final List<String> RELEASED = List.of("45642b3", "4ab611b0", "aafff766");
+  private static final List<String> RELEASED =
+      List.of("45642b3", "4ab611b0", "aafff766", "d252304c");
   private static final String KEY = "02" + "ab".repeat(32);
   private static final Duration POLICY_DELAY = Duration.ofSeconds(60);
 
@@ -91,8 +92,10 @@ class RollbackIT {
     await().atMost(POLICY_DELAY).until(() -> crds.list().getItems().isEmpty());
     for (var commit : RELEASED) {
       succeed(releases.upgrade(commit));
+      if (commit.equals("aafff766")) {
+        checksOfOldCrds = checksWithOwnCrds();
+      }
     }
-    checksOfOldCrds = checksWithOwnCrds();
     succeed(releases.upgrade(CURRENT, "--history-max=0"));
     create(IN_USE);
     create(
@@ -105,7 +108,7 @@ class RollbackIT {
             "plain",
             "access: public, openPaths: [], runtime: node, build: {runtimeVersion: '22'}"));
     writeStatus(resource("Agent", "default", "plain"), "git: {}");
-    awaitProtection();
+    awaitProtection(4);
   }
 
   @Test
@@ -132,7 +135,8 @@ class RollbackIT {
     var outcomes =
         List.of(
             releases.upgrade("4ab611b0", "--history-max=0"),
-            releases.helm("rollback", "mandala", "3", "--history-max=0"),
+            releases.helm("rollback", "mandala", "4", "--history-max=0"),
+            releases.helm("rollback", "mandala", "4", "--history-max=0"),
             releases.helm("rollback", "mandala", "3", "--history-max=0"),
             releases.helm("rollback", "mandala", "2", "--history-max=0"),
             releases.helm("rollback", "mandala", "1", "--history-max=0", "--cleanup-on-fail"));
@@ -172,7 +176,7 @@ class RollbackIT {
         .isInstanceOf(Failure.class)
         .hasMessageContaining("nothing was changed");
     var second = releases.said.toString();
-    assertThatThrownBy(() -> releases.rollBack()).hasMessageContaining("revision 3");
+    assertThatThrownBy(() -> releases.rollBack("--to", "3")).hasMessageContaining("revision 3");
     var third = releases.said.toString();
 
     assertThat(second)
@@ -197,12 +201,25 @@ class RollbackIT {
   @Test
   @Order(5)
   void saysWhatToDoAboutAnUnknownRevisionAndALedgerThatIsDown() {
-    assertThatThrownBy(() -> releases.rollBack("--to", "5")).hasMessageContaining("[1, 2, 3, 4]");
+    assertThatThrownBy(() -> releases.rollBack("--to", "6"))
+        .hasMessageContaining("[1, 2, 3, 4, 5]");
     assertThatThrownBy(() -> releases.rollBack("--to", "2")).hasMessageContaining(NO_LEDGER);
   }
 
   @Test
   @Order(6)
+  void goesBackToTheLastReleaseWithEverythingThatItEnforces() throws Exception {
+    releases.rollBack();
+
+    assertThat(releases.running()).isEqualTo("d252304c");
+    assertThat(outdatedCrds()).isEmpty();
+    invite();
+    succeed(releases.upgrade(CURRENT, "--history-max=0"));
+    awaitProtection(6);
+  }
+
+  @Test
+  @Order(7)
   void goesBackWithTodaysCrdsAndKeysAndRefusesWhatNothingEnforces() throws Exception {
     resource("Project", null, "reborn").delete();
     patch(
@@ -218,14 +235,14 @@ class RollbackIT {
     patch(payments, "data: {a: waits}");
     var before = releases.versions();
 
-    releases.rollBack("--dry-run");
+    releases.rollBack("--to", "3", "--dry-run");
     assertThat(releases.said.toString()).contains("Warning: 1 wallet payment(s) wait");
     assertThat(releases.versions()).isEqualTo(before);
-    releases.rollBack();
+    releases.rollBack("--to", "3");
 
     assertThat(releases.running()).isEqualTo("aafff766");
-    assertThat(statuses())
-        .containsExactly("superseded", "superseded", "superseded", "superseded", "deployed");
+    assertThat(statuses()).hasSize(8).containsOnly("superseded", "deployed").endsWith("deployed");
+    assertThat(statuses()).containsOnlyOnce("deployed");
     assertThat(key.get().getData()).isEqualTo(rotated);
     assertThat(namespace.get().getMetadata().getAnnotations()).containsOnlyKeys("own");
     assertThat(payments.get().getData()).containsOnlyKeys("a");
@@ -238,7 +255,7 @@ class RollbackIT {
   }
 
   @Test
-  @Order(7)
+  @Order(8)
   void whileItIsRolledBackHelmStillCannotGoFurther() throws Exception {
     var before = releases.versions();
 
@@ -249,7 +266,7 @@ class RollbackIT {
   }
 
   @Test
-  @Order(8)
+  @Order(9)
   void goesBackToTheFirstReleaseOnceNothingStandsInTheWay() throws Exception {
     API.client().resourceList(IN_USE).delete();
 
@@ -270,11 +287,11 @@ class RollbackIT {
   }
 
   @Test
-  @Order(9)
+  @Order(10)
   void theNextUpgradeOffersEveryFieldAgainAndHelmCannotRepeatTheRollback() throws Exception {
     succeed(releases.upgrade(CURRENT, "--history-max=0"));
     await().atMost(POLICY_DELAY).until(() -> refusal(agent("new", "access: members")).isEmpty());
-    awaitProtection();
+    awaitProtection(9);
     var before = releases.versions();
 
     var outcome = releases.helm("rollback", "mandala", "--history-max=0");
@@ -285,7 +302,7 @@ class RollbackIT {
   }
 
   @Test
-  @Order(10)
+  @Order(11)
   void helmStillRollsBackWithinOneLevelAfterARefusal() throws Exception {
     succeed(releases.upgrade(CURRENT, "--history-max=0"));
     succeed(
@@ -297,7 +314,7 @@ class RollbackIT {
   }
 
   @Test
-  @Order(11)
+  @Order(12)
   void goingBackFromAnInterruptedUpgradeRemovesWhatItAdded() throws Exception {
     succeed(
         releases.upgrade(
@@ -317,7 +334,7 @@ class RollbackIT {
   }
 
   @Test
-  @Order(12)
+  @Order(13)
   void afterAnUninstallOnlyThisReleaseGetsTheDataThatStayed() throws Exception {
     succeed(releases.helm("uninstall", "mandala"));
 
@@ -331,10 +348,15 @@ class RollbackIT {
     assertThat(releases.running()).isEqualTo(CURRENT);
   }
 
-  /** The API server takes up a policy a moment after it is written. */
-  private static void awaitProtection() {
+  /**
+   * The API server takes up a policy a moment after it is written.
+   *
+   * @param revision the last one with an earlier chart
+   */
+  private static void awaitProtection(int revision) {
     var earlier =
-        "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: default, labels: {app.kubernetes.io/name: mandala, helm.sh/chart: mandala-0.1.0-rollback.6}}";
+        "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: default, labels: {app.kubernetes.io/name: mandala, helm.sh/chart: mandala-0.1.0-rollback.%d_level.4}}"
+            .formatted(revision);
     await().atMost(POLICY_DELAY).until(() -> refusal(earlier).contains(DowngradePolicy.NAME));
   }
 
