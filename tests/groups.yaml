@@ -34,6 +34,7 @@ shards:
   - [fuzz, lint, helm]
   - [restore]
   - [upgrade]
+  - [upgrade-third]
   - [upgrade-second]
   - [upgrade-first]
   - [server]
@@ -233,6 +234,14 @@ groups:
     cluster: replaced
 
   - name: upgrade
+    about: Upgrade from d252304c, rollback and restore
+    minutes: 50
+    sources: [cli/admin, charts, crds, lib/money, tests/release]
+    prepare: [cluster/programs.sh metrics-server, mandala package]
+    script: tests/release/test-upgrade.sh d252304c
+    cluster: replaced
+
+  - name: upgrade-third
     about: Upgrade from aafff766, rollback and restore
     minutes: 47
     sources: [cli/admin, charts, crds, lib/money, tests/release]

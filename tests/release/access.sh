@@ -48,6 +48,13 @@ charges_a_call() {
     eventually lists_every_paid_call buyer paid && lists_every_paid_call kept earned
 }
 
+# The proxy holds the price of calls that come at once in one reservation.
+charges_reserved_calls() {
+  curl -sS --fail --fail-early --max-time 60 --parallel --parallel-immediate -H "$(bearer buyer.key)" --data "one two" "$PRICED_URL?call=[1-32]" || return 1
+  paid_calls=$((paid_calls + 32))
+  eventually lists_every_paid_call buyer paid
+}
+
 passkey() { node "$CHECKOUT/tests/release/passkey.mjs" "$1" passkey.json "${@:2}"; }
 
 create_passkey() {

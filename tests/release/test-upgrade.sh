@@ -4,7 +4,7 @@
 set -euo pipefail
 # shellcheck source=/dev/null
 . "$(dirname "${BASH_SOURCE[0]}")/upgrade.sh"
-for part in access git-source postgres; do
+for part in access application git-source oauth postgres; do
   # shellcheck source=/dev/null
   . "$CHECKOUT/tests/release/$part.sh"
 done
@@ -16,6 +16,9 @@ case $EARLIER in
   4ab611b*) EARLIER_CACHE=$CACHE/releases/$EARLIER EARLIER_TOOLS=earlier/dev EARLIER_CLUSTER=earlier/dev/local-cluster TENANT=basic ;;
   *) EARLIER_CACHE=$CACHE EARLIER_TOOLS=earlier/dev EARLIER_CLUSTER=earlier/cluster TENANT=full ;;
 esac
+# Plan files, applications' versions, OAuth grants, reservations and invitations came with 0.1.0.
+has_format_4() { git -C "$CHECKOUT" merge-base --is-ancestor d252304c "$EARLIER"; }
+
 PAYER_KEY=$(openssl rand -hex 32)
 find_npm
 
@@ -112,13 +115,15 @@ refuses_and_changes_nothing() { # sentence, command...
   installed_objects >objects.before && refuses "$@" && installed_objects | diff objects.before -
 }
 
-# No earlier release knows invitations. The keys are those of the private keys 1 and 2.
+# The keys are those of the private keys 1 and 2.
 invite() {
   local owner=0279be667ef9dcbbac55a06295ce870b07029bfcdb2dce28d959f2815b16f81798 guest=02c6047f9441ed7d6d3045406e95c07cd85c778e4b8cef3ca7abac09b95c709ee5
   kubectl get project models --output json | jq '{spec: {admins: .spec.admins}}' >admins.json &&
     kubectl patch project models --type merge --patch "$(jq -n --arg owner "$owner" --arg guest "$guest" \
       '{spec: {admins: [{identityKey: $owner, role: "owner"}, {identityKey: $guest, role: "viewer", invitedBy: $owner}]}}')"
 }
+
+has_the_invitation() { kubectl get project models --output 'jsonpath={.spec.admins[*].invitedBy}' | grep .; }
 
 withdraw_invitation() { kubectl patch project models --type merge --patch-file admins.json; }
 
@@ -133,6 +138,9 @@ check_release() { # when, satoshis
   check "$1, the passkey signs in as the project's owner" eventually passkey_signs_in
   check "$1, the agent for members admits a member and refuses strangers" admits_only_members
   check "$1, the agent with a price answers 402, charges a call, and has every receipt" charges_a_call
+  has_format_4 || return 0
+  check "$1, the application has its versions and what its plan file states" keeps_its_application
+  check "$1, the OAuth client refreshes its grant and calls the agent" grant_opens_the_agent
 }
 
 restore_into_an_empty_cluster() {
@@ -158,15 +166,25 @@ if [ "$TENANT" = full ]; then
   require "and earns from a call" charges_a_call
   require "and adds a passkey" create_passkey
 fi
+if has_format_4; then
+  require "and gives an OAuth client a grant" create_grant
+  require "and earns from calls that come at once" charges_reserved_calls
+  require "and pushes an application with a plan file" create_application
+fi
 require "their identity and receipts are noted" remember
 require "it is upgraded" upgrade
 check_release "after the upgrade" 2001
 require "Helm alone cannot go back" refuses_and_changes_nothing "mandala rollback" helm rollback mandala 1
 require "a project invites a key" invite
-require "the rollback names the invitation and stops" refuses_and_changes_nothing "models .*invitedBy" packaged_mandala rollback --to 1
-require "the invitation is withdrawn" withdraw_invitation
-require "it is rolled back" roll_back
-check "after the rollback, an invitation is refused" refuses "invitedBy is not available" invite
+if has_format_4; then
+  require "it is rolled back" roll_back
+  check "after the rollback, the invitation is still open" has_the_invitation
+else
+  require "the rollback names the invitation and stops" refuses_and_changes_nothing "models .*invitedBy" packaged_mandala rollback --to 1
+  require "the invitation is withdrawn" withdraw_invitation
+  require "it is rolled back" roll_back
+  check "after the rollback, an invitation is refused" refuses "invitedBy is not available" invite
+fi
 check_release "after the rollback" 2002
 require "it is upgraded again" upgrade
 check_release "after the second upgrade" 2003
