@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -43,6 +44,7 @@ final class ClientDocuments {
   private final AddressRules rules;
   private final Supplier<SSLContext> tls;
   private final Duration deadline;
+  private final Map<String, Client> copies;
 
   /** The networks of those who wait for a fetch, once for each. */
   private final List<String> waiting = new ArrayList<>();
@@ -51,6 +53,12 @@ final class ClientDocuments {
       Caffeine.newBuilder().maximumSize(200).expireAfterWrite(Duration.ofMinutes(5)).build();
 
   ClientDocuments(AddressRules rules, Supplier<SSLContext> tls, Duration deadline) {
+    this(rules, tls, deadline, KnownClients.BY_ID);
+  }
+
+  ClientDocuments(
+      AddressRules rules, Supplier<SSLContext> tls, Duration deadline, Map<String, Client> copies) {
+    this.copies = copies;
     this.deadline = deadline;
     this.rules = rules;
     this.tls = tls;
@@ -69,10 +77,20 @@ final class ClientDocuments {
               && url.getRawPath().length() > 1
               && !url.getPath().matches(".*/\\.\\.?(/.*)?"),
           "needs a URL with a path, and without a user, a fragment or dot segments");
-      client = parse(clientId, fetch(url, Network.of(callerAddress)));
+      client = fetchOrCopy(clientId, url, Network.of(callerAddress));
       known.put(clientId, client);
     }
     return client;
+  }
+
+  /** What the site does serve always wins, so that a client can change or withdraw an address. */
+  private Client fetchOrCopy(String clientId, URI url, String network) {
+    try {
+      return parse(clientId, fetch(url, network));
+    } catch (NotServed e) {
+      require(copies.containsKey(clientId), e.getMessage());
+      return copies.get(clientId);
+    }
   }
 
   private static Client parse(String clientId, byte[] document) {
@@ -98,7 +116,7 @@ final class ClientDocuments {
     waiting.remove(network);
   }
 
-  private byte[] fetch(URI url, String network) {
+  private byte[] fetch(URI url, String network) throws NotServed {
     var get = new HttpGet(url);
     get.setHeader("accept", "application/json");
     if (!admit(network)) {
@@ -108,7 +126,11 @@ final class ClientDocuments {
     try (var http = client()) {
       try {
         var answer = http.executeOpen(null, get, null);
-        require(answer.getCode() == 200, "has the status " + answer.getCode() + ", and not 200");
+        int status = answer.getCode();
+        if (status == 403 || status == 429 || status >= 500) {
+          throw new NotServed("has the status " + status + ": its site does not serve this bridge");
+        }
+        require(status == 200, "has the status " + status + ", and not 200");
         var body = answer.getEntity().getContent().readNBytes(MAX_BYTES + 1);
         require(body.length <= MAX_BYTES, "is larger than 5 KiB");
         return body;
@@ -118,7 +140,7 @@ final class ClientDocuments {
       }
     } catch (IOException | IllegalStateException _) {
       // All causes have one text, so that it tells nothing about the provider's network.
-      throw refused(
+      throw new NotServed(
           "cannot be fetched. It needs a public address, a trusted certificate and an answer within "
               + deadline.toSeconds()
               + " seconds");
@@ -163,13 +185,17 @@ final class ClientDocuments {
     }
   }
 
-  private static void require(boolean condition, String otherwise) {
-    if (!condition) {
-      throw refused(otherwise);
+  /** The site has said nothing about the document itself. */
+  private static final class NotServed extends Exception {
+    NotServed(String why) {
+      super(why, null, false, false);
     }
   }
 
-  private static OAuthError refused(String why) {
-    return new OAuthError(OAuth2Error.INVALID_CLIENT, "The client's metadata document " + why);
+  private static void require(boolean condition, String otherwise) {
+    if (!condition) {
+      throw new OAuthError(
+          OAuth2Error.INVALID_CLIENT, "The client's metadata document " + otherwise);
+    }
   }
 }

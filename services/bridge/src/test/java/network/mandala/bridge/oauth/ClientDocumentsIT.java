@@ -13,6 +13,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
@@ -119,6 +120,51 @@ class ClientDocumentsIT {
     assertThat(requests).hasValue(1);
   }
 
+  @ParameterizedTest
+  @CsvSource({"403, Known", "429, Known", "503, Known", "200, Helper"})
+  void aKnownClientStandsInOnlyWhileItsSiteDoesNotServeTheDocument(int status, String name) {
+    serve(status, VALID);
+
+    assertThat(knowing(url).load(url, "caller").name()).isEqualTo(name);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"404, status 404", "410, status 410", "302, status 302", "200, its own URL"})
+  void aKnownClientThatHasWithdrawnItsDocumentIsRefused(int status, String why) {
+    serve(status, "{}");
+    documents = knowing(url);
+
+    assertRefused(why);
+  }
+
+  @Test
+  void anotherDocumentOfTheSameSiteIsNotTakenForTheKnownOne() {
+    serve(403, VALID);
+    documents = knowing(url.replace(".json", ""));
+
+    assertRefused("status 403");
+  }
+
+  /** The fetch fails before it looks up the host, so no request leaves this machine. */
+  @ParameterizedTest
+  @CsvSource({
+    "mcp-oauth-client-metadata, https://claude.ai/api/mcp/auth_callback",
+    "claude-code-client-metadata, http://127.0.0.1/callback http://localhost/callback"
+  })
+  void claudeHasItsOwnAddressesAndNoOthersWithoutItsSite(String name, String addresses) {
+    var offline =
+        new ClientDocuments(
+            OWN_SERVER,
+            () -> {
+              throw new IllegalStateException("no connection");
+            },
+            PATIENT);
+
+    assertThat(offline.load("https://claude.ai/oauth/" + name, "caller").redirectUris())
+        .map(URI::toString)
+        .containsExactlyInAnyOrder(addresses.split(" ", -1));
+  }
+
   @Test
   void aDocumentMustNameItself() {
     serve(200, VALID.replace("URL", "URL2"));
@@ -150,6 +196,11 @@ class ClientDocumentsIT {
         });
 
     assertRefused(error);
+  }
+
+  private ClientDocuments knowing(String clientId) {
+    var client = new Client("Known", List.of(URI.create("https://a.test/known")));
+    return new ClientDocuments(OWN_SERVER, certificate::context, PATIENT, Map.of(clientId, client));
   }
 
   private void serve(int status, String json) {
