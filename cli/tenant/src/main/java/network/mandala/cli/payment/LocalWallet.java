@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import network.mandala.accounting.money.Address;
 import network.mandala.http.HttpClients;
 import network.mandala.http.Json;
@@ -86,18 +87,28 @@ record LocalWallet(URI url) {
       var response = client.send(request, HttpClients.boundedBody(MOST_BYTES));
       var body = Json.PLAIN.readTree(response.body());
       if (response.statusCode() / 100 != 2) {
+        // BSV Desktop answers 503 also if its window closes while it pays.
+        boolean mayHavePaid =
+            body.has("txid") || (name.equals("createAction") && response.statusCode() >= 500);
         throw new Failure(
-            "the wallet refused (%d): %s"
-                    .formatted(
-                        response.statusCode(),
-                        printable(body.path("message").asText("it did not say why")))
-                + (body.has("txid") ? ". Look at its history before you pay again" : ""));
+            "the wallet refused (%d): %s".formatted(response.statusCode(), reasonIn(body))
+                + (mayHavePaid ? ". Look at its history before you pay again" : ""));
       }
       return body;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException(e);
     }
+  }
+
+  /** Wallets, and the layers of one wallet, name this field differently. */
+  private static String reasonIn(JsonNode refusal) {
+    return Stream.of("message", "description", "error")
+        .map(field -> refusal.path(field).textValue())
+        .filter(text -> text != null && !text.isBlank())
+        .findFirst()
+        .map(LocalWallet::printable)
+        .orElse("it did not say why");
   }
 
   private static String printable(String text) {
