@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import network.mandala.crds.condition.ConditionReason;
 import network.mandala.crds.runner.RunnerReason;
 import network.mandala.operator.reconcile.Conditions;
@@ -27,6 +28,11 @@ final class RunnerDiagnosis {
           RunnerReason.GPU_NOT_FOUND);
 
   private static final String VLLM_FINDS_NO_GPU = "Failed to infer device type";
+
+  /** These are the words of NVIDIA's container runtime, of PyTorch and of CUDA. */
+  private static final Pattern OLD_DRIVER =
+      Pattern.compile(
+          "unsatisfied condition: cuda>=|NVIDIA driver on your system is too old|CUDA driver version is insufficient");
 
   private final Observed observed;
 
@@ -100,6 +106,8 @@ final class RunnerDiagnosis {
               RunnerReason.IMAGE_CANNOT_BE_PULLED,
               "The image cannot be pulled: %s Retrying.".formatted(message));
       case PodProblem.Misconfigured(var message) -> cannotStart(message);
+      case PodProblem.StartFailed(var message) when OLD_DRIVER.matcher(message).find() ->
+          oldDriver();
       case PodProblem.StartFailed(var message) -> cannotStart(message);
       case PodProblem.NodeError error -> new Problem(RunnerReason.NODE_ERROR, error.describe());
       case PodProblem.OutOfMemory _ ->
@@ -110,6 +118,7 @@ final class RunnerDiagnosis {
                       resources.memoryLimit() == null
                           ? resources.memory()
                           : resources.memoryLimit()));
+      case PodProblem.Exited exit when OLD_DRIVER.matcher(exit.log()).find() -> oldDriver();
       case PodProblem.Exited exit -> exited(exit);
     };
   }
@@ -136,6 +145,12 @@ final class RunnerDiagnosis {
         RunnerReason.CRASH_LOOPING,
         "The program cannot be started: %s The image must have a numeric USER other than 0."
             .formatted(message));
+  }
+
+  private static Problem oldDriver() {
+    return new Problem(
+        RunnerReason.GPU_NOT_FOUND,
+        "The node's NVIDIA driver is too old for the image's CUDA. Ask the provider to update it: CUDA 13 needs 580 or later. Or set spec.image to one with an earlier CUDA.");
   }
 
   private static Problem exited(PodProblem.Exited exit) {

@@ -215,11 +215,15 @@ final class ARunner {
   }
 
   ARunner withFailedPull(String message) {
+    return withPodThatWaits("ErrImagePull", message);
+  }
+
+  ARunner withPodThatWaits(String reason, String message) {
     var pod = pod();
     var container = new ContainerStatusBuilder().withName("runner").withNewState();
     pod.getStatus()
         .getContainerStatuses()
-        .add(container.withNewWaiting(message, "ErrImagePull").endState().build());
+        .add(container.withNewWaiting(message, reason).endState().build());
     pods.add(pod);
     return this;
   }

@@ -86,6 +86,9 @@ class RunnerStatusesTest {
           3   | Error     | no such file                                       | CrashLooping  | exit code 3. It was restarted 2 times. Its last lines were:
           1   | Error     | ProjectSuspended says a stranger's program         | CrashLooping  | exit code 1
           128 | StartError | context canceled                                  | NodeError     | It retries automatically
+          128 | StartError | requirement error: unsatisfied condition: cuda>=13.0, please update | GpuNotFound | driver is too old
+          1   | Error     | RuntimeError: The NVIDIA driver on your system is too old (found version 12080) | GpuNotFound | driver is too old
+          1   | Error     | CUDA driver version is insufficient for CUDA runtime version | GpuNotFound | driver is too old
           """)
   void aPodThatEndsSaysWhy(int exitCode, String how, String said, String reason, String message) {
     var runner = ARunner.asking(ARunner.LLAMA + ", resources: {memory: 3Gi}").runsWith(0);
@@ -103,6 +106,16 @@ class RunnerStatusesTest {
     var status = runner.withFailedPull(PullErrors.anonymous(image)).status();
 
     assertReady(status, Conditions.FALSE, reason, image);
+  }
+
+  @Test
+  void anOldDriverIsNamedAlsoBeforeTheKubeletBacksOff() {
+    var runner = ARunner.asking(ARunner.LLAMA).runsWith(0);
+
+    var status =
+        runner.withPodThatWaits("RunContainerError", "unsatisfied condition: cuda>=13.0").status();
+
+    assertReady(status, Conditions.FALSE, "GpuNotFound", "driver is too old");
   }
 
   @Test
