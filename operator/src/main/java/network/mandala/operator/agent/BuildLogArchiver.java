@@ -18,6 +18,7 @@ import network.mandala.operator.agent.plan.AgentPlan;
 import network.mandala.operator.agent.plan.BuildStep;
 import network.mandala.operator.agent.plan.Builds;
 import network.mandala.operator.build.BuildInput;
+import network.mandala.operator.reconcile.Jobs;
 import network.mandala.operator.reconcile.Labels;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -114,9 +115,7 @@ final class BuildLogArchiver {
   }
 
   private static boolean hasRun(Pod pod, String container) {
-    return Stream.concat(
-            pod.getStatus().getInitContainerStatuses().stream(),
-            pod.getStatus().getContainerStatuses().stream())
+    return Jobs.containers(pod)
         .anyMatch(
             status ->
                 status.getName().equals(container) && status.getState().getTerminated() != null);

@@ -79,8 +79,9 @@ public sealed interface ProgramState {
     }
     var end = state.map(ContainerState::getTerminated).orElse(null);
     if (end == null || end.getExitCode() != 0) {
-      return program
-          .flatMap(PodProblem::of)
+      return PodProblem.findNetworkError(pod)
+          .map(PodProblem.class::cast)
+          .or(() -> program.flatMap(PodProblem::of))
           .or(() -> PodProblem.of(pod, ProgramJob.PROGRAM))
           .map(problem -> of(problem.givenOwnRegistry(registryHost), end != null))
           .orElseGet(() -> new Starting(InferenceJobReason.STARTING, "The pod is starting."));

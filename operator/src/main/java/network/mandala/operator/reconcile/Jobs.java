@@ -17,12 +17,19 @@ public final class Jobs {
     return Optional.ofNullable(container.getState()).map(state -> state.getTerminated());
   }
 
+  /** Leaves out a {@link NetworkWait} that has succeeded, which is no part of a pod's work. */
   public static Stream<ContainerStatus> containers(Pod pod) {
     return pod.getStatus() == null
         ? Stream.empty()
         : Stream.concat(
-            pod.getStatus().getInitContainerStatuses().stream(),
+            pod.getStatus().getInitContainerStatuses().stream()
+                .filter(container -> !isFinishedWait(container)),
             pod.getStatus().getContainerStatuses().stream());
+  }
+
+  private static boolean isFinishedWait(ContainerStatus container) {
+    return NetworkWait.CONTAINER.equals(container.getName())
+        && terminated(container).filter(end -> end.getExitCode() == 0).isPresent();
   }
 
   public static boolean hasFailed(Pod pod) {

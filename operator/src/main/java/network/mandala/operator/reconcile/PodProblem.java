@@ -107,12 +107,7 @@ public sealed interface PodProblem {
     }
     return SchedulerMessage.of(pod)
         .<PodProblem>map(Unschedulable::new)
-        .or(
-            () ->
-                pod.getStatus().getInitContainerStatuses().stream()
-                    .filter(status -> NetworkWait.CONTAINER.equals(status.getName()))
-                    .findFirst()
-                    .flatMap(PodProblem::of))
+        .or(() -> findNetworkError(pod))
         .or(
             () ->
                 pod.getStatus().getContainerStatuses().stream()
@@ -120,6 +115,16 @@ public sealed interface PodProblem {
                     .filter(status -> !Boolean.TRUE.equals(status.getReady()))
                     .findFirst()
                     .flatMap(PodProblem::of));
+  }
+
+  /** Why the pod's {@link NetworkWait} has failed or cannot start, also if the pod has ended. */
+  static Optional<NodeError> findNetworkError(Pod pod) {
+    return Jobs.containers(pod)
+        .filter(status -> NetworkWait.CONTAINER.equals(status.getName()))
+        .flatMap(status -> of(status).stream())
+        .filter(NodeError.class::isInstance)
+        .map(NodeError.class::cast)
+        .findFirst();
   }
 
   /** Reads one container or init container, whether it is ready or not. */

@@ -143,7 +143,8 @@ class PodlessBuildsIT {
     var pod =
         jobs.withLabel(Labels.AGENT, agent).list().getItems().getFirst().getSpec().getTemplate();
     var tag =
-        pod.getSpec().getInitContainers().getFirst().getEnv().stream()
+        pod.getSpec().getInitContainers().stream()
+            .flatMap(step -> step.getEnv().stream())
             .filter(variable -> variable.getName().equals("MANDALA_TEMPLATE"))
             .map(EnvVar::getValue)
             .findFirst()

@@ -3,6 +3,7 @@ package network.mandala.operator.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -117,6 +118,22 @@ class NetworkWaitTest {
             Pod.class);
 
     assertThat(PodProblem.of(pod, "agent").orElseThrow()).hasToString(problem);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, fetch", "75, network fetch"})
+  void countsAmongAPodsStepsOnlyUntilItHasSucceeded(int exitCode, String steps) {
+    var pod =
+        YAML.unmarshal(
+            """
+            status:
+              initContainerStatuses: [{name: network, state: {terminated: {exitCode: %d}}}]
+              containerStatuses: [{name: fetch}]
+            """
+                .formatted(exitCode),
+            Pod.class);
+
+    assertThat(Jobs.containers(pod).map(ContainerStatus::getName)).containsExactly(steps.split(" "));
   }
 
   private static HasMetadata workload(String kind, String namespace, String image, int readyPods) {

@@ -500,7 +500,7 @@ class RunnersOnTheApiServerIT {
       tenant.serveUntilReady("vllm");
 
       var pod = tenant.pods("vllm").getFirst().getSpec();
-      assertThat(pod.getInitContainers().getFirst().getImage())
+      assertThat(pod.getInitContainers().getLast().getImage())
           .contains("/runners/runner_images/image@sha256:");
       assertThat(pod.getContainers().getFirst().getImage()).isEqualTo("vllm.example/vllm:1");
       assertThat(pod.getContainers().getFirst().getArgs()).contains("--dtype=half");

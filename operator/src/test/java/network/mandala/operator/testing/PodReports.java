@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
+import network.mandala.operator.reconcile.NetworkWait;
 import org.awaitility.Awaitility;
 
 /** Builds and writes the status that a kubelet reports for a pod. */
@@ -61,13 +62,27 @@ public final class PodReports {
     Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> isWritten(client, pod, status));
   }
 
+  /** A container of a project's pod has a status only after the wait for its network. */
+  private static PodStatus afterNetworkWait(PodStatus status) {
+    var steps = status.getInitContainerStatuses();
+    if ((steps.isEmpty() && status.getContainerStatuses().isEmpty())
+        || steps.stream().anyMatch(step -> step.getName().equals(NetworkWait.CONTAINER))) {
+      return status;
+    }
+    var ended =
+        new ContainerStateBuilder().withNewTerminated().withExitCode(0).withReason("Completed").endTerminated().build();
+    return new PodStatusBuilder(status)
+        .addToInitContainerStatuses(0, container(NetworkWait.CONTAINER, ended).withReady(true).build())
+        .build();
+  }
+
   /** The controllers may change the pod, or delete it, while this is written. */
   private static boolean isWritten(KubernetesClient client, Pod pod, PodStatus status) {
     var live = client.resource(pod).get();
     if (live == null) {
       return true;
     }
-    live.setStatus(status);
+    live.setStatus(afterNetworkWait(status));
     try {
       client.resource(live).updateStatus();
       return true;

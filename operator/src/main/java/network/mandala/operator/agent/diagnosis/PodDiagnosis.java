@@ -87,6 +87,7 @@ public final class PodDiagnosis {
   private Optional<Problem> of(Pod pod) {
     return SchedulerMessage.of(pod)
         .<PodProblem>map(PodProblem.Unschedulable::new)
+        .or(() -> PodProblem.findNetworkError(pod))
         .or(
             () ->
                 Jobs.containers(pod)

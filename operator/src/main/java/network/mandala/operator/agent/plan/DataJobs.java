@@ -115,6 +115,7 @@ public final class DataJobs {
     return pod.getStatus() != null
         && "Pending".equals(pod.getStatus().getPhase())
         && (SchedulerMessage.of(pod).isPresent()
+            || PodProblem.findNetworkError(pod).isPresent()
             || Jobs.containers(pod)
                 .flatMap(container -> PodProblem.of(container).stream())
                 .anyMatch(

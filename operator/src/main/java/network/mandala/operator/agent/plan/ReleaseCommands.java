@@ -18,6 +18,7 @@ import network.mandala.operator.agent.workload.ReleaseJob;
 import network.mandala.operator.reconcile.Hashes;
 import network.mandala.operator.reconcile.Jobs;
 import network.mandala.operator.reconcile.LastLines;
+import network.mandala.operator.reconcile.PodProblem;
 import network.mandala.operator.reconcile.Problem;
 
 /**
@@ -153,6 +154,16 @@ public final class ReleaseCommands {
             .anyMatch(condition -> "DeadlineExceeded".equals(condition.getReason()));
     if (isLate) {
       return Optional.of(STOPPED);
+    }
+    var unstarted =
+        DataJobs.pods(observed, job)
+            .filter(Jobs::hasFailed)
+            .flatMap(pod -> PodProblem.findNetworkError(pod).stream())
+            .findFirst();
+    if (unstarted.isPresent()) {
+      return Optional.of(
+          "The release command did not run, through a fault of the provider: %s\n"
+              .formatted(unstarted.get().message()));
     }
     return DataJobs.pods(observed, job)
         .flatMap(Jobs::containers)

@@ -31,6 +31,7 @@ import network.mandala.operator.reconcile.Eviction;
 import network.mandala.operator.reconcile.Jobs;
 import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.reconcile.LastLines;
+import network.mandala.operator.reconcile.PodProblem;
 import network.mandala.operator.reconcile.Problem;
 
 /** The status of a scheduled agent's runs, from its Jobs and their pods. */
@@ -166,6 +167,10 @@ public final class ScheduledRuns {
   private static Optional<String> failure(Target target, Pod pod) {
     return Eviction.of(pod)
         .map(eviction -> EvictionDiagnosis.explain(eviction).message())
+        .or(
+            () ->
+                PodProblem.findNetworkError(pod)
+                    .map(error -> "It did not start, through a fault of the provider: " + error.message()))
         .or(
             () ->
                 pod.getStatus().getContainerStatuses().stream()

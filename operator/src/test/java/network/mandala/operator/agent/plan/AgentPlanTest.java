@@ -20,6 +20,7 @@ import network.mandala.crds.project.ProjectSpec;
 import network.mandala.operator.agent.APod;
 import network.mandala.operator.agent.ARun;
 import network.mandala.operator.agent.AnAgent;
+import network.mandala.operator.agent.diagnosis.AgentDiagnosis;
 import network.mandala.operator.agent.diagnosis.LateStart;
 import network.mandala.operator.agent.release.DesiredRelease;
 import network.mandala.operator.agent.release.Target;
@@ -152,6 +153,24 @@ class AgentPlanTest {
       assertThat(plan.held().message()).contains(message);
       assertThat(plan.held().message().split(" min")).hasSizeLessThan(3);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"130", "910"})
+  void aFailingWaitForTheNetworkIsNeverBlamedOnTheImage(int secondsSinceCreation) {
+    var agent = brokenRollout();
+    var pod = APod.of(agent.target("a:2")).waiting("PodInitializing", "").pod();
+    pod.getMetadata().setCreationTimestamp(NOW.minusSeconds(secondsSinceCreation).toString());
+    var wait = "---\n{name: network, state: {terminated: {exitCode: 75, message: no policies}}}";
+    pod.getStatus()
+        .setInitContainerStatuses(
+            List.of(new KubernetesSerialization().unmarshal(wait, ContainerStatus.class)));
+
+    var problem =
+        AgentDiagnosis.of(agent.with(pod).observed(), agent.target("a:2"), NOW).orElseThrow();
+
+    assertThat(problem.reason()).isEqualTo(AgentReason.NODE_ERROR);
+    assertThat(problem.message()).contains("no policies");
   }
 
   @ParameterizedTest

@@ -95,6 +95,17 @@ record OneOffService(Scope scope) implements OneOffs {
           "the one-off pod has ended with exit code %d: its image must have /bin/sh and sleep"
               .formatted(end.get().getExitCode()));
     }
+    if ("Failed".equals(pod.getStatus().getPhase())) {
+      throw conflict(
+          "the one-off pod has failed before its start. %sTry again, and tell the provider if it lasts"
+              .formatted(
+                  pod.getStatus().getInitContainerStatuses().stream()
+                      .map(step -> step.getState().getTerminated())
+                      .filter(failed -> failed != null && failed.getMessage() != null)
+                      .map(failed -> "It said: " + failed.getMessage().strip() + ". ")
+                      .findFirst()
+                      .orElse("")));
+    }
     return new OneOffPod(
         null,
         state
