@@ -1,6 +1,7 @@
 # An OAuth client has a grant for the agent for members. Sourced after access.sh, not run.
 # shellcheck shell=bash
 OAUTH_URL=http://localhost:$BRIDGE_PORT/oauth
+CONSOLE_URL=http://console.localhost:$HTTP_PORT
 REDIRECT_URI=http://127.0.0.1/callback
 
 # A refresh token works once, so the answer replaces grant.json.
@@ -17,8 +18,8 @@ create_grant() {
     consent=$(curl -sS --fail --max-time 30 -o /dev/null -w '%{redirect_url}' --get --data-urlencode "resource=$MEMBERS_URL" \
       --data "response_type=code&client_id=$(cat client.id)&redirect_uri=$REDIRECT_URI&code_challenge=$challenge&code_challenge_method=S256" "$OAUTH_URL/authorize") &&
     passkey sign-in | jq -r .token >session.token &&
-    responds 201 -H "$(bearer session.token)" -H 'Content-Type: application/json' --data "{\"request\": \"${consent#*request=}\"}" \
-      "http://console.localhost:$HTTP_PORT/v2/projects/kept/grants" &&
+    responds 201 -H "$(bearer session.token)" -H "Origin: $CONSOLE_URL" -H 'Content-Type: application/json' --data "{\"request\": \"${consent#*request=}\"}" \
+      "$CONSOLE_URL/v2/projects/kept/grants" &&
     get_tokens --data "grant_type=authorization_code&code_verifier=$verifier&$(grep -oE 'code=[A-Za-z0-9_-]+' reply.json)"
 }
 
