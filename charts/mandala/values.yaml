@@ -97,7 +97,7 @@ images:
   # Base of static sites. Needs only /usr/sbin/nginx, 1.20 or later.
   frontend: docker.io/nginxinc/nginx-unprivileged:1.28-alpine
   # Builds Dockerfiles. Needs bash, buildah and a policy.json. Pin it: output depends on the version.
-  buildah: quay.io/buildah/stable:v1.40.1
+  buildah: quay.io/buildah/stable:v1.43.5
   # Also runs the ledger. Needs mysqld, mysql, mysqldump, sh, awk, sed and gzip.
   mysql: docker.io/library/mysql:9
   # Needs mongod, mongosh, mongodump, mongorestore and awk; or ferretdb 1 and sqlite3. Empty: Docker Hub's mongo:8.0.30, or mongo:8 where that may have run.

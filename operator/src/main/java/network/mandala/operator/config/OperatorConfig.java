@@ -266,7 +266,7 @@ public record OperatorConfig(
                 "base image of static sites, with /usr/sbin/nginx"),
             in.text(
                 "images.buildah",
-                "quay.io/buildah/stable:v1.40.1",
+                "quay.io/buildah/stable:v1.43.5",
                 "image that builds Dockerfiles, with bash and buildah"),
             in.text(
                 "images.mysql",

@@ -51,7 +51,8 @@ public record ContextUse(List<String> copied, boolean isMounted) {
     return new ContextUse(copied, isMounted);
   }
 
-  private static List<Dockerfile.Instruction> needed(String dockerfile, String target) {
+  /** The instructions of a stage and of those that it uses. */
+  static List<Dockerfile.Instruction> needed(String dockerfile, String target) {
     var stages = new ArrayList<List<Dockerfile.Instruction>>();
     var named = new HashMap<String, Integer>();
     for (var instruction : Dockerfile.instructions(dockerfile)) {

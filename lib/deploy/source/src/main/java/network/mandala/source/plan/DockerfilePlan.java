@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import network.mandala.plan.BuildPlan;
 import network.mandala.plan.Found;
 import network.mandala.plan.Language;
@@ -53,10 +54,12 @@ public final class DockerfilePlan {
         ExposedPort.in(text, image, file)
             .or(() -> program(files, image.start()).flatMap(BuildPlan::port)),
         Optional.empty(),
-        command
-            .filter(NODE.asMatchPredicate())
-            .flatMap(line -> NodeRules.noteAboutStandardInput(files))
-            .stream()
+        Stream.concat(
+                command
+                    .filter(NODE.asMatchPredicate())
+                    .flatMap(line -> NodeRules.noteAboutStandardInput(files))
+                    .stream(),
+                BuildahGaps.notes(file, text, target).stream())
             .toList());
   }
 
