@@ -29,6 +29,7 @@ images:
     ruby-3.2: 10.43.0.20:5000/mandala/ruby:3.2
     ruby-3.3: 10.43.0.20:5000/mandala/ruby:3.3
     ruby-3.4: 10.43.0.20:5000/mandala/ruby:3.4
+    ruby-4.0: 10.43.0.20:5000/mandala/ruby:4.0
     java-17: 10.43.0.20:5000/mandala/java:17
     java-21: 10.43.0.20:5000/mandala/java:21
     java-25: 10.43.0.20:5000/mandala/java:25
@@ -52,6 +53,7 @@ images:
     ruby-3.2: 10.43.0.20:5000/mandala/ruby:3.2-build
     ruby-3.3: 10.43.0.20:5000/mandala/ruby:3.3-build
     ruby-3.4: 10.43.0.20:5000/mandala/ruby:3.4-build
+    ruby-4.0: 10.43.0.20:5000/mandala/ruby:4.0-build
     java-17: 10.43.0.20:5000/mandala/java:17-build
     java-21: 10.43.0.20:5000/mandala/java:21-build
     java-25: 10.43.0.20:5000/mandala/java:25-build

@@ -62,9 +62,11 @@ images:
     python-3.14: docker.io/library/python:3.14-slim
     go-1.26: docker.io/library/debian:trixie-slim
     rust-1.94: docker.io/library/debian:trixie-slim
+    rust-1.98: docker.io/library/debian:trixie-slim
     ruby-3.2: docker.io/library/ruby:3.2-slim
     ruby-3.3: docker.io/library/ruby:3.3-slim
     ruby-3.4: docker.io/library/ruby:3.4-slim
+    ruby-4.0: docker.io/library/ruby:4.0-slim
     java-17: docker.io/library/eclipse-temurin:17-jre
     java-21: docker.io/library/eclipse-temurin:21-jre
     java-25: docker.io/library/eclipse-temurin:25-jre
@@ -86,9 +88,11 @@ images:
     python-3.14: docker.io/library/python:3.14
     go-1.26: docker.io/library/golang:1.26
     rust-1.94: docker.io/library/rust:1.94
+    rust-1.98: docker.io/library/rust:1.98
     ruby-3.2: docker.io/library/ruby:3.2
     ruby-3.3: docker.io/library/ruby:3.3
     ruby-3.4: docker.io/library/ruby:3.4
+    ruby-4.0: docker.io/library/ruby:4.0
     java-17: docker.io/library/maven:3-eclipse-temurin-17
     java-21: docker.io/library/maven:3-eclipse-temurin-21
     java-25: docker.io/library/maven:3-eclipse-temurin-25

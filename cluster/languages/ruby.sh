@@ -1,7 +1,7 @@
 # Ruby, with RubyGems and Bundler. Sourced by languages.sh and packages/lock.sh, not run.
 # shellcheck shell=bash
 TITLE=Ruby
-VERSIONS=(3.2 3.3 3.4)
+VERSIONS=(3.2 3.3 3.4 4.0)
 SPECS=(ruby)
 PROGRAMS=(ruby gem bundle bundler rake irb)
 COMMAND=irb

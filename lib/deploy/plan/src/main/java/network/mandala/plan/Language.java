@@ -13,8 +13,8 @@ public enum Language {
   PYTHON("Python", "3.12", "3.9", "3.10", "3.11", "3.12", "3.13", "3.14"),
   /** Go fetches the version that go.mod names by itself. */
   GO("Go", "1.26", "1.26"),
-  RUST("Rust", "1.94", "1.94"),
-  RUBY("Ruby", "3.4", "3.2", "3.3", "3.4"),
+  RUST("Rust", "1.94", "1.94", "1.98"),
+  RUBY("Ruby", "3.4", "3.2", "3.3", "3.4", "4.0"),
   JAVA("Java", "21", "17", "21", "25"),
   PHP("PHP", "8.5", "8.5"),
   DOTNET(".NET", "10", "10"),

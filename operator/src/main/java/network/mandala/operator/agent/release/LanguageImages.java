@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.agent.AgentReason;
@@ -20,6 +21,12 @@ import network.mandala.webhook.rule.ImageName;
  * @param tools what it is built in
  */
 record LanguageImages(String base, String tools) {
+
+  /**
+   * An Agent without a version gets the newest. These came after such Agents were deployed, and an
+   * upgrade must not change their language.
+   */
+  private static final Set<String> ONLY_ON_REQUEST = Set.of("ruby-4.0", "rust-1.98");
 
   /** Empty: the provider has none. */
   static Optional<LanguageImages> of(AgentSpec spec, Images images) {
@@ -61,7 +68,13 @@ record LanguageImages(String base, String tools) {
     if (versions.isEmpty()) {
       return Optional.empty();
     }
-    String name = spec.runtime().word() + "-" + (version.isEmpty() ? versions.getLast() : version);
+    String prefix = spec.runtime().word() + "-";
+    String usual =
+        versions.reversed().stream()
+            .filter(offered -> !ONLY_ON_REQUEST.contains(prefix + offered))
+            .findFirst()
+            .orElse(versions.getLast());
+    String name = prefix + (version.isEmpty() ? usual : version);
     String base = images.languages().get(name);
     return Optional.ofNullable(base)
         .map(image -> new LanguageImages(image, images.tools().getOrDefault(name, image)));

@@ -1,9 +1,11 @@
 package network.mandala.operator.agent.release;
 
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Map;
+import java.util.stream.Stream;
 import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.operator.agent.AnAgent;
@@ -29,6 +31,23 @@ class LanguageImagesTest {
       String runtime, String version, String base, String tools) {
     assertThat(LanguageImages.of(spec(runtime, version), IMAGES))
         .contains(new LanguageImages(base, tools));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ruby,,    ruby-3.3 ruby-3.4 ruby-4.0, ruby-3.4",
+    "ruby,4.0, ruby-3.3 ruby-3.4 ruby-4.0, ruby-4.0",
+    "ruby,,    ruby-4.0,                   ruby-4.0",
+    "rust,,    rust-1.94 rust-1.98,        rust-1.94",
+    "java,,    java-21 java-25,            java-25"
+  })
+  void anAgentWithoutAVersionKeepsItsOwnWhenTheChartGetsANewer(
+      String runtime, String version, String offered, String chosen) {
+    var languages = Stream.of(offered.split(" ")).collect(toMap(name -> name, name -> name));
+    var images = new Images("", "", "", "", languages, Map.of(), "", "", "", "", "", Map.of());
+
+    assertThat(LanguageImages.of(spec(runtime, version), images))
+        .contains(new LanguageImages(chosen, chosen));
   }
 
   @Test

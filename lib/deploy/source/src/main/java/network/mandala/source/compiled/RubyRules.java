@@ -169,7 +169,7 @@ public final class RubyRules implements LanguageRules {
     commands.add("bundle install");
     if (ownStart) {
       // Commands such as "puma" are found without "bundle exec".
-      commands.add("bundle binstubs --all --force --path /deps/bin && rm -f /deps/bin/bundle");
+      commands.add("BUNDLE_BIN=/deps/bin bundle binstubs --all --force && rm -f /deps/bin/bundle");
     }
     return String.join("\n", commands);
   }

@@ -119,6 +119,7 @@ class RubyRulesTest {
       value = {
         ".ruby-version  | 3.3.0                              | 3.3",
         ".ruby-version  | ruby-3.2.2                         | 3.2",
+        ".ruby-version  | 4.0.6                              | 4.0",
         ".tool-versions | nodejs 20.1.0%ruby 3.2.4           | 3.2",
         "Gemfile        | ruby '3.3.1'                       | 3.3",
         "Gemfile        | ruby '~> 3.2'                      | 3.2",
@@ -148,7 +149,7 @@ class RubyRulesTest {
 
     assertThat(commands(plan).getFirst())
         .endsWith(
-            "bundle install\nbundle binstubs --all --force --path /deps/bin && rm -f /deps/bin/bundle");
+            "bundle install\nBUNDLE_BIN=/deps/bin bundle binstubs --all --force && rm -f /deps/bin/bundle");
     assertThat(plan.processes())
         .containsExactly(new Process("web", "puma -C config/puma.rb", true, "Procfile"));
   }
