@@ -76,15 +76,12 @@ add_image() { # layout, tag, layer lines, further variables...: like the public 
   layout_image "$1" "$REGISTRY/mandala/$LANGUAGE:$2" "$config" "$labels" "$3"
 }
 
-# A layer that takes from Debian's what the public image does not have: our user, and what the recipe names.
-fill_removals() { # upper folder, file of Debian's layer
-  local file
-  install -d -m 755 "$1" "$1/etc"
-  tar --extract --file "$2" --directory "$1" --numeric-owner ./etc/passwd ./etc/group
-  sed -i '/^nonroot:/d' "$1/etc/passwd" "$1/etc/group"
-  for file in home/nonroot "${LACKS[@]}"; do
-    (umask 022; mkdir -p "$1/${file%/*}"; touch "$1/${file%/*}/.wh.${file##*/}")
-  done
+# Prints a layer that gives Debian's the users of the public image, and takes away the files that it lacks.
+users_layer() { # layout, the line that describes Debian's layer, files...
+  local upper=${1%/*}/users
+  replace_users "$upper" "$1/blobs/sha256/$(cut -d' ' -f2 <<<"$2")" "${USERS[@]}"
+  hide_files "$upper" "${@:3}"
+  layout_layer "$1" "$upper"
 }
 
 debian_version() { grep -rhoIP '"network.mandala.debian":"\K[^"]+' "$IMAGES/$(debian_image)/blobs"; }
@@ -97,8 +94,7 @@ make_run_image() { # target folder; the recipe's variables are set
   fill_language "$work/upper" "$work/runtime"
   "$HERE/base-images.sh" debian
   layers=$(layout_on "$layout" "$IMAGES/$(debian_image)")
-  fill_removals "$work/removals" "$layout/blobs/sha256/$(cut -d' ' -f2 <<<"$layers")"
-  layers+=$'\n'$(layout_layer "$layout" "$work/removals")
+  layers+=$'\n'$(users_layer "$layout" "$layers" "${LACKS[@]}")
   layout_layer "$layout" "$work/upper" >"$layout/language"
   if [ -d "$work/runtime" ]; then layers+=$'\n'$(layout_layer "$layout" "$work/runtime")
   elif [ -z "$RUNS_ALONE" ]; then layers+=$'\n'$(cat "$layout/language"); fi
@@ -112,6 +108,7 @@ make_build_image() { # target folder
   make_work "$work"; layout_begin "$layout"
   ln "$shared"/blobs/sha256/* "$run/blobs/sha256/$(cut -d' ' -f2 "$run/language")" "$layout/blobs/sha256/"
   layers=$(cat "$shared"/{debian,compilers} "$run/language")
+  layers+=$'\n'$(users_layer "$layout" "$(cat "$shared/debian")")
   if [ -n "$BUILD_TOOL" ]; then fill_build_tool "$work/tool"; layers+=$'\n'$(layout_layer "$layout" "$work/tool"); fi
   add_image "$layout" "$VERSION-build" "$layers" "${BUILD_ENVIRONMENT[@]}"
   layout_end "$layout" "$1"

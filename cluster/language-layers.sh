@@ -4,7 +4,7 @@
 
 # What packages compile with when they come as source, and the libraries that most of them ask for. node-gyp is written in Python; its older
 # versions import distutils, which setuptools supplies.
-COMPILERS=(gcc g++ make cmake pkg-config patch git curl unzip xz-utils python3 python3-setuptools libpq-dev libmariadb-dev libsqlite3-dev libjpeg-dev
+COMPILERS=(gcc g++ make pkg-config patch git curl unzip xz-utils python3 python3-setuptools libpq-dev libmariadb-dev libsqlite3-dev libjpeg-dev
   libpng-dev libcairo2-dev zlib1g-dev libssl-dev libxml2-dev libxslt1-dev libffi-dev libyaml-dev)
 
 # A name that changes with what the layers depend on.
@@ -12,7 +12,7 @@ shared_layers() { echo "language-layers-$({ cat "$HERE"/{language-layers,debian,
 
 # What no package needs to be compiled: a third of the layer.
 trim_compilers() { # upper folder
-  rm -f "$1"/usr/bin/{*lto-dump*,ctest,cpack} "$1"/usr/lib/gcc/*/*/lib{a,t,l,hwa,ub}san*
+  rm -f "$1"/usr/bin/*lto-dump* "$1"/usr/lib/gcc/*/*/lib{a,t,l,hwa,ub}san*
   (cd "$1" && find usr/lib/*-linux-gnu -maxdepth 1 -name '*.a' | grep -vxFf <(sed 's#^/##' var/lib/dpkg/info/libc6-dev:*.list) | xargs rm -f)
   find "$1"/usr/lib/*-linux-gnu -maxdepth 1 -name 'lib*san.so.*' -delete
 }

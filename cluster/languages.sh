@@ -1,11 +1,12 @@
 # What is known of the images of programming languages: one recipe in languages/ for each language. Sourced after language-layers.sh and conda.sh, not run.
 # shellcheck shell=bash
 
-CERTIFICATES=/etc/ssl/certs/ca-certificates.crt # Debian's, in each image for builds
-# What debian:trixie-slim lacks, and Debian's layer here has.
-TRUST_FILES=(etc/ssl etc/ca-certificates.conf usr/lib/ssl usr/share/ca-certificates usr/bin/openssl)
+# shellcheck source=stand-ins.sh
+. "$(dirname "${BASH_SOURCE[0]}")/stand-ins.sh"
 
-# What a recipe may set. Variables, entry point and what is lacking follow the public images that the chart names, so that a build which
+CERTIFICATES=/etc/ssl/certs/ca-certificates.crt # Debian's, in each image for builds
+
+# What a recipe may set. Users, variables, entry point and what is lacking follow the public images that the chart names, so that a build which
 # works here works at a provider.
 language_defaults() {
   TITLE="" VERSIONS=()
@@ -15,6 +16,7 @@ language_defaults() {
   BUILD_TOOL=""  # a program that only the image for builds has; packages/NAME.lock pins it
   ENVIRONMENT=() # variables of both images, as NAME=VALUE
   BUILD_ENVIRONMENT=() # further ones of the image for builds
+  USERS=()       # of both images, as NAME:ID:HOME
   COMMAND=bash   # what the images start
   HAS_ENTRYPOINT="" # set when the public image starts its command through a script
   LACKS=()       # files of Debian's layer that the image which runs programs does without
@@ -38,7 +40,7 @@ find_language() { # LANGUAGE-VERSION
 
 # The folders of a language's two images, after find_language. A name changes with what the image depends on.
 run_image() {
-  echo "language-$NAME-$({ cat "$HERE"/{language-images,languages,conda}.sh "$HERE/languages/$LANGUAGE.sh"; lock_lines "$NAME"; debian_image; } | sha256sum | cut -c1-12)"
+  echo "language-$NAME-$({ cat "$HERE"/{language-images,languages,stand-ins,conda}.sh "$HERE/languages/$LANGUAGE.sh"; lock_lines "$NAME"; debian_image; } | sha256sum | cut -c1-12)"
 }
 
 build_image() {

@@ -20,7 +20,7 @@ make_image() { # target folder
   layout=$WORK/layout upper=$WORK/upper
   make_work "$WORK"; umask 022; mkdir -p "$upper/usr/local/bin"
   layers=$(layout_on "$layout" "$IMAGES/$(debian_image)")
-  remove_our_user "$upper" "$(file_of "$layout" "$layers")"
+  replace_users "$upper" "$(file_of "$layout" "$layers")" "${USERS[@]}"
   if [ -z "$IS_SLIM" ]; then
     layers+=$'\n'$(link_layer "$layout" "$IMAGES/$(shared_layers)" compilers)
     ENVIRONMENT+=("${BUILD_ENVIRONMENT[@]}")

@@ -1,20 +1,11 @@
-# The users, paths and variables of Docker Hub's official images, as one layer over ours. Sourced after public-names.sh, not run.
+# The paths and variables of Docker Hub's official images, as one layer over ours. Sourced after public-names.sh, not run.
 # Each function gets the folder of the new layer and the file of the language's layer. It may use the folder WORK, and add to ENVIRONMENT and SETTINGS.
 # shellcheck shell=bash
 YARN="yarn@1.22.22 sha512-prL3kGtyG7o9Z9Sv8IPfBNrWTDmXB4Qbes8A9rEzt6wkJV8mUvoirjU0Mp3GGAU06Y0XQyA3/2/RQFVuK7MTfg=="
 COREPACK="corepack@0.34.7 sha512-d5OLuTNh4zeJK8+u+G10KScqrnHKNNm6NvR4XO28FZyBFMGE60SNCrBetJLyKR9H1xGCG6U2LyswsyPNdO6kxw=="
 
-remove_our_user() { # upper folder, file of Debian's layer
-  tar --extract --file "$2" --directory "$1" --numeric-owner ./etc/{passwd,group,shadow,gshadow}
-  sed -i '/^nonroot:/d' "$1"/etc/{passwd,group,shadow,gshadow}
-  mkdir -p "$1/home"; touch "$1/home/.wh.nonroot"
-}
-
 paths_of_node() {
   local bin=$1/usr/local/bin modules=$1/usr/local/lib/node_modules
-  echo 'node:x:1000:1000::/home/node:/bin/bash' >>"$1/etc/passwd"; echo 'node:!:::::::' >>"$1/etc/shadow"
-  echo 'node:x:1000:' >>"$1/etc/group"; echo 'node:!::' >>"$1/etc/gshadow"
-  install -d -o 1000 -g 1000 "$1/home/node"
   mkdir -p "$modules" "$1$HOME_INSIDE/lib/node_modules/npm"
   ln -s "$HOME_INSIDE/lib/node_modules/npm" "$modules/npm"
   echo prefix=/usr/local >"$1$HOME_INSIDE/lib/node_modules/npm/npmrc"
@@ -68,7 +59,6 @@ paths_of_go() {
 paths_of_rust() {
   install -d -m 777 "$1"/usr/local/cargo{,/bin}
   FIRST_ON_PATH=/usr/local/cargo/bin:
-  ENVIRONMENT+=(CARGO_HOME=/usr/local/cargo)
 }
 
 paths_of_java() {

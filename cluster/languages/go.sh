@@ -4,7 +4,7 @@ TITLE=Go
 VERSIONS=(1.26) # Go fetches any other one that a go.mod names
 SPECS=(go-nocgo)
 PROGRAMS=(go gofmt)
-BUILD_ENVIRONMENT=("GOPATH=/go" "CGO_ENABLED=1" "CC=gcc" "CXX=g++") # this package is made for programs without C
+BUILD_ENVIRONMENT=("GOPATH=/go" "GOTOOLCHAIN=local" "CGO_ENABLED=1" "CC=gcc" "CXX=g++") # this package is made for programs without C
 LACKS=("${TRUST_FILES[@]}")
 RUNS_ALONE=yes
 

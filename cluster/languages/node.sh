@@ -4,7 +4,7 @@ TITLE=Node.js
 VERSIONS=(18 20 22 24 25 26)
 SPECS=(nodejs)
 PROGRAMS=(node npm npx)
-COMMAND=node HAS_ENTRYPOINT=yes
+COMMAND=node HAS_ENTRYPOINT=yes USERS=(node:1000:/home/node)
 LACKS=("${TRUST_FILES[@]}")
 # Up to this version the public image stands on Debian 12, whose base has no OpenSSL. Debian 13's own programs need libcrypto.
 [ "$VERSION" -gt 25 ] 2>/dev/null || LACKS+=("usr/lib/$(uname -m)-linux-gnu/libssl.so.3")

@@ -4,6 +4,7 @@ TITLE=PHP
 VERSIONS=(8.5)
 SPECS=(php libcurl) # its package does not name this one
 PROGRAMS=(php)
+HAS_ENTRYPOINT=yes
 
 trim() {
   rm -rf include sbin

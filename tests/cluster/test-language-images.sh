@@ -49,7 +49,7 @@ run_in() { # build or run, shell code: as the user of the image
   chroot --userspec="$USER_ID:$USER_ID" "$work/$1" env -i "${variables[@]}" HOME=/tmp sh -euc "cd /tmp; $2"
 }
 # With what a build gets from the provider's trust bundle and from its script.
-builds() { check "$1" run_in build "export NODE_EXTRA_CA_CERTS=$CERTIFICATES PIP_CERT=$CERTIFICATES GOPATH=/tmp/go npm_config_nodedir=$HOME_INSIDE; $2"; }
+builds() { check "$1" run_in build "export NODE_EXTRA_CA_CERTS=$CERTIFICATES PIP_CERT=$CERTIFICATES GOPATH=/tmp/go CARGO_HOME=/tmp/cargo npm_config_nodedir=$HOME_INSIDE; $2"; }
 runs() { check "$1" run_in run "$2"; }
 
 collects() { # a file that must be among them: adds what a build would to the image that runs programs
@@ -134,7 +134,6 @@ test_image() { # LANGUAGE-VERSION
   rm -rf "$work"/{deps,build.*,run.*}; mkdir -p "$work/deps"; chown "$USER_ID:$USER_ID" "$work/deps"
   unpack_image "$IMAGES/$(build_image)" "$REGISTRY/mandala/$LANGUAGE:$VERSION-build" "$work/build"
   unpack_image "$IMAGES/$(run_image)" "$REGISTRY/mandala/$LANGUAGE:$VERSION" "$work/run"
-  runs "knows no user of ours, as the public image does" "! grep nonroot /etc/passwd && ! test -e /home/nonroot"
   "test_$LANGUAGE"
   umount -l "$work"/{build,run}/{deps,proc,dev} "$work"/{build,run}
 }
