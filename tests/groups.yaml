@@ -27,7 +27,7 @@ shards:
   - [access, disruption, doctor]
   - [nodes, clone, lifecycle]
   - [frameworks, n8n]
-  - [openclaw, languages]
+  - [openclaw, languages, stand-ins]
   - [operator]
   - [ledger, access-model, payments, bridge]
   - [models, lightning, soak, inference, mesh, images]
@@ -291,6 +291,12 @@ groups:
     sources: [lib/base/kubernetes/src/main/resources, operator/src/main/java/network/mandala/operator/database, cluster/services]
     prepare: [cluster/packages.sh, cluster/service-images.sh postgres mongo redis]
     classes: ["operator.database.*"]
+
+  - name: stand-ins
+    about: The local cluster's images against the public ones that the chart names
+    minutes: 3
+    sources: [cluster/services, cluster/languages, cluster/stand-ins.sh, cluster/service-images.sh, cluster/language-images.sh, cluster/debian.sh, operator/src/test/resources/public-images.yaml]
+    classes: ["operator.images.*"]
 
   - name: operator
     about: The controllers' other cases, the CRDs and the chart on an API server
