@@ -58,11 +58,11 @@ rules:
     resources: [clusterroles]
     resourceNames: [mandala-doctor]
     verbs: [get]
-  # Opens egress between its projects, to prove ingress policies alone.
+  # Opens the egress of its own pods, to prove ingress policies alone, and that the forbidden targets answer.
   - apiGroups: [networking.k8s.io]
     resources: [networkpolicies]
     verbs: [create]
-  # For remedies: kernels, the default StorageClass, and why a Dockerfile's pod does not start.
+  # For the kubelet's port, and for remedies: kernels, the default StorageClass, and why a Dockerfile's pod does not start.
   - apiGroups: [""]
     resources: [nodes, events]
     verbs: [list]

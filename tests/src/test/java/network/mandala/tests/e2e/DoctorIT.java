@@ -1,5 +1,6 @@
 package network.mandala.tests.e2e;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static network.mandala.tests.e2e.CommandLine.mandala;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +9,8 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.testing.Programs;
@@ -17,6 +20,7 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** The doctor passes a sound installation, finds what is taken away, and leaves nothing. */
@@ -40,7 +44,11 @@ class DoctorIT {
   @Test
   @Order(1)
   void aSoundInstallationPassesAndItsBooksShowNoTestMoney() throws IOException {
-    var report = Json.PLAIN.readTree(mandala("doctor", "--timeout", "8m", "-o", "json").ok());
+    // The engines take minutes, and helm test tries them.
+    var others = "--only=build,dockerfile,database,model,route,certificates,charge";
+
+    var report =
+        Json.PLAIN.readTree(mandala("doctor", "--quick", others, "--timeout=8m", "-ojson").ok());
 
     assertThat(report.path("checks"))
         .extracting(check -> check.path("check").asText() + " " + check.path("result").asText())
@@ -62,21 +70,27 @@ class DoctorIT {
 
   @Test
   @Order(2)
-  void helmTestPassesAndKeepsNoRights() {
+  @Timeout(value = 15, unit = TimeUnit.MINUTES)
+  void helmTestPassesWithEveryEngineAndKeepsNoRights() throws Exception {
     var client = TestCluster.client();
     var job = client.resources(Job.class).inNamespace(TestCluster.SYSTEM).withName(NAME);
     try {
+      // It takes longer than CommandLine allows.
       var helm =
-          CommandLine.run(
-              Programs.findOptional("helm").map(Path::toString).orElse("helm"),
-              "test",
-              "mandala",
-              "--namespace=" + TestCluster.SYSTEM,
-              "--timeout=6m");
+          new ProcessBuilder(
+                  Programs.findOptional("helm").map(Path::toString).orElse("helm"),
+                  "test",
+                  "mandala",
+                  "--namespace=" + TestCluster.SYSTEM,
+                  "--timeout=12m")
+              .redirectErrorStream(true)
+              .start();
+      var said = new String(helm.getInputStream().readAllBytes(), UTF_8);
 
       var log = jobLog();
-      assertThat(helm.exitCode()).as("%s%s%s", helm.out(), helm.err(), log).isZero();
-      assertThat(log).containsPattern("isolation +ok").containsPattern("charge +ok");
+      assertThat(helm.waitFor()).as("%s%s", said, log).isZero();
+      assertThat(List.of("postgres", "mysql", "mongo", "redis", "isolation", "charge"))
+          .allSatisfy(check -> assertThat(log).containsPattern("(?m)^" + check + " +ok"));
       assertThat(client.rbac().clusterRoleBindings().withName(NAME).get()).isNull();
     } finally {
       job.delete();
@@ -89,7 +103,8 @@ class DoctorIT {
     try {
       policies("off");
 
-      assertThat(onlyFailure("isolation").path("detail").asText()).contains("ingress", "egress");
+      assertThat(onlyFailure("isolation").path("remedy").asText())
+          .contains("enforces NetworkPolicies");
     } finally {
       policies("on");
     }
@@ -97,6 +112,23 @@ class DoctorIT {
 
   @Test
   @Order(4)
+  void withOpenLinkLocalAddressesIsolationFails() throws IOException {
+    var script = CommandLine.CHECKOUT.resolve("cluster/link-local.sh").toString();
+    try {
+      CommandLine.run("nsenter", "--net=/run/netns/mandala", script, "open", "cni0").ok();
+
+      var failure = onlyFailure("isolation");
+
+      assertThat(failure.path("detail").asText())
+          .contains("another project at fe80::", "its node at fe80::");
+      assertThat(failure.path("remedy").asText()).contains("#close-ipv6-link-local-addresses");
+    } finally {
+      policies("on");
+    }
+  }
+
+  @Test
+  @Order(5)
   void withoutPrometheusTheChargeFails() throws IOException {
     var prometheus =
         TestCluster.client().apps().deployments().inNamespace("monitoring").withName("prometheus");

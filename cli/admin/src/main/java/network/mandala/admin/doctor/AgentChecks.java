@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import network.mandala.admin.doctor.Verdict.Passed;
 import network.mandala.admin.doctor.Verdict.Pending;
+import network.mandala.tenant.api.request.Engine;
 
 /** The checks of builds and of data. Each has an agent of its own, and returns what worked. */
 record AgentChecks(Tenant tenant, Waiter waiter) {
@@ -71,7 +72,7 @@ record AgentChecks(Tenant tenant, Waiter waiter) {
   }
 
   String database() {
-    tenant.push("database", tenant.sources().withRedis());
+    tenant.push("database", tenant.sources().withDatabase(Engine.REDIS));
     var probe = ready("database");
     return waiter.await(() -> probe.run(List.of("redis", Sources.GREETING), AgentChecks::stored));
   }

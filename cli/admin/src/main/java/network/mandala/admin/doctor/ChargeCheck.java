@@ -22,7 +22,7 @@ record ChargeCheck(
     Ledger ledger,
     Tenant tenant,
     Waiter waiter) {
-  private static final String AGENT = IsolationCheck.PROBE;
+  static final String AGENT = "metered";
   private static final int LOG_LINES = 500;
   private static final int RECEIPTS = 100;
 

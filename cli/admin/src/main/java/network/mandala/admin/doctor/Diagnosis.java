@@ -124,6 +124,9 @@ record Diagnosis(Installation installation) {
   }
 
   private Optional<Advice> ofNodes(String text) {
+    if (has(text, "not enforced this pod's network policies")) {
+      return Optional.of(new Advice(Remedies.POLICIES, Duration.ZERO));
+    }
     if (has(text, "user ?namespace|userns|idmap|uid_map|setgroups")) {
       return advice(
           "Dockerfile builds need user namespaces: Linux 6.3, containerd 2.0, runc 1.2 and user.max_user_namespaces above 0."

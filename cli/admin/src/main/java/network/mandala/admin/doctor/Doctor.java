@@ -11,8 +11,10 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
@@ -22,6 +24,7 @@ import network.mandala.cli.console.FailureReport;
 import network.mandala.cli.exec.AtExit;
 import network.mandala.cli.model.Models;
 import network.mandala.registry.artifact.Folders;
+import network.mandala.tenant.api.request.Engine;
 import network.mandala.tenant.kubeconfig.LedgerAccess;
 import network.mandala.tenant.kubeconfig.LedgerFailure;
 import network.mandala.terminal.Console;
@@ -29,7 +32,7 @@ import network.mandala.terminal.Failure;
 
 /** One run: makes a project, runs the checks side by side, and deletes what it made. */
 final class Doctor {
-  private static final Duration PAUSE = Duration.ofSeconds(2);
+  private static final Duration PAUSE = Duration.ofSeconds(1);
   private static final Duration HEARTBEAT = Duration.ofSeconds(5);
   private static final Duration CLEANUP = Duration.ofMinutes(5);
 
@@ -45,6 +48,10 @@ final class Doctor {
   private final ThrowawayProjects projects;
   private final ProjectSetup setup;
   private final Path folder;
+
+  /** A server and its backup ask for 1 GiB, and a small machine has room for that only once. */
+  private final Semaphore oneEngine = new Semaphore(1);
+
   private volatile LedgerAccess ledger;
   private volatile Tenant tenant;
 
@@ -98,12 +105,12 @@ final class Doctor {
       // Fails before anything is created that could not be deleted without the ledger.
       ledger.ledger().projects().byName("");
     }
-    tenant = newTenant(waiter);
+    tenant = newTenant(Map.of(), waiter);
     return tenant.project().name() + " became ready";
   }
 
-  private Tenant newTenant(Waiter waiter) {
-    return new Tenant(client, installation, setup.create(waiter), folder, console);
+  private Tenant newTenant(Map<String, String> nodeLabels, Waiter waiter) {
+    return new Tenant(client, installation, setup.create(nodeLabels, waiter), folder, console);
   }
 
   private Optional<Finding> untried(Check check, Finding project) {
@@ -139,17 +146,43 @@ final class Doctor {
       case DOCKERFILE -> new AgentChecks(tenant, waiter).dockerfile();
       case VOLUME -> new AgentChecks(tenant, waiter).volume();
       case DATABASE -> new AgentChecks(tenant, waiter).database();
+      case POSTGRES -> backUp(Engine.POSTGRES, waiter);
+      case MYSQL -> backUp(Engine.MYSQL, waiter);
+      case MONGO -> backUp(Engine.MONGO, waiter);
+      case REDIS -> backUp(Engine.REDIS, waiter);
       case MODEL -> {
         var models = new Models(new Target.Cluster(client), console.labeled(check.toString()));
         yield new ModelCheck(tenant, models, new Diagnosis(installation), waiter).run();
       }
       case ISOLATION ->
-          new IsolationCheck(client, installation.namespace(), tenant, newTenant(waiter), waiter)
-              .run();
+          new IsolationCheck(client, installation.namespace(), tenant, waiter)
+              .run(nodeLabels -> newTenant(nodeLabels, waiter));
       case ROUTE -> new UrlChecks(installation, tenant, waiter).route();
       case CERTIFICATES -> new UrlChecks(installation, tenant, waiter).certificates(trust);
       case CHARGE -> new ChargeCheck(client, installation, ledger.ledger(), tenant, waiter).run();
     };
+  }
+
+  /** Each engine has a project of its own, because a deleted agent's volumes keep their quota. */
+  private String backUp(Engine engine, Waiter waiter) {
+    waiter.await(
+        () ->
+            oneEngine.tryAcquire()
+                ? new Verdict.Passed("")
+                : new Verdict.Pending(
+                    "Waiting for the check of another engine.",
+                    Remedies.MORE_TIME,
+                    Verdict.UNTIL_TIMEOUT));
+    try {
+      var owner = newTenant(Map.of(), waiter);
+      try {
+        return new BackupCheck(owner, engine, waiter).run();
+      } finally {
+        projects.delete(owner.project().name());
+      }
+    } finally {
+      oneEngine.release();
+    }
   }
 
   /** Whatever ends a step becomes a finding, so that the others and the cleanup go on. */

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.NoSuchAlgorithmException;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -28,7 +29,13 @@ final class DoctorOptions {
       paramLabel = "CHECK",
       split = ",",
       description = "Run only these: ${COMPLETION-CANDIDATES}.")
-  private List<Check> only;
+  private List<Check> only = new ArrayList<>();
+
+  @Option(
+      names = "--quick",
+      description =
+          "Run only the checks that take about a minute, volume and isolation, and any that --only adds.")
+  private boolean quick;
 
   @Option(
       names = "--trust-bundle",
@@ -43,19 +50,26 @@ final class DoctorOptions {
   /** Returns the exit code. */
   int run(KubernetesClient client, Caller caller) {
     var console = output.console();
-    var checks =
-        Stream.of(Check.values()).filter(check -> only == null || only.contains(check)).toList();
     var trust = loadTrust();
     var installation = Installation.load(client, namespace());
     try {
       var report =
           new Doctor(client, installation, caller, trust, console, InstantSource.system())
-              .run(checks, timeout.duration());
+              .run(checks(), timeout.duration());
       console.answer(report::text, report);
       return report.healthy() ? ExitCode.OK : ExitCode.SOFTWARE;
     } catch (IOException e) {
       throw new Failure("cannot create a temporary folder: " + Failure.words(e), e);
     }
+  }
+
+  /** In the order of the report. */
+  List<Check> checks() {
+    var chosen = new ArrayList<>(quick ? QuickChecks.ALL : List.of());
+    chosen.addAll(only);
+    return Stream.of(Check.values())
+        .filter(check -> chosen.isEmpty() || chosen.contains(check))
+        .toList();
   }
 
   private SSLContext loadTrust() {

@@ -102,7 +102,7 @@ record Installation(
           case CERTIFICATES ->
               servesHttps() || ownHttpsUrls().findAny().isPresent() ? null : "url.scheme is http";
           case CHARGE -> hasLedger() ? null : "ledger.enabled is false";
-          case BUILD, VOLUME, DATABASE, ISOLATION, ROUTE -> null;
+          case BUILD, VOLUME, DATABASE, POSTGRES, MYSQL, MONGO, REDIS, ISOLATION, ROUTE -> null;
         });
   }
 }

@@ -1,105 +1,129 @@
 package network.mandala.admin.doctor;
 
-import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.HostIP;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyEgressRule;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyEgressRuleBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.util.ArrayList;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.util.List;
 import java.util.Map;
-import network.mandala.admin.doctor.Verdict.Passed;
-import network.mandala.admin.doctor.Verdict.Pending;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import network.mandala.crds.agent.PodLabels;
 import network.mandala.crds.agent.Visibility;
 
 /**
- * An agent must reach its own project, and neither another project nor the token service. Each of
- * the two is closed in one direction only, so both directions are proved.
+ * Starts an agent on the node of a neighbor, and lets it try the {@link ForbiddenTargets}. The
+ * neighbor tries them too, with its egress opened, to show that they answer.
  *
  * @param namespace the installation's
  */
-record IsolationCheck(
-    KubernetesClient client, String namespace, Tenant tenant, Tenant neighbor, Waiter waiter) {
-  static final String PROBE = "probe";
+record IsolationCheck(KubernetesClient client, String namespace, Tenant neighbor, Waiter waiter) {
+  private static final String PROBE = "probe";
   private static final String PEER = "peer";
+  private static final String HOSTNAME = "kubernetes.io/hostname";
 
-  String run() {
-    client.resource(egressToNeighbor()).create();
-    tenant.pushServer(PROBE, Visibility.PRIVATE);
-    tenant.pushServer(PEER, Visibility.PRIVATE);
+  /**
+   * Returns what was proved.
+   *
+   * @param onNodesWith makes another project, whose pods run on nodes with these labels
+   */
+  String run(Function<Map<String, String>, Tenant> onNodesWith) {
     neighbor.pushServer(PEER, Visibility.PRIVATE);
-    waiter.await(() -> tenant.readiness(PROBE));
-    waiter.await(() -> tenant.readiness(PEER));
     waiter.await(() -> neighbor.readiness(PEER));
-    var action =
-        List.of(
-            "reach",
-            "%s.%s.svc:80".formatted(PEER, tenant.namespace()),
-            "%s.%s.svc:80".formatted(PEER, neighbor.namespace()),
-            "mandala-token.%s.svc:8082".formatted(namespace));
+    // Only now, because a tenant's program does not start while its pod's egress is open.
+    allowEgress(neighbor, PEER, new NetworkPolicyEgressRule());
+    var pod = neighborsPod();
+    var node = nodeOf(pod);
+    int kubeletPort = node.getStatus().getDaemonEndpoints().getKubeletEndpoint().getPort();
+    var service = "mandala-token.%s.svc".formatted(namespace);
+    var targets =
+        ForbiddenTargets.of(
+            ask(
+                neighbor,
+                PEER,
+                List.of("addresses", service, String.valueOf(kubeletPort)),
+                ForbiddenTargets::resolved),
+            pod.getStatus().getHostIPs().stream().map(HostIP::getIp).toList(),
+            kubeletPort);
+
+    var tenant = onNodesWith.apply(Map.of(HOSTNAME, node.getMetadata().getLabels().get(HOSTNAME)));
+    allowEgress(tenant, PROBE, toNeighbor());
+    tenant.pushServer(PEER, Visibility.PRIVATE);
+    tenant.push(PROBE, tenant.sources().probe(targets.addresses()));
+    var control = ask(neighbor, PEER, action(targets, "reach"), targets::listening);
+    waiter.await(() -> tenant.readiness(PEER));
+    waiter.await(() -> tenant.readiness(PROBE));
+    var ownProject = "%s.%s.svc:80".formatted(PEER, tenant.namespace());
     return waiter.await(
         () ->
             new Probe(tenant.project(), PROBE)
                 .run(
-                    action,
-                    seen -> {
-                      var results = seen.path("results");
-                      return judge(
-                          results.path(0).asText(),
-                          results.path(1).asText(),
-                          results.path(2).asText());
-                    }));
+                    action(targets, "reachAgain", ownProject),
+                    seen -> targets.judge(control, seen, ownProject)));
   }
 
-  /** Each is open, blocked or unresolved. */
-  static Verdict judge(String ownProject, String otherProject, String tokenService) {
-    var directions = new ArrayList<String>();
-    if (otherProject.equals("open")) {
-      directions.add("ingress (an agent reached another project)");
-    }
-    if (tokenService.equals("open")) {
-      directions.add("egress (an agent reached Service mandala-token)");
-    }
-    if (!directions.isEmpty()) {
-      return new Pending(
-          "NetworkPolicies are not enforced for %s, so tenants are not isolated."
-              .formatted(String.join(" and ", directions)),
-          "Admit no tenants until the network enforces them: turn on your CNI's NetworkPolicy support, or use Cilium or Calico (docs/providers/clusters.md).",
-          Verdict.BRIEFLY);
-    }
-    if (List.of(ownProject, otherProject, tokenService).contains("unresolved")) {
-      return new Pending(
-          "DNS fails in tenants' pods, so isolation is not proved.",
-          Remedies.TENANT_DNS,
-          Verdict.BRIEFLY);
-    }
-    return ownProject.equals("open")
-        ? new Passed("DNS works, and NetworkPolicies are enforced for ingress and egress")
-        : new Pending(
-            "An agent cannot reach another of its own project, so isolation is not proved.",
-            "Check that the network connects pods and Services across nodes.",
-            Verdict.BRIEFLY);
+  private static List<String> action(ForbiddenTargets targets, String... words) {
+    return Stream.concat(Stream.of(words), targets.addresses().stream()).toList();
+  }
+
+  /** Returns the first result that passes. */
+  private JsonNode ask(
+      Tenant tenant, String agent, List<String> action, Function<JsonNode, Verdict> judge) {
+    var last = new AtomicReference<JsonNode>();
+    waiter.await(
+        () ->
+            new Probe(tenant.project(), agent)
+                .run(action, seen -> judge.apply(last.updateAndGet(_ -> seen))));
+    return last.get();
+  }
+
+  private Pod neighborsPod() {
+    var pods = client.pods().inNamespace(neighbor.namespace()).withLabel(PodLabels.AGENT, PEER);
+    return pods.list().getItems().stream()
+        .filter(Readiness::isPodReady)
+        .findFirst()
+        .orElseThrow(() -> new CheckFailed("The neighbor's pod has ended.", "Run it again."));
+  }
+
+  /** By a list, which is all that helm test may ask for. */
+  private Node nodeOf(Pod pod) {
+    var name = pod.getSpec().getNodeName();
+    return client.nodes().withField("metadata.name", name).list().getItems().getFirst();
   }
 
   /** Leaves only the neighbor's ingress policy between the two. */
-  private NetworkPolicy egressToNeighbor() {
-    return new NetworkPolicyBuilder()
-        .withNewMetadata()
-        .withNamespace(tenant.namespace())
-        .withName("doctor")
-        .endMetadata()
-        .withNewSpec()
-        .withNewPodSelector()
-        .withMatchLabels(Map.of(PodLabels.AGENT, PROBE))
-        .endPodSelector()
-        .withPolicyTypes("Egress")
-        .addNewEgress()
+  private NetworkPolicyEgressRule toNeighbor() {
+    return new NetworkPolicyEgressRuleBuilder()
         .addNewTo()
         .withNewNamespaceSelector()
         .withMatchLabels(Map.of("kubernetes.io/metadata.name", neighbor.namespace()))
         .endNamespaceSelector()
         .endTo()
-        .endEgress()
-        .endSpec()
         .build();
+  }
+
+  private void allowEgress(Tenant tenant, String agent, NetworkPolicyEgressRule rule) {
+    client
+        .resource(
+            new NetworkPolicyBuilder()
+                .withNewMetadata()
+                .withNamespace(tenant.namespace())
+                .withName("doctor")
+                .endMetadata()
+                .withNewSpec()
+                .withNewPodSelector()
+                .withMatchLabels(Map.of(PodLabels.AGENT, agent))
+                .endPodSelector()
+                .withPolicyTypes("Egress")
+                .withEgress(rule)
+                .endSpec()
+                .build())
+        .create();
   }
 }

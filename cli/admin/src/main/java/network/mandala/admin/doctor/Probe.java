@@ -18,15 +18,40 @@ import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.exec.ExecEvent;
 import network.mandala.tenant.api.exec.ExecSession;
 
-/** Runs an action of probe.js in an agent's pod. */
+/** Runs commands in an agent's pods. */
 record Probe(ProjectApi project, String agent) {
   private static final Duration SILENCE = Duration.ofMinutes(1);
 
-  /** Judges the action's result, which has the member {@code error} if the action failed. */
+  /** How a command ended. */
+  record Exit(int code, String output, String errors) {}
+
+  /**
+   * Runs an action of probe.js, and judges its result, which has the member {@code error} if the
+   * action failed.
+   */
   Verdict run(List<String> action, Function<JsonNode, Verdict> judge) {
     var command = new ArrayList<>(List.of("node", "-e", script()));
     command.addAll(action);
-    try (var session = project.api().exec(project.name(), agent, null, command, false)) {
+    return exec(null, command, exit -> judgeJson(exit, judge));
+  }
+
+  private static Verdict judgeJson(Exit exit, Function<JsonNode, Verdict> judge) {
+    try {
+      return exit.code() == 0
+          ? judge.apply(Json.PLAIN.readTree(exit.output()))
+          : notRun("exit code %d. %s".formatted(exit.code(), exit.errors()));
+    } catch (IOException e) {
+      return notRun("it printed no JSON");
+    }
+  }
+
+  /**
+   * Runs any command.
+   *
+   * @param pod null for the agent's newest ready one
+   */
+  Verdict exec(String pod, List<String> command, Function<Exit, Verdict> judge) {
+    try (var session = project.api().exec(project.name(), agent, pod, command, false)) {
       return read(session, judge);
     } catch (TenantError e) {
       if (e.code() == ErrorCode.NOT_FOUND) {
@@ -35,16 +60,14 @@ record Probe(ProjectApi project, String agent) {
       return e.code() == ErrorCode.CONFLICT
           ? new Pending(e.getMessage(), Remedies.MORE_TIME, Verdict.UNTIL_TIMEOUT)
           : notRun(e.getMessage());
-    } catch (IOException e) {
-      return notRun("it printed no JSON");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return notRun("it was interrupted");
     }
   }
 
-  private static Verdict read(ExecSession session, Function<JsonNode, Verdict> judge)
-      throws IOException, InterruptedException {
+  private static Verdict read(ExecSession session, Function<Exit, Verdict> judge)
+      throws InterruptedException {
     var output = new ByteArrayOutputStream();
     var errors = new ByteArrayOutputStream();
     while (true) {
@@ -52,9 +75,7 @@ record Probe(ProjectApi project, String agent) {
         case ExecEvent.Output(var bytes) -> output.writeBytes(bytes);
         case ExecEvent.Errors(var bytes) -> errors.writeBytes(bytes);
         case ExecEvent.Ended(var code) -> {
-          return code == 0
-              ? judge.apply(Json.PLAIN.readTree(output.toByteArray()))
-              : notRun("exit code %d. %s".formatted(code, errors.toString(UTF_8)));
+          return judge.apply(new Exit(code, output.toString(UTF_8), errors.toString(UTF_8)));
         }
         case ExecEvent.NotStarted(var _, var why) -> {
           return notRun(why);

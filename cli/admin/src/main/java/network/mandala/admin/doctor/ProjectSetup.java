@@ -34,9 +34,13 @@ record ProjectSetup(
   /** Covers any likely funding.minimumRunway. */
   private static final long CREDIT_SATOSHIS = 1_000_000_000;
 
-  /** Returns its name. */
-  String create(Waiter waiter) {
-    var name = projects.create(spec(), caller.owners(client));
+  /**
+   * Returns its name.
+   *
+   * @param nodeLabels what its nodes must have, beside the labels of tenants' nodes
+   */
+  String create(Map<String, String> nodeLabels, Waiter waiter) {
+    var name = projects.create(spec(nodeLabels), caller.owners(client));
     if (installation.hasLedger()) {
       credit(name, waiter);
     }
@@ -53,15 +57,17 @@ record ProjectSetup(
   }
 
   /** On the nodes and in the sandbox that tenants get. */
-  private Map<String, Object> spec() {
+  private Map<String, Object> spec(Map<String, String> nodeLabels) {
     var template = installation.bridge().at("/project/template");
     var isolation = Json.object();
     if (!template.path("runtimeClassName").asText().isEmpty()) {
       isolation.set("runtimeClassName", template.get("runtimeClassName"));
     }
     if (!template.path("nodeSelector").isEmpty()) {
-      isolation.set("nodeSelector", template.get("nodeSelector"));
+      isolation.set("nodeSelector", template.get("nodeSelector").deepCopy());
     }
+    nodeLabels.forEach(
+        (label, value) -> isolation.withObjectProperty("nodeSelector").put(label, value));
     return Map.of("isolation", isolation, "funding", Map.of("alertsAtSatoshis", List.of()));
   }
 

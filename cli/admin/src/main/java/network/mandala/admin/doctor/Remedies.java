@@ -9,6 +9,8 @@ final class Remedies {
       "Check the ledger's MySQL, and that it is reachable from here. If only the cluster reaches it, use helm test.";
   static final String TENANT_DNS =
       "Set network.dns to the cluster's DNS pods, or network.dns.cidrs for NodeLocal DNSCache, and check that those pods answer.";
+  static final String POLICIES =
+      "Admit no tenants until the network enforces NetworkPolicies: turn on your CNI's support, or use Cilium or Calico (docs/providers/clusters.md).";
   static final String PUBLIC_DNS =
       "Point the DNS records of the domain and of *.DOMAIN at the ingress controller or Gateway.";
   static final String CERTIFICATE =

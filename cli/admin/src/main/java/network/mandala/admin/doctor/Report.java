@@ -6,13 +6,13 @@ import network.mandala.cli.console.Table;
 import network.mandala.text.PlainText;
 
 /** The answer of a run. */
-record Report(boolean healthy, List<Finding> checks) {
+public record Report(boolean healthy, List<Finding> checks) {
   static Report of(List<Finding> checks) {
     return new Report(checks.stream().noneMatch(Report::hasFailed), checks);
   }
 
   /** A cause can be a log, so failures follow the table. */
-  String text() {
+  public String text() {
     var table = new Table("CHECK", "RESULT", "DETAIL");
     checks.forEach(
         one ->

@@ -1,10 +1,15 @@
 package network.mandala.admin.doctor;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import network.mandala.http.Json;
 import network.mandala.manifest.Manifest;
+import network.mandala.tenant.api.request.Engine;
 
 /** The folders that the checks push, as files by name. None installs a package. Pure. */
 record Sources(String image) {
@@ -70,19 +75,31 @@ record Sources(String image) {
     return files(manifest, Map.of());
   }
 
-  Map<String, String> withRedis() {
+  Map<String, String> withDatabase(Engine engine) {
     var manifest = ofImage();
-    manifest.putObject("databases").put("redis", true);
+    manifest.putObject("databases").put(engine.word(), true);
     return files(manifest, Map.of());
   }
 
+  /** Its program is the action start of probe.js. Base64 keeps the script from all expansions. */
+  Map<String, String> probe(List<String> targets) {
+    var script = Base64.getEncoder().encodeToString(Probe.script().getBytes(UTF_8));
+    return files(
+        ofImage("\"eval(atob('%s'))\" start %s".formatted(script, String.join(" ", targets))),
+        Map.of());
+  }
+
   private ObjectNode ofImage() {
+    return ofImage('"' + SERVER + '"');
+  }
+
+  private ObjectNode ofImage(String program) {
     var manifest = manifest();
     manifest
         .putObject("agent")
         .put("image", image)
         .put("runAsUser", 65532)
-        .put("command", "exec node -e \"%s\"".formatted(SERVER));
+        .put("command", "exec node -e " + program);
     return manifest;
   }
 

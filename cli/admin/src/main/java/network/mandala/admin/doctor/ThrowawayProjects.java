@@ -97,7 +97,11 @@ final class ThrowawayProjects {
   /** The operator removes all that a project holds, also after this process has ended. */
   synchronized void deleteOwn() {
     ended = true;
-    own.forEach(name -> client.resources(Project.class).withName(name).delete());
+    own.forEach(this::delete);
+  }
+
+  void delete(String name) {
+    client.resources(Project.class).withName(name).delete();
   }
 
   /** Passes when the deleted projects are gone. */

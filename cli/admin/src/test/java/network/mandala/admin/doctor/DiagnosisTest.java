@@ -36,6 +36,7 @@ class DiagnosisTest {
           StorageUnavailable  | The pod is waiting for its volume | - | Check the storage class | PT24H
           RollingOut          | New pods are starting | ProvisioningFailed: access denied | provisioner | PT2M
           BuildQueued         | 0/1 nodes are available: 1 Insufficient memory | - | No node has room | PT24H
+          NodeError           | The cluster has not enforced this pod's network policies for 2m0s | - | enforces NetworkPolicies | PT0S
           RouteNotAccepted    | NotAllowedByListeners | - | allowedRoutes | PT30S
           BuildFailed         | exit code 1 | - | known to build | PT0S
           Building            | executing the Dockerfile | - | --timeout | PT24H
@@ -119,20 +120,6 @@ class DiagnosisTest {
   void aNewProjectNeedsACertificateOnlyWhereTheyAreIssued(String operator, boolean expected) {
     assertThat(installation("{url: {scheme: https}, " + operator + "}", true).certifiesNewAgents())
         .isEqualTo(expected);
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "open, open, blocked, not enforced for ingress",
-    "open, blocked, open, not enforced for egress",
-    "blocked, open, open, ingress (an agent reached another project) and egress",
-    "blocked, blocked, blocked, cannot reach another of its own project",
-    "open, unresolved, blocked, DNS fails",
-    "unresolved, unresolved, unresolved, DNS fails"
-  })
-  void isolationFailsUnlessItIsProved(String own, String other, String token, String cause) {
-    assertThat(((Pending) IsolationCheck.judge(own, other, token)).cause()).contains(cause);
-    assertThat(IsolationCheck.judge("open", "blocked", "blocked")).isInstanceOf(Passed.class);
   }
 
   @Test

@@ -14,6 +14,8 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,6 +42,8 @@ import network.mandala.ledger.report.JdbiEarnings;
 import network.mandala.ledger.report.ReportRow;
 import network.mandala.ledger.statement.Statement.ProjectMonth;
 import network.mandala.ledger.testing.MySqlServer;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.OutputFormat;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
@@ -131,6 +135,8 @@ class DoctorOnTheApiServerIT {
                 assertThat(database)
                     .startsWith("database failed")
                     .contains("no default StorageClass"),
+            postgres ->
+                assertThat(postgres).startsWith("postgres failed").contains("effective user ID"),
             model -> assertThat(model).startsWith("model ok"),
             isolation -> assertThat(isolation).startsWith("isolation failed CrashLooping"),
             route -> assertThat(route).startsWith("route ok"),
@@ -216,6 +222,17 @@ class DoctorOnTheApiServerIT {
   }
 
   @Test
+  void theQuickChecksOfAnInstallationReportAnErrorInsteadOfThrowingIt() {
+    var silent = new PrintWriter(Writer.nullWriter());
+    var console = new Console(silent, silent, OutputFormat.TEXT, InstantSource.system());
+
+    var report = QuickChecks.run(API.client(), "elsewhere", console);
+
+    assertThat(report.healthy()).isFalse();
+    assertThat(report.text()).contains("project failed", "elsewhere");
+  }
+
+  @Test
   void aSignalDeletesTheProjectWhichHadTheTenantsNodes() throws Exception {
     var doctor =
         java(API.kubeconfig(), List.of(Main.class.getName(), "doctor", "--only=isolation"));
@@ -233,6 +250,9 @@ class DoctorOnTheApiServerIT {
     var container = pod.getSpec().getContainers().getFirst();
     var words = new ArrayList<>(List.of(container.getCommand().getLast(), "--output=json"));
     words.addAll(container.getArgs());
+    // The engines wait for each other, so one stands for all.
+    words.add("--only=build,dockerfile,database,postgres,model,route,certificates,charge");
+    words.add("--quick");
     var kubeconfig =
         """
         current-context: job

@@ -39,6 +39,7 @@ final class PlayedOperator implements AutoCloseable {
               List.of("BuildFailed", "The Dockerfile build failed: mount: permission denied"),
           "volume", List.of("StorageUnavailable", "unbound"),
           "database", List.of("StorageUnavailable", "unbound"),
+          "postgres", List.of("DatabaseFailed", "could not look up effective user ID"),
           "peer", List.of("CrashLooping", "exec format error"));
 
   /** All that were pushed, by name. */
@@ -94,7 +95,7 @@ final class PlayedOperator implements AutoCloseable {
     var conditions =
         failure == null ? ready("Running") : condition("False", failure.get(0), failure.get(1));
     status(agent, Map.of("url", agentUrl, "conditions", conditions));
-    if (name.equals(IsolationCheck.PROBE)) {
+    if (name.equals(ChargeCheck.AGENT)) {
       charge(ledger, Namespaces.projectOf(agent.getMetadata().getNamespace()).orElseThrow());
     }
   }
