@@ -95,7 +95,7 @@ explains_a_closed_port() {
 
 names_what_to_do_next() {
   local said; said=$(mandala server up) || return 1
-  echo "$said"; grep -q move-to-k3s <<<"$said" && tail -1 <<<"$said" | grep -q "mandala doctor"
+  echo "$said"; grep -q move-to-k3s <<<"$said" && grep -qE '^isolation +ok' <<<"$said" && tail -1 <<<"$said" | grep -q "^Next.*mandala doctor"
 }
 
 says_that_kubernetes_is_unsupported() {
@@ -181,6 +181,15 @@ is_as_before() {
 
 reboot_machine() { certificate >"$work/certificate" && on_machine rm -r /root/first && shut_down && boot; }
 
+# An unknown RuntimeClass keeps the doctor's pods from starting.
+tells_of_a_failed_check() {
+  local values=$work/root/etc/mandala/values.yaml said result=0
+  cp "$values" "$work/values.yaml" && echo 'bridge: {project: {template: {runtimeClassName: missing}}}' >>"$values" || return 1
+  said=$(mandala server up -o json) || result=1
+  cat "$work/values.yaml" >"$values"
+  [ $result = 0 ] && jq -e '.doctor.healthy == false' <<<"$said"
+}
+
 # The same programs, with another name for the operator's image and a change in the cluster's scripts.
 upgrade() {
   local newer=$work/root/root/newer
@@ -216,7 +225,7 @@ refuses_bad_input() {
 installs() {
   require "the provider has values" postpone_garbage_collection
   require "it installs, and explains a port that the authority cannot reach" explains_a_closed_port
-  require "a second run needs no options, gets the certificates, and names what to do next" names_what_to_do_next
+  require "a second run needs no options, gets the certificates, passes the quick checks, and names what to do next" names_what_to_do_next
   check "its status is healthy" eventually is_healthy
   check "and says that its Kubernetes is unsupported" eventually says_that_kubernetes_is_unsupported
   check "updates of libraries do not restart it" is_exempt_from_needrestart
@@ -250,6 +259,7 @@ lasts() {
   check "usage is charged" eventually is_metered
   check "a backup is made" eventually back_up
   check "a rollback brings the earlier operator back, and keeps agent, certificate and balance" rolls_back
+  check "a failed quick check is reported, and the exit code stays 0" tells_of_a_failed_check
   check "removal needs a confirmation" machine_refuses --yes mandala server down
   check "the server is removed" mandala server down --yes
   # The command line may still be making its class cache, at the lowest priority.

@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import network.mandala.admin.doctor.QuickChecks;
+import network.mandala.admin.doctor.Report;
 import network.mandala.admin.install.ConsoleValues;
 import network.mandala.admin.install.DomainChoice;
 import network.mandala.admin.install.Installation;
@@ -24,11 +26,11 @@ import picocli.CommandLine.Option;
     description =
         "Installs or upgrades Mandala on this machine: on its K3s, which is recommended, or else on"
             + " a built-in Kubernetes. It serves ports 80 and 443, starts at boot, and accepts the"
-            + " certificate authority's terms for you. Later runs remember the options.",
+            + " certificate authority's terms for you. Later runs remember the options. It ends"
+            + " with the quick checks of 'mandala doctor', which do not change the exit code.",
     mixinStandardHelpOptions = true)
 final class UpCommand implements Runnable {
   private static final int MAX_CA_BYTES = 512 * 1024;
-  private static final String DOCTOR = "\nNext, try everything once: sudo mandala doctor";
 
   @Mixin private OutputOption output;
 
@@ -93,6 +95,7 @@ final class UpCommand implements Runnable {
     var cluster = server.findCluster().orElseThrow();
     var web = ConsoleValues.url(values, "https", settings.domain(), 0);
     String consoleLine;
+    Report checks;
     try (var client = Installation.client(cluster)) {
       consoleLine =
           web.map(
@@ -100,10 +103,15 @@ final class UpCommand implements Runnable {
                       "\nConsole: "
                           + ConsoleValues.describe(url, settings.domain(), client, "sudo mandala"))
               .orElse("");
+      console.progress("running the doctor's quick checks");
+      checks = QuickChecks.run(client, "mandala-system", console);
+    }
+    if (!checks.healthy()) {
+      console.progress("warning: a quick check failed: see sudo mandala doctor --quick");
     }
     var bridge = "https://bridge." + settings.domain();
     console.answer(
-        () -> summary(bridge, values, distribution) + consoleLine + DOCTOR,
+        () -> summary(bridge, values, distribution) + consoleLine + ending(checks),
         Map.of(
             "console",
             web.orElse(""),
@@ -114,7 +122,18 @@ final class UpCommand implements Runnable {
             "kubernetes",
             distribution.word,
             "kubeconfig",
-            cluster.kubeconfig().toString()));
+            cluster.kubeconfig().toString(),
+            "doctor",
+            checks));
+  }
+
+  /** Mandala is installed either way, so only these words and the JSON tell of a failed check. */
+  private static String ending(Report checks) {
+    return "\n\n"
+        + checks.text()
+        + (checks.healthy()
+            ? "\n\nNext, try everything once: sudo mandala doctor"
+            : "\n\nMandala is installed, but A CHECK FAILED. Mend it before you admit tenants, then run: sudo mandala doctor");
   }
 
   private ServerSettings settings(ServerSettings kept) {
