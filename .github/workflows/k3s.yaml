@@ -9,7 +9,7 @@ permissions:
 jobs:
   journey:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 75
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
@@ -31,8 +31,14 @@ jobs:
         run: |
           container=$(docker ps --quiet --filter label=network.mandala.cluster)
           sudo ip route replace 10.43.0.0/16 via "$(docker inspect --format '{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}' "$container")"
+      - name: Close link-local addresses, as on a server
+        run: |
+          container=$(docker ps --quiet --filter label=network.mandala.cluster)
+          sudo nsenter --net --target "$(docker inspect --format '{{.State.Pid}}' "$container")" cluster/link-local.sh close cni0
       - name: Push an agent, and check its isolation and its charge
         run: sudo CI=true ./mandala test --cluster docker --only JourneyIT
+      - name: Run the whole doctor, with the public images of the four databases
+        run: sudo bash -c 'eval "$(./mandala env --cluster docker)" && ./mandala doctor --timeout 20m'
       - name: Show what failed
         if: failure()
         run: |
