@@ -11,7 +11,8 @@ for part in lib conda debian ../tests/cluster/checks ../tests/release/machine; d
   . "$HERE/$part.sh"
 done
 DOMAIN=agents.test
-UP=(/root/first/mandala server up --domain "$DOMAIN" --email admin@example.com --acme-directory https://acme.test:14000/dir --acme-ca /root/acme.crt)
+UP=(/root/first/mandala server up --allow-unsupported-kubernetes --domain "$DOMAIN" --email admin@example.com
+  --acme-directory https://acme.test:14000/dir --acme-ca /root/acme.crt)
 NODE=(nsenter --net=/run/netns/mandala)
 
 mandala() { on_machine mandala "$@"; }
@@ -216,9 +217,10 @@ refuses_bad_input() {
   check "a K3s that is no server is refused" refuses_beside k3s.yaml "touch /usr/local/bin/k3s" "rm /usr/local/bin/k3s"
   check "a development cluster is refused" refuses_beside "development cluster" "ip netns add mandala" "ip netns del mandala"
   check "values that the chart rejects are refused" refuses_beside /etc/mandala/values.yaml "mkdir /etc/mandala; echo 'unknown: 1' >/etc/mandala/values.yaml" "rm -r /etc/mandala"
-  check "a malformed email is refused" machine_refuses --email "${UP[@]:0:5}" --email admin
-  check "a domain without records is refused" machine_refuses "does not resolve" "${UP[@]:0:3}" --domain nowhere.test --email admin@example.com
-  check "a domain of another machine is refused" machine_refuses "resolves to $INTERNET_IP" "${UP[@]:0:3}" --domain elsewhere.test --email admin@example.com
+  check "a script that does not allow the unsupported Kubernetes is refused" machine_refuses --allow-unsupported "${UP[@]:0:3}" "${UP[@]:4}"
+  check "a malformed email is refused" machine_refuses --email "${UP[@]:0:6}" --email admin
+  check "a domain without records is refused" machine_refuses "does not resolve" "${UP[@]:0:4}" --domain nowhere.test --email admin@example.com
+  check "a domain of another machine is refused" machine_refuses "resolves to $INTERNET_IP" "${UP[@]:0:4}" --domain elsewhere.test --email admin@example.com
   require "none of them changed anything" is_unchanged
 }
 

@@ -66,6 +66,12 @@ final class UpCommand implements Runnable {
           "PEM roots of that server's own certificate, at most 512 KiB (default: the system's).")
   private Path acmeCa;
 
+  @Option(
+      names = BuiltInConsent.OPTION,
+      description =
+          "Without K3s, install the built-in Kubernetes, which gets no security fixes, and do not ask. An existing server needs no such option.")
+  private boolean allowUnsupported;
+
   @Mixin private OfferOptions offer;
 
   @Override
@@ -81,7 +87,9 @@ final class UpCommand implements Runnable {
     if (distribution == Distribution.BUILT_IN && kept.equals(ServerSettings.NONE)) {
       console.progress(
           "This machine has no K3s, which is recommended: the built-in Kubernetes gets no security fixes, and no second machine can join it. To use K3s, stop now and see docs/providers/server.md");
-      BuiltInConsent.require(user);
+      if (!allowUnsupported) {
+        BuiltInConsent.require(user);
+      }
     }
     var settings = settings(kept);
     var answers = offer.choose(server.answers(), server.ownValues(), user);

@@ -9,16 +9,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class BuiltInConsentTest {
   @ParameterizedTest
+  @NullSource
   @ValueSource(strings = {"", "no", "yesterday"})
-  void aPersonWhoDoesNotAgreeIsSentToK3s(String answer) {
+  void withoutAYesNothingIsInstalledAndBothWaysOnAreNamed(String answer) {
     assertThatThrownBy(() -> BuiltInConsent.require(_ -> answer))
-        .hasMessageContaining("get.k3s.io");
+        .hasMessageContainingAll("get.k3s.io", "--allow-unsupported-kubernetes");
   }
 
   @ParameterizedTest
-  @NullSource
   @ValueSource(strings = {"y", " Yes "})
-  void aScriptOrAPersonWhoAgreesGoesOn(String answer) {
+  void aPersonWhoAgreesGoesOn(String answer) {
     assertThatNoException().isThrownBy(() -> BuiltInConsent.require(_ -> answer));
   }
 }
