@@ -25,7 +25,7 @@ go_programs() {
   done | sort -u
 }
 
-uses_kubernetes() { grep -qs k8s.io/client-go "$1/go.mod"; } # folder
+compiles_slowly() { grep -qs -e k8s.io/client-go -e github.com/distribution/distribution "$1/go.mod"; } # folder
 
 on_go_sources() ( # folder, command...
   cd "$1" || exit

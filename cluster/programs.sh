@@ -8,7 +8,10 @@
 #   node            network policies and volumes
 #   gateway-api     definitions of the Gateway API's resources
 #   prometheus, metrics-server
+#   prometheus-3    the series of the chart's image, for tests; Debian's build cannot find pods by itself
+#   registry-3      the version of the chart's image, for tests
 #   pebble          an ACME server, for tests
+#   cert-manager    its controllers and the definitions of its resources, for tests
 #   lightning       lnd and btcd, for tests
 #   lifecycle       what runs Cloud Native Buildpacks, for tests
 #   mysql           the server of the MySQL image, which tests run without root
@@ -28,7 +31,7 @@ CNI_PLUGINS="bridge|host-local|loopback|portmap|ptp"
 title() {
   case $1 in
     kubernetes) echo "getting Kubernetes, etcd, Traefik and Helm" ;;
-    containerd | registry | prometheus | linters | seaweedfs | compose | mysql) echo "getting $1" ;;
+    containerd | registry | prometheus | prometheus-3 | linters | seaweedfs | compose | mysql) echo "getting $1" ;;
     node) echo "compiling what enforces network policies" ;;
     gateway-api) echo "getting the Gateway API's definitions" ;;
     *) echo "compiling $1" ;;
@@ -39,13 +42,13 @@ version() { # name: what its files depend on
   case $1 in
     kubernetes) cat "$HERE/packages/$1.lock" - <<<"$CNI_PLUGINS" ;;
     prometheus | linters | seaweedfs | compose | mysql) cat "$HERE/packages/$1.lock" ;;
-    containerd) pinned_version containerd ;;
+    containerd | prometheus-3) pinned_version "$(debian_package "$1")" ;;
     registry) cat /etc/os-release 2>/dev/null || true ;; # the release of Debian or Ubuntu decides the version
     *) find "$HERE/programs/$1" -type f -print0 | LC_ALL=C sort -z | xargs -0 cat ;;
   esac | cat - <(uname -m) | sha256sum | cut -c1-12
 }
 
-debian_package() { case $1 in registry) echo docker-registry ;; *) echo "$1" ;; esac; }
+debian_package() { case $1 in registry) echo docker-registry ;; prometheus-3) echo prometheus ;; *) echo "$1" ;; esac; }
 
 # Apt with the suite sid and nothing of this machine's settings but its mirror.
 use_sid() { # package, folder
@@ -71,14 +74,14 @@ get_debian() { # name, target: unpacked, not installed, so that no service start
   local package program; package=$(debian_package "$1"); mkdir -p "$2/bin"
   if ! command -v apt-get >/dev/null; then # another distribution
     for program in $(debian_programs "$1"); do
-      ln -s "$(command -v "${program#*:}" || die "${program#*:} is missing: install the package $1 of this distribution, which is not a Debian, and run this again")" "$2/bin/${program%:*}"
+      ln -s "$(command -v "${program#*:}" || die "${program#*:} is missing: install the package $package of this distribution, which is not a Debian, and run this again")" "$2/bin/${program%:*}"
     done
     return
   fi
   cd "$2"
-  # Pods with users of their own, in which Dockerfiles are built, need containerd 2: only sid has it. It asks no more of the C library than
-  # Debian 12 has.
-  if [ "$1" = containerd ]; then use_sid containerd "$2/apt"; package=containerd=$(pinned_version containerd); fi
+  # Pods with users of their own, in which Dockerfiles are built, need containerd 2: only sid has it, and Prometheus 3.
+  # Neither asks more of the C library than Debian 12 has.
+  if [ "$1" != registry ]; then use_sid "$package" "$2/apt"; package=$package=$(pinned_version "$package"); fi
   apt-get download -q "$package" || download_with_new_lists "$package" "$2/apt" || die "Debian's package $package could not be fetched: check the network and /etc/apt"
   dpkg-deb -x ./*.deb root; rm ./*.deb
   for program in $(debian_programs "$1"); do mv "root/usr/bin/${program#*:}" "bin/${program%:*}"; done
@@ -89,6 +92,7 @@ debian_programs() { # name -> its programs, each as NAME:NAME-IN-DEBIAN
   case $1 in
     containerd) echo containerd:containerd containerd-shim-runc-v2:containerd-shim-runc-v2 ctr:ctr ;;
     registry) echo registry:docker-registry ;;
+    prometheus-3) echo prometheus-3:prometheus ;;
   esac
 }
 
@@ -113,12 +117,17 @@ get_mysql() { # folder, the folder that it will be
   rm -rf "$1"/{include,man,conda-meta}
 }
 
-get_gateway_api() { # target
+copy_definitions() { # name, target, Go module, its folder of CRDs
   go_environment
-  mkdir -p "$1/bin"
-  (cd "$HERE/programs/gateway-api" && go mod download && cp -r "$(go list -m -f '{{.Dir}}' sigs.k8s.io/gateway-api)/config/crd/standard" "$1/crds")
+  mkdir -p "$2/bin"
+  (cd "$HERE/programs/$1" && go mod download "$3" && cp -r "$(go list -m -f '{{.Dir}}' "$3")/$4" "$2/crds")
+  chmod u+w "$2/crds"
+}
+
+get_gateway_api() { # target
+  copy_definitions gateway-api "$1" sigs.k8s.io/gateway-api config/crd/standard
   # This admission policy refuses older definitions, so an older checkout could not start the cluster again.
-  chmod u+w "$1/crds"; rm -f "$1"/crds/*_vap_*.yaml
+  rm -f "$1"/crds/*_vap_*.yaml
 }
 
 get() ( # name, folder: nothing half-made is left under the final name
@@ -132,10 +141,11 @@ get() ( # name, folder: nothing half-made is left under the final name
     seaweedfs) get_static_programs seaweedfs "$work" "$2" weed ;;
     compose) get_static_programs compose "$work" "$2" docker-compose ;;
     mysql) get_mysql "$work" "$2" ;;
-    containerd | registry) get_debian "$1" "$work" ;;
+    containerd | registry | prometheus-3) get_debian "$1" "$work" ;;
     gateway-api) get_gateway_api "$work" ;;
     *) need_free_space "$CACHE" 3 "to compile $1"; go_build "$1" "$work" ;;
   esac
+  [ "$1" != cert-manager ] || copy_definitions "$1" "$work" github.com/cert-manager/cert-manager deploy/crds
   rm -rf "$2"; mv "$work" "$2"
 )
 
@@ -160,7 +170,7 @@ mkdir -p "$CACHE/packages"
 wanted=("${@:-${FIRST[@]}}"); [ "$#" -gt 0 ] || wanted=("${FIRST[@]}")
 for name in "${wanted[@]}"; do
   case $name in
-    kubernetes | containerd | registry | prometheus | linters | seaweedfs | compose | mysql) ;;
+    kubernetes | containerd | registry | prometheus | prometheus-3 | linters | seaweedfs | compose | mysql) ;;
     *) [ -f "$HERE/programs/$name/go.mod" ] || die "there is no program '$name': see the first lines of programs.sh" ;;
   esac
 done

@@ -7,6 +7,7 @@ pinned_version() { # package
   case $1 in
     containerd) echo 2.1.9+ds1-5 ;;
     llama.cpp-tools) echo 1:0.7.0+dfsg-2 ;;
+    prometheus) echo 3.5.3+ds1-6 ;;
     *) die "sid.sh pins no version of $1" ;;
   esac
 }

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Lints the Go programs that .ci/lint leaves out because Kubernetes' libraries take minutes to compile. Prints one line per check.
+# Lints the Go programs that .ci/lint leaves out because their libraries take minutes to compile. Prints one line per check.
 set -euo pipefail
 # shellcheck source=../../.ci/linters.sh
 . "$(dirname "${BASH_SOURCE[0]}")/../../.ci/linters.sh"
@@ -11,7 +11,7 @@ rm -rf "$COPIES"
 
 programs=$(go_programs)
 for program in $programs; do
-  uses_kubernetes "$program" || continue
+  compiles_slowly "$program" || continue
   sources=$(with_overlay "$CHECKOUT/$program" "$COPIES/$program")
   lint_go "$program" "$sources"
 done

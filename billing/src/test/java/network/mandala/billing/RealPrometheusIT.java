@@ -76,7 +76,7 @@ class RealPrometheusIT {
     prometheus =
         RunningProgram.start(
             folder,
-            "prometheus",
+            "prometheus-3",
             List.of(
                 "--config.file=" + folder.resolve("prometheus.yml"),
                 "--storage.tsdb.path=" + folder.resolve("data"),

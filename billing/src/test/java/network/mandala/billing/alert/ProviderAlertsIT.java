@@ -176,7 +176,7 @@ class ProviderAlertsIT {
     prometheus =
         RunningProgram.start(
             folder,
-            "prometheus",
+            "prometheus-3",
             List.of(
                 "--config.file=" + folder.resolve("prometheus.yml"),
                 "--storage.tsdb.path=" + folder.resolve(UUID.randomUUID().toString()),

@@ -158,7 +158,12 @@ scrape_configs: [{job_name: mandala, honor_labels: true, static_configs: [{targe
     try (target;
         var _ =
             RunningProgram.start(
-                folder, "prometheus", List.of("--web.listen-address=" + address))) {
+                folder,
+                "prometheus-3",
+                List.of(
+                    "--config.file=prometheus.yml",
+                    "--storage.tsdb.path=data",
+                    "--web.listen-address=" + address))) {
       awaitAlerts(
           address, List.of("MandalaNoLeader", "MandalaBillingDown", "MandalaBackupUnmonitored"));
       state = State.HEALTHY;
@@ -173,6 +178,7 @@ scrape_configs: [{job_name: mandala, honor_labels: true, static_configs: [{targe
   }
 
   private void serveMetrics(HttpExchange exchange) throws IOException {
+    exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4");
     exchange.sendResponseHeaders(200, 0);
     for (var line : Files.readAllLines(SERIES)) {
       var fields = line.split(" ", -1);

@@ -80,7 +80,7 @@ final class ChartRegistry implements AutoCloseable {
             .map(JsonNode::asText)
             .map(it -> it.replace("/etc/mandala-registry/config.yml", replica.config().toString()))
             .toList();
-    try (var collector = RunningProgram.start(folder, "registry", arguments, volume())) {
+    try (var collector = RunningProgram.start(folder, "registry-3", arguments, volume())) {
       await().atMost(Duration.ofMinutes(2)).until(() -> !collector.isAlive());
       assertThat(collector.describe()).contains("exit code 0");
     }

@@ -35,25 +35,34 @@ import network.mandala.operator.testing.TestRegistry;
 import network.mandala.runtime.http.HttpServer;
 import network.mandala.runtime.http.HttpSettings;
 import network.mandala.runtime.http.PathRouter;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Grants, the token endpoint and the cleaner with the registry that is deployed. */
+/** Grants, the token endpoint and the cleaner with the built-in registry and with the chart's. */
+@ParameterizedClass
+@ValueSource(strings = {"registry", "registry-3"})
 class RealRegistryIT {
 
   private static final Duration HOUR = Duration.ofHours(1);
   private static final String TAG = "v1";
 
-  @TempDir private static Path folder;
+  private static Path folder;
   private static RegistryGrants grants;
   private static HttpServer endpoint;
   private static TestRegistry registry;
-  private static final HttpClient http = HttpClient.newHttpClient();
+  private static HttpClient http;
 
-  @BeforeAll
-  static void start() throws Exception {
+  @Parameter String program;
+
+  @BeforeParameterizedClassInvocation
+  static void start(String program, @TempDir Path empty) throws Exception {
+    folder = empty;
+    http = HttpClient.newHttpClient();
     TestKeys.write(folder);
     grants =
         new RegistryGrants(
@@ -70,10 +79,10 @@ class RealRegistryIT {
                     TokenEndpoint.PATH,
                     new TokenEndpoint(
                         grants, (_, _) -> Optional.empty(), new SimpleMeterRegistry()))));
-    registry = TestRegistry.start(folder, endpoint.port());
+    registry = TestRegistry.start(program, folder, endpoint.port());
   }
 
-  @AfterAll
+  @AfterParameterizedClassInvocation
   static void stop() {
     registry.close();
     endpoint.close();
@@ -272,9 +281,9 @@ class RealRegistryIT {
     }
   }
 
-  private static void collectGarbage() {
+  private void collectGarbage() {
     var arguments = List.of("garbage-collect", "--delete-untagged", "registry.yml");
-    try (var collector = RunningProgram.start(folder, "registry", arguments)) {
+    try (var collector = RunningProgram.start(folder, program, arguments)) {
       await().atMost(Duration.ofMinutes(2)).until(() -> !collector.isAlive());
       assertThat(collector.describe()).contains("exit code 0");
     }

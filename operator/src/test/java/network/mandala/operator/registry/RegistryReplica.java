@@ -40,10 +40,8 @@ record RegistryReplica(RunningProgram program, Path config, int port) implements
     environment.put("REGISTRY_HTTP_DEBUG_ADDR", "127.0.0.1:0");
     environment.put("REGISTRY_AUTH_TOKEN_ROOTCERTBUNDLE", keys.resolve("tls.crt").toString());
     environment.put("AWS_EC2_METADATA_DISABLED", "true");
-    // Version 2 does not start if it inherits one.
-    environment.put("AWS_CA_BUNDLE", "");
     var program =
-        RunningProgram.start(folder, "registry", List.of("serve", config.toString()), environment);
+        RunningProgram.start(folder, "registry-3", List.of("serve", config.toString()), environment);
     var replica = new RegistryReplica(program, config, port);
     await().atMost(Duration.ofMinutes(2)).until(() -> replica.listens() || !program.isAlive());
     if (!program.isAlive()) {

@@ -18,12 +18,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.mandala.bucket.SeaweedFs;
 import network.mandala.crds.testing.RunningProgram;
@@ -32,6 +34,7 @@ import network.mandala.operator.chart.Helm;
 import network.mandala.operator.testing.TestKeys;
 import network.mandala.registry.Credentials;
 import network.mandala.registry.Digest;
+import network.mandala.registry.Manifest;
 import network.mandala.registry.Progress;
 import network.mandala.registry.Reference;
 import network.mandala.registry.RegistryClient;
@@ -172,12 +175,10 @@ class RegistryReplicasIT {
               "REGISTRY_STORAGE_S3_SECRETKEY",
               s3.get("S3_SECRET_ACCESS_KEY"),
               "AWS_EC2_METADATA_DISABLED",
-              "true",
-              "AWS_CA_BUNDLE",
-              "");
+              "true");
 
       var arguments = List.of("garbage-collect", survivor.config().toString());
-      try (var collector = RunningProgram.start(folder, "registry", arguments, environment)) {
+      try (var collector = RunningProgram.start(folder, "registry-3", arguments, environment)) {
         await().atMost(PATIENCE).until(() -> !collector.isAlive());
         assertThat(collector.describe()).contains("exit code 0");
       }
@@ -212,6 +213,38 @@ class RegistryReplicasIT {
 
       assertThat(registry.manifest(image).digest()).isEqualTo(digest);
     }
+  }
+
+  @Test
+  void everyTagIsListedAlthoughOneBeginsWithAnother() {
+    var tags = List.of("v1", "v1.1", "v10", "w");
+    try (var registry = client("tagged")) {
+      pushAs(registry, tags.stream().map(tag -> "tagged/shop:" + tag));
+
+      assertThat(registry.tags("tagged/shop")).containsExactlyInAnyOrderElementsOf(tags);
+    }
+  }
+
+  @Test
+  void everyRepositoryIsListedOnceAcrossPages() {
+    var names = new ArrayList<>(List.of("paged/shop", "paged/shop/source", "paged/shop2"));
+    IntStream.range(0, 100).forEach(number -> names.add("paged/shop-" + number));
+    var rights = List.of(Access.pullAndPush("paged/*"), RegistryCleaner.CATALOG);
+    var login = new Credentials("paged", grants.mint("paged", "paged", rights, HOUR));
+    try (var registry = new RegistryClient(survivor.host(), login, Transport.PLAIN)) {
+      pushAs(registry, names.stream().map(name -> name + ":v1"));
+
+      assertThat(registry.repositories()).containsAll(names).doesNotHaveDuplicates();
+    }
+  }
+
+  /** An index of no images needs no blobs. */
+  private static void pushAs(RegistryClient registry, Stream<String> references) {
+    var index = Json.object().put("schemaVersion", 2).put("mediaType", Manifest.INDEX);
+    index.putArray("manifests");
+    references
+        .map(reference -> Reference.parse(survivor.host() + "/" + reference))
+        .forEach(reference -> registry.pushManifest(reference, Manifest.INDEX, Json.bytes(index)));
   }
 
   private static RegistryReplica startReplica() throws IOException {

@@ -19,25 +19,32 @@ import org.awaitility.Awaitility;
 /** The real registry on a loopback port, which asks for tokens as the chart sets it up. */
 public final class TestRegistry implements AutoCloseable {
 
+  private final String name;
   private final Path folder;
   private final int port;
   private final int realmPort;
   private RunningProgram program;
 
-  private TestRegistry(Path folder, int port, int realmPort) {
+  private TestRegistry(String name, Path folder, int port, int realmPort) {
+    this.name = name;
     this.folder = folder;
     this.port = port;
     this.realmPort = realmPort;
   }
 
   /**
-   * Starts one.
+   * Starts the registry of the built-in Kubernetes, which needs no compiling.
    *
    * @param folder where it keeps its blobs, and where tls.crt is
    * @param realmPort port of the token endpoint
    */
   public static TestRegistry start(Path folder, int realmPort) {
-    var registry = new TestRegistry(folder, Ports.free(), realmPort);
+    return start("registry", folder, realmPort);
+  }
+
+  /** Starts the registry that has this name in {@code cluster/programs.sh}. */
+  public static TestRegistry start(String name, Path folder, int realmPort) {
+    var registry = new TestRegistry(name, folder, Ports.free(), realmPort);
     try {
       Files.writeString(
           folder.resolve("registry.yml"),
@@ -67,7 +74,7 @@ public final class TestRegistry implements AutoCloseable {
   public void start() {
     program =
         RunningProgram.start(
-            folder, "registry", List.of("serve", folder.resolve("registry.yml").toString()));
+            folder, name, List.of("serve", folder.resolve("registry.yml").toString()));
     Awaitility.await()
         .atMost(Duration.ofSeconds(30))
         .until(

@@ -95,7 +95,7 @@ class MeasurementsIT {
             .formatted(target));
     return RunningProgram.start(
         folder,
-        "prometheus",
+        "prometheus-3",
         List.of(
             "--config.file=" + folder.resolve("prometheus.yml"),
             "--storage.tsdb.path=" + folder.resolve("data"),

@@ -53,7 +53,7 @@ record EmptyInstallation(String host, RunningProgram program, RegistryClient cli
     var program =
         RunningProgram.start(
             home,
-            "registry",
+            "registry-3",
             List.of("serve", config.toString()),
             Map.of("OTEL_TRACES_EXPORTER", "none"));
     var client = new RegistryClient(host, Credentials.ANONYMOUS, Transport.PLAIN);

@@ -69,7 +69,7 @@ class ScheduledBackupIT {
     registry =
         RunningProgram.start(
             folder,
-            "registry",
+            "registry-3",
             List.of("serve", file.toString()),
             Map.of("OTEL_TRACES_EXPORTER", "none"));
     CHART.install(

@@ -213,7 +213,7 @@ class RotateIT {
             .formatted(port, Files.writeString(folder.resolve("tls.crt"), current.get("tls.crt")));
     var file = Files.writeString(folder.resolve("registry.yml"), config);
 
-    try (var _ = RunningProgram.start(folder, "registry", List.of("serve", file.toString()))) {
+    try (var _ = RunningProgram.start(folder, "registry-3", List.of("serve", file.toString()))) {
       await()
           .atMost(Duration.ofMinutes(1))
           .ignoreExceptions()

@@ -80,7 +80,7 @@ public final class LocalRegistry implements BeforeAllCallback, AfterAllCallback 
   public void beforeAll(ExtensionContext context) throws IOException, InterruptedException {
     Assumptions.assumeTrue(
         Files.isExecutable(program()),
-        () -> "no registry program at " + program() + ": run cluster/programs.sh first");
+        () -> "no registry program at " + program() + ": run cluster/programs.sh registry-3");
     folder = Files.createTempDirectory("mandala-registry-");
     if (protection == Protection.TOKENS || transport == Transport.TLS) {
       certificate = TestCertificate.create(folder);
@@ -261,7 +261,7 @@ public final class LocalRegistry implements BeforeAllCallback, AfterAllCallback 
   private static Path program() {
     String programs = System.getenv("MANDALA_PROGRAMS");
     if (programs != null) {
-      return Path.of(programs, "registry");
+      return Path.of(programs, "registry-3");
     }
     String cache = System.getenv("MANDALA_CACHE");
     String userCache = System.getenv("XDG_CACHE_HOME");
@@ -272,6 +272,6 @@ public final class LocalRegistry implements BeforeAllCallback, AfterAllCallback 
                     ? Path.of(userCache)
                     : Path.of(System.getProperty("user.home"), ".cache"))
                 .resolve("mandala");
-    return root.resolve("bin/registry");
+    return root.resolve("bin/registry-3");
   }
 }
