@@ -39,7 +39,7 @@ images:
   # For backend vllm on NVIDIA GPUs. Empty: such Runners must set spec.image.
   vllm: docker.io/vllm/vllm-openai:v0.36.0
   # The OCI registry.
-  registry: docker.io/library/registry:3
+  registry: docker.io/library/registry:3.1
   # For prometheus.enabled.
   prometheus: quay.io/prometheus/prometheus:v3.5.1
   # For Node.js without a version. Needs sh, node and npm.

@@ -4,6 +4,9 @@
 {{- if and (gt $replicas 1) (not $bucket) }}
 {{- fail "registry.replicas: several replicas need object storage; set registry.storage.driver, or keep one" }}
 {{- end }}
+{{- if and $bucket $bucket.s3 (regexMatch ":3[.](0|0[.][0-9]+|1[.][01])(@|$)" .Values.images.registry) }}
+{{- fail (printf "images.registry: on S3, %s leaves images out of its lists, and so out of backups; use 3.1.2 or later" .Values.images.registry) }}
+{{- end }}
 {{- $trust := and $bucket (include "mandala.trust.configMap" .) }}
 {{- if $bucket }}
 apiVersion: v1

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The values that fit the chart to a provider's infrastructure. */
 class ProviderValuesIT {
@@ -61,6 +63,18 @@ class ProviderValuesIT {
             "m.example/docker.io/library/golang:")
         .doesNotContain("m.example/b.example")
         .doesNotContainPattern("(?<!m.example/)(docker|quay|ghcr)[.]io/");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3.0.0, true", "3.1.1, true", "3.1.1@sha256:0, true", "3.1.2, false", "3.1.10, false"})
+  void aRegistryThatLeavesNamesOutOfItsListsIsRefusedOnS3(String tag, boolean isRefused)
+      throws Exception {
+    var image = "--set=domain=a.example,images.registry=r.example:5000/registry:" + tag;
+
+    var onS3 = Helm.template(image, "--set=registry.storage.driver.s3.bucket=b");
+
+    assertThat(onS3.code() != 0).isEqualTo(isRefused);
+    assertThat(onS3.output().contains("use 3.1.2 or later")).isEqualTo(isRefused);
   }
 
   @Test

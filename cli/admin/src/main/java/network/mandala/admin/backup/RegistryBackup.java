@@ -39,7 +39,7 @@ record RegistryBackup(KubernetesClient client, String namespace, String host) {
       }
       try (var registry = open(owner)) {
         for (var repository : owned.getValue()) {
-          for (var tag : registry.tags(repository.repository())) {
+          for (var tag : tags(registry, repository.repository(), problems)) {
             pull(layout, registry, repository.with(tag), problems);
           }
         }
@@ -84,6 +84,19 @@ record RegistryBackup(KubernetesClient client, String namespace, String host) {
           .filter(name -> !name.matches("[^/]+/build_cache(/.*)?"))
           .map(name -> new Reference(host, name, ""))
           .toList();
+    }
+  }
+
+  private static List<String> tags(
+      RegistryClient registry, String repository, List<String> problems) {
+    try {
+      return registry.tags(repository);
+    } catch (RegistryFault fault) {
+      if (fault.kind() != RegistryFault.Kind.TOO_LARGE) {
+        throw fault;
+      }
+      problems.add("left out: the tags of %s, because %s".formatted(repository, fault.getMessage()));
+      return List.of();
     }
   }
 

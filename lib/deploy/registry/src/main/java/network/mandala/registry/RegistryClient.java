@@ -156,18 +156,21 @@ public final class RegistryClient implements AutoCloseable {
 
   /** The names of all repositories. */
   public List<String> repositories() {
-    return list("list repositories", "/v2/_catalog", "repositories");
+    return list("list repositories", "/v2/_catalog", "?n=" + PAGE, "repositories");
   }
 
-  /** The tags of a repository; none if it does not exist. */
+  /**
+   * The tags of a repository; none if it does not exist. It asks for all at once, because on S3
+   * Distribution 3 skips {@code v1} after a page that ends with {@code v1.1}.
+   */
   public List<String> tags(String repository) {
-    return list(pullFrom(repository), "/v2/" + repository + "/tags/list", "tags");
+    return list(pullFrom(repository), "/v2/" + repository + "/tags/list", "", "tags");
   }
 
   /** Reads all pages. A registry sends a Link header as long as there is another one. */
-  private List<String> list(String purpose, String path, String member) {
+  private List<String> list(String purpose, String path, String firstQuery, String member) {
     var names = new ArrayList<String>();
-    var query = "?n=" + PAGE;
+    var query = firstQuery;
     while (true) {
       var answer = wire.send(purpose, request(path + query).GET());
       if (answer.statusCode() == 404 && member.equals("tags")) {

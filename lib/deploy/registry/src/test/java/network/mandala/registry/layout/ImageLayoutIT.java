@@ -88,6 +88,18 @@ class ImageLayoutIT {
     }
   }
 
+  /** Pages of tags have gaps where storage sorts its keys as S3 does, which SeaweedFS does not. */
+  @Test
+  void tagsAreAskedForWithoutPages() {
+    try (var source = SOURCE.client()) {
+      source.tags("whole/app");
+      // The registry logs a request after its answer, so the test does not read the log at once.
+      image(source, "whole/app");
+
+      assertThat(SOURCE.requestsSince(0)).contains("GET /v2/whole/app/tags/list 404");
+    }
+  }
+
   @Test
   void listsLongerThanAPageAreReadWhole() {
     try (var source = SOURCE.client()) {
