@@ -623,7 +623,7 @@ billing:
   history: 6h
   # When missing usage is written off.
   writeOffAfter: 1d
-  # requested (claim size), or used, which only some volume types report.
+  # requested (claim size), or used, which charges only volumes with their own file system, and so nothing on K3s' local-path.
   disk: requested
   alerts:
     # Your name in alerts. Empty: the domain.

@@ -177,10 +177,13 @@ nodes:
     labels: {severity: warning}
     annotations:
       summary: Node {{ $labels.instance }} uses over 95% of its memory. Lower quotas, or add a node.
+  # For a folder, a kubelet reports the whole disk or share, which is larger than the volume and does not grow with it.
   - alert: MandalaVolumeFilling
     expr: >-
       max by (persistentvolumeclaim) (kubelet_volume_stats_used_bytes{namespace="mandala-system"}
       / kubelet_volume_stats_capacity_bytes{namespace="mandala-system"}) > 0.8
+      and max by (persistentvolumeclaim) (kubelet_volume_stats_capacity_bytes{namespace="mandala-system"})
+      <= 1.1 * max by (persistentvolumeclaim) (max_over_time(mandala_installation_volume_capacity_bytes[1h]))
     for: 10m
     labels: {severity: warning}
     annotations:

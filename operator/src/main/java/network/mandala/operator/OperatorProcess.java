@@ -65,6 +65,7 @@ import network.mandala.operator.telemetry.BackupMetrics;
 import network.mandala.operator.telemetry.GarbageCollectionMetrics;
 import network.mandala.operator.telemetry.ReconcileMetrics;
 import network.mandala.operator.telemetry.StaleResources;
+import network.mandala.operator.telemetry.VolumeCapacities;
 import network.mandala.runtime.HealthServer;
 import network.mandala.runtime.PeriodicTasks;
 import network.mandala.runtime.Running;
@@ -417,9 +418,10 @@ public final class OperatorProcess implements Running {
   private void scheduleBackupMetrics() {
     var backups = new BackupMetrics(client, config.leaderElection().namespace(), metrics);
     var collections = new GarbageCollectionMetrics(client, config.registry().namespace(), metrics);
+    var volumes = new VolumeCapacities(client, config.leaderElection().namespace(), metrics);
 
     lifecycle.onShutdown(
-        new PeriodicTasks().every(BackupMetrics.INTERVAL, "backup-metrics", backups, collections)
+        new PeriodicTasks().every(BackupMetrics.INTERVAL, "backup-metrics", backups, collections, volumes)
             ::cancel);
   }
 

@@ -276,7 +276,7 @@ public record BillingConfig(
             List.of("requested", "used"),
             "requested",
             "charge volumes by claimed size or by usage, which kubelets report only for "
-                + "some volume types");
+                + "volumes with their own file system");
     return "used".equals(disk) ? Disk.USED : Disk.REQUESTED;
   }
 

@@ -97,7 +97,7 @@ final class Backfill {
         open.stream().filter(one -> !one.window().end().isAfter(oldest.window().end())).toList();
     int needed =
         together.stream()
-            .mapToInt(one -> metering(one).less() == null ? QUERIES : RESERVATION_QUERIES)
+            .mapToInt(one -> queries(metering(one)))
             .sum();
     if (questions.left() < needed + OWNER_QUERIES) {
       return 0;
@@ -112,6 +112,14 @@ final class Backfill {
     int given = debits.writeOff(oldest.window().end().plusMillis(1), "not seen in time");
     log.warn("Wrote off {} windows without data, up to {}", given, oldest.window().end());
     return receipts;
+  }
+
+  /** Used disk space also needs the query for the sizes of the file systems. */
+  private static int queries(Metering metering) {
+    if (metering.less() != null) {
+      return RESERVATION_QUERIES;
+    }
+    return metering.source() == Source.KUBELET ? QUERIES + 1 : QUERIES;
   }
 
   private int charge(

@@ -25,6 +25,21 @@ final class PromQl {
     return "max(timestamp(%s))".formatted(selector);
   }
 
+  /**
+   * The claims that have a file system of their own in such a range. For a folder, a kubelet
+   * reports the whole disk or share, which is larger than the volume. The tenth allows for rounding.
+   *
+   * @param fileSystems selects the capacities that kubelets report
+   * @param volumes selects those that the operator reports
+   */
+  static String withOwnFileSystem(String fileSystems, String volumes, Duration range) {
+    return """
+        min by (namespace, persistentvolumeclaim) (min_over_time(%s))
+        <= 1.1 * max by (namespace, persistentvolumeclaim)
+        (label_replace(max_over_time(%s), "namespace", "$1", "exported_namespace", "(.+)"))"""
+        .formatted(range(fileSystems, range), range(volumes, range));
+  }
+
   static String selector(String metric, String... matchers) {
     return metric
         + java.util.Arrays.stream(matchers)

@@ -4,9 +4,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import network.mandala.billing.config.BillingConfig.Sources;
 import network.mandala.billing.config.BillingConfig.Windows;
 import network.mandala.billing.metering.MeterConversion;
@@ -166,6 +168,7 @@ final class UsageReader {
       ScrapeCoverage health,
       Function<UsageAccumulator, List<Usage>> result) {
     var usages = new ArrayList<Usage>();
+    var isCharged = charged(metering, windowRange);
     int things = 0;
     for (var selector : metering.selectors()) {
       var accumulator =
@@ -180,7 +183,13 @@ final class UsageReader {
                   accumulator.to(),
                   metering.measure().highest(),
                   MAX_SERIES));
-      ask(question, accumulator::add);
+      ask(
+          question,
+          series -> {
+            if (isCharged.test(series)) {
+              accumulator.add(series);
+            }
+          });
       if (metering.measure().kind() == MeterConversion.Kind.COUNTER) {
         findEarlier(accumulator, selector, metering.measure());
       }
@@ -190,6 +199,29 @@ final class UsageReader {
     }
     metrics.things(metering.meter(), things);
     return usages;
+  }
+
+  /** A kubelet's figure for a volume counts only if it describes that volume alone. */
+  private Predicate<Series> charged(Metering metering, WindowRange windowRange) {
+    if (metering.source() != Source.KUBELET) {
+      return _ -> true;
+    }
+    // The history covers an outage of the operator.
+    long from = windowRange.start() - windows.history().toMillis();
+    long to = windowRange.end() + windows.staleness().toMillis();
+    var query =
+        PromQl.withOwnFileSystem(
+            PromQl.selector("kubelet_volume_stats_capacity_bytes", sources.kubelet()),
+            PromQl.selector("mandala_volume_capacity_bytes", sources.operator()),
+            Duration.ofMillis(to - from));
+    var rules = new SampleRules(from, to, metering.measure().highest(), MAX_SERIES);
+    var claims = new HashSet<String>();
+    ask(new PromQuery(query, Instant.ofEpochMilli(to), rules), own -> claims.add(claim(own)));
+    return series -> claims.contains(claim(series));
+  }
+
+  private static String claim(Series series) {
+    return series.label("namespace") + "/" + series.label("persistentvolumeclaim");
   }
 
   /** Counters that seem to begin in these windows, but may have been there before a gap. */

@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import network.mandala.kubernetes.LostNodes;
 import network.mandala.kubernetes.agent.AgentClaim;
+import network.mandala.operator.telemetry.VolumeCapacities;
 
 /**
  * Metrics for billing on what tenants reserve: volume sizes, and the devices and confidential VMs
@@ -47,17 +48,22 @@ final class AllocationMetrics implements MultiCollector {
         GaugeSnapshot.builder()
             .name("mandala_volume_requested_bytes")
             .help("Requested size of a tenant's volume");
+    var capacities =
+        GaugeSnapshot.builder()
+            .name("mandala_volume_capacity_bytes")
+            .help("Provisioned size of a tenant's volume");
     for (var claim : claims.get().toList()) {
       var size = sizeOf(claim);
       if (size != null) {
-        volumes.dataPoint(
-            point(
-                size.doubleValue(),
-                Labels.of(
-                    "namespace",
-                    claim.getMetadata().getNamespace(),
-                    "persistentvolumeclaim",
-                    claim.getMetadata().getName())));
+        var labels =
+            Labels.of(
+                "namespace",
+                claim.getMetadata().getNamespace(),
+                "persistentvolumeclaim",
+                claim.getMetadata().getName());
+        volumes.dataPoint(point(size.doubleValue(), labels));
+        VolumeCapacities.findBytes(claim)
+            .ifPresent(bytes -> capacities.dataPoint(point(bytes.doubleValue(), labels)));
       }
     }
     var devices =
@@ -88,7 +94,7 @@ final class AllocationMetrics implements MultiCollector {
         confidential.dataPoint(point(1, Labels.of("namespace", namespace, "pod", name)));
       }
     }
-    return MetricSnapshots.of(volumes.build(), devices.build(), confidential.build());
+    return MetricSnapshots.of(volumes.build(), capacities.build(), devices.build(), confidential.build());
   }
 
   /** Null until the claim is bound, and while it awaits deletion. Growth counts once it is done. */

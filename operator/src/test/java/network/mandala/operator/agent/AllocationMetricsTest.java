@@ -48,9 +48,26 @@ class AllocationMetricsTest {
     growing.getStatus().setCapacity(Map.of("storage", Quantity.parse("1k")));
 
     assertThat(series(Stream.of(removed, growing), Stream.empty()))
+        .allSatisfy(line -> assertThat(line).contains("growing").endsWith(" 1000.0"))
+        .hasSize(2);
+  }
+
+  @Test
+  void aVolumeHasTheCapacityThatWasProvisionedUnlessItIsAFolder() {
+    var roundedUp = claim("rounded-up", "Bound", "1k");
+    roundedUp.getStatus().setCapacity(Map.of("storage", Quantity.parse("10k")));
+    var folder = claim("folder", "Bound", "1k");
+    folder.getStatus().setCapacity(Map.of("storage", Quantity.parse("1k")));
+    folder
+        .getMetadata()
+        .setAnnotations(
+            Map.of("volume.kubernetes.io/storage-provisioner", "rancher.io/local-path"));
+
+    assertThat(series(Stream.of(roundedUp, folder), Stream.empty()))
+        .filteredOn(line -> line.startsWith("mandala_volume_capacity_bytes"))
         .singleElement()
         .asString()
-        .endsWith(" 1000.0");
+        .endsWith("\"rounded-up\"} 10000.0");
   }
 
   @Test
