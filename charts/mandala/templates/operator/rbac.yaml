@@ -77,6 +77,10 @@ rules:
     resources: [httproutes]
     verbs: [list, delete]
   {{- end }}
+  # Whether cert-manager has issued the certificate of an agent's domain.
+  - apiGroups: [cert-manager.io]
+    resources: [certificates]
+    verbs: [get]
   # Their public addresses are denied to tenants.
   - apiGroups: [""]
     resources: [nodes]

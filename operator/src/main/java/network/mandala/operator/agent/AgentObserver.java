@@ -30,6 +30,7 @@ import network.mandala.crds.project.Project;
 import network.mandala.domain.DomainProof;
 import network.mandala.operator.agent.diagnosis.SymptomReader;
 import network.mandala.operator.agent.domain.AgentCertificates;
+import network.mandala.operator.agent.domain.CertManagerStatus;
 import network.mandala.operator.agent.domain.DomainClaim;
 import network.mandala.operator.agent.domain.DomainRules;
 import network.mandala.operator.agent.domain.WildcardCertificate;
@@ -68,7 +69,7 @@ import network.mandala.operator.registry.TagDigests;
 
 /**
  * Reads the state of one agent. It comes from caches, but for an unready pod's symptoms, for
- * variables that change, and for work on its data.
+ * variables that change, for cert-manager's Certificates, and for work on its data.
  */
 final class AgentObserver {
 
@@ -213,7 +214,7 @@ final class AgentObserver {
         all(StatefulSet.class, context),
         all(PersistentVolumeClaim.class, context),
         pods,
-        domains(agent, project, all(Secret.class, context), now),
+        domains(agent, project, context, now),
         both(agent, sources::quotasIn),
         activity,
         activity != null || needsActivator(agent, open) ? activator.address() : "",
@@ -309,7 +310,7 @@ final class AgentObserver {
 
   /** Also starts the DNS lookups that are due. */
   private List<DomainDecision> domains(
-      Agent agent, Project project, List<Secret> secrets, Instant now) {
+      Agent agent, Project project, Context<Agent> context, Instant now) {
     var id =
         project == null || project.getStatus() == null ? null : project.getStatus().projectId();
     var judged = new LinkedHashMap<String, DomainDecision>();
@@ -323,14 +324,23 @@ final class AgentObserver {
                   settings,
                   sources.agentsWith(claim.host()))
               : judge(agent, claim, id, now);
-      judged.put(
-          claim.host(),
-          settings.acme()
-              ? AgentCertificates.describe(
-                  decision, secrets, certificates.failure(claim.host()), now)
-              : decision);
+      judged.put(claim.host(), withCertificate(agent, decision, context, now));
     }
     return List.copyOf(judged.values());
+  }
+
+  private DomainDecision withCertificate(
+      Agent agent, DomainDecision decision, Context<Agent> context, Instant now) {
+    if (settings.usesCertManager() && decision.routing() == DomainDecision.Routing.ROUTED) {
+      var certificate =
+          new CertManagerReader(context.getClient())
+              .load(agent.getMetadata().getNamespace(), all(Ingress.class, context), decision.host());
+      return CertManagerStatus.describe(decision, certificate);
+    }
+    return settings.acme()
+        ? AgentCertificates.describe(
+            decision, all(Secret.class, context), certificates.failure(decision.host()), now)
+        : decision;
   }
 
   private DomainDecision judge(Agent agent, DomainClaim claim, String projectId, Instant now) {

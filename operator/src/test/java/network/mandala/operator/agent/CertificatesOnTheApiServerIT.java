@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
@@ -56,30 +55,7 @@ class CertificatesOnTheApiServerIT {
     authorityPort = Ports.free();
     challengePort = Ports.free();
     ingress = new FakeIngress(challengePort);
-    var config = folder.resolve("pebble.json");
-    Files.writeString(
-        config,
-        """
-        {"pebble": {"listenAddress": "127.0.0.1:%d", "managementListenAddress": "127.0.0.1:%d",
-          "certificate": "%s", "privateKey": "%s", "httpPort": %d, "tlsPort": 1, "keyAlgorithm": "ecdsa",
-          "retryAfter": {"authz": 1, "order": 1},
-          "profiles": {"default": {"description": "90 days", "validityPeriod": 7776000}}}}
-        """
-            .formatted(
-                authorityPort,
-                Ports.free(),
-                folder.resolve("tls.crt"),
-                folder.resolve("tls.key"),
-                ingress.port()));
-    authority =
-        RunningProgram.start(
-            folder,
-            "pebble",
-            List.of(
-                "-config",
-                config.toString(),
-                "-dnsserver",
-                "127.0.0.1:" + dns.address().getPort()));
+    authority = Pebble.start(folder, authorityPort, ingress.port(), dns);
     try (var operator = TestOperator.start(api, folder, settings(), Writes.unlimited())) {
       tenant = Tenant.withProject(api.client(), "certified");
     }

@@ -20,7 +20,7 @@ import network.mandala.operator.certificate.CertificateSecret;
 public final class AgentCertificates {
 
   /** How often to check a pending certificate. */
-  private static final Duration WHILE_WAITING = Duration.ofSeconds(15);
+  static final Duration WHILE_WAITING = Duration.ofSeconds(15);
 
   private AgentCertificates() {}
 

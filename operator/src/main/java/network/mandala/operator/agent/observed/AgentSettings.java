@@ -37,6 +37,11 @@ public record AgentSettings(
     boolean stopsOverfullVolumes,
     String bridgeUrl) {
 
+  /** Whether cert-manager gets the certificates of custom domains. */
+  public boolean usesCertManager() {
+    return ingress.certManager() && !ingress.gateway().isSet();
+  }
+
   public static AgentSettings of(OperatorConfig config) {
     return new AgentSettings(
         config.domain(),
