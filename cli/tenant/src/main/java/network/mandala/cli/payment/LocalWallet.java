@@ -86,6 +86,10 @@ record LocalWallet(URI url) {
     try (var client = HttpClients.create(CONNECT)) {
       var response = client.send(request, HttpClients.boundedBody(MOST_BYTES));
       var body = Json.PLAIN.readTree(response.body());
+      if (response.statusCode() / 100 == 4 && body.has("reviewActionResults")) {
+        throw new Failure(
+            "the wallet could not broadcast the payment. Look at its history before you pay again");
+      }
       if (response.statusCode() / 100 != 2) {
         // BSV Desktop answers 503 also if its window closes while it pays.
         boolean mayHavePaid =
