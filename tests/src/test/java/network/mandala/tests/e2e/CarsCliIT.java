@@ -14,7 +14,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import network.mandala.bridge.testing.CarsCli;
 import network.mandala.bridge.testing.NodeProgram;
 import network.mandala.bridge.testing.RawClient;
-import network.mandala.bridge.testing.WalletStub;
+import network.mandala.bridge.testing.ToolboxWallet;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
@@ -38,7 +38,7 @@ class CarsCliIT {
   @TempDir static Path folder;
 
   private static WalletKey key;
-  private static WalletStub wallet;
+  private static ToolboxWallet wallet;
   private static RawClient owner;
   private static String project;
   private static String site;
@@ -51,7 +51,7 @@ class CarsCliIT {
     ThreadLocalRandom.current().nextBytes(secret);
     secret[0] = 1; // below the order of the curve
     key = WalletKey.parse(HexFormat.of().formatHex(secret));
-    wallet = WalletStub.start(key);
+    wallet = ToolboxWallet.onUsualPort(key);
     owner = new RawClient(key, NODE).shakeHands();
     assertThat(owner.send(owner.post("/api/v1/register", "{}")).status()).isEqualTo(200);
     project = SignedProjects.create(owner, "{\"name\":\"cars e2e\",\"network\":\"testnet\"}");
@@ -77,7 +77,7 @@ class CarsCliIT {
     assertThat(cars.run("project", "topup", "0", "--amount", "100000").said())
         .contains("✅ Balance topped up by 100000 sats.");
 
-    assertThat(wallet.nextPayment().satoshis()).isEqualTo(100_000);
+    assertThat(wallet.payments()).containsExactly(100_000L);
     assertThat(cars.run("project", "billing-stats", "0", "--type", "credit").said())
         .containsPattern("credit +│ 100000\\.00000000 +│")
         .containsOnlyOnce("top_up");

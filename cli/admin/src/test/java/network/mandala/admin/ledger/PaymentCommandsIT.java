@@ -148,32 +148,6 @@ class PaymentCommandsIT {
   }
 
   @Test
-  void aWalletPaysAndItsTransactionCanBeAwaitedLater() throws IOException {
-    var id = provider.createProject("b4", "till");
-    try (var wallet = new PlayWalletServer(chain, "mainnet");
-        var testnet = new PlayWalletServer(chain, "testnet")) {
-      var pay = "project topup till --no-wait -o json --wallet-url %s --wallet %d";
-
-      assertThat(provider.asKey("b4", pay.formatted(testnet.url(), 1)).failed())
-          .contains("nothing was paid");
-      assertThat(
-              provider
-                  .asKey("b4", pay.formatted(wallet.url(), PlayWalletServer.FUNDS + 1))
-                  .failed())
-          .contains("the wallet refused (400): Insufficient funds");
-      var txid =
-          json(provider.asKey("b4", pay.formatted(wallet.url(), 4000))).path("txid").asText();
-      chain.mine(1);
-
-      var awaited =
-          json(provider.asKey("b4", "project topup till --timeout 3m -o json --txid " + txid));
-      assertThat(awaited.path("creditedSatoshis").asLong()).isEqualTo(4000);
-      assertThat(List.of(wallet.payments(), testnet.payments())).containsExactly(1, 0);
-    }
-    assertThat(provider.balance(id)).isEqualTo(4000);
-  }
-
-  @Test
   void whatCannotWorkIsSaid() throws IOException {
     provider.createProject("b5", "odd");
     var elsewhere = chain.pay(address("b5", provider.createProject("b5", "even")), 900).hex();

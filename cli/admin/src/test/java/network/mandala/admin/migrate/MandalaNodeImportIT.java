@@ -20,7 +20,7 @@ import network.mandala.bridge.environment.ProjectKeys;
 import network.mandala.bridge.testing.CarsCli;
 import network.mandala.bridge.testing.NodeProgram;
 import network.mandala.bridge.testing.RunningBridge;
-import network.mandala.bridge.testing.WalletStub;
+import network.mandala.bridge.testing.ToolboxWallet;
 import network.mandala.cli.CommandRun;
 import network.mandala.crds.project.Admin;
 import network.mandala.crds.project.PodSecurity;
@@ -117,7 +117,7 @@ class MandalaNodeImportIT {
     migrate().ok();
     var cars = CarsCli.in(folder, bridge.url(), id, "mainnet");
 
-    try (var _ = WalletStub.start(OWNER_KEY)) {
+    try (var _ = ToolboxWallet.onUsualPort(OWNER_KEY)) {
       assertThat(cars.run("project", "ls", "0").said())
           .containsPattern(id + " +│ shop +│ 70000\\.00000000");
       assertThat(cars.run("project", "list-admins", "0").said()).contains(OWNER, FRIEND);

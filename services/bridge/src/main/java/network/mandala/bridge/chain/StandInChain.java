@@ -108,10 +108,15 @@ public final class StandInChain {
 
       var block = new ArrayList<>(List.of(anyHash(), anyHash()));
       block.addAll(waiting);
-      blocks.add(block);
-      waiting.forEach(id -> heights.put(id, tip()));
-      waiting.clear();
+      append(block);
     }
+  }
+
+  /** The block must have all that waits. */
+  synchronized void append(List<TxId> block) {
+    blocks.add(block);
+    waiting.forEach(id -> heights.put(id, tip()));
+    waiting.clear();
   }
 
   /** The newest blocks are lost, and their transactions wait again. */

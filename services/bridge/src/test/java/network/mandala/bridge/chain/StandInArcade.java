@@ -4,13 +4,22 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** An Arcade with its Chaintracks, on a {@link StandInChain}. */
 public final class StandInArcade extends StandInHeaders {
+  private final Predicate<Transaction> miner;
   private volatile int behind;
 
   public StandInArcade(StandInChain chain, InetAddress address) throws IOException {
+    this(chain, address, chain::accepts);
+  }
+
+  /** The miner decides about each transaction, and adds it to the chain if it accepts it. */
+  StandInArcade(StandInChain chain, InetAddress address, Predicate<Transaction> miner)
+      throws IOException {
     super(chain, address);
+    this.miner = miner;
   }
 
   /** It has not seen the newest blocks. */
@@ -23,7 +32,7 @@ public final class StandInArcade extends StandInHeaders {
     var path = request.path();
     if (path.equals("/tx")) {
       var sent = FakeArc.Spent.read(JSON.writeValueAsBytes(request.body())).transaction();
-      return chain.accepts(sent)
+      return miner.test(sent)
           ? new Reply(202, Map.of("txid", sent.id().hex(), "txStatus", "RECEIVED"))
           : new Reply(400, Map.of("error", "transaction failed validation", "status", 461));
     }

@@ -13,11 +13,12 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import network.mandala.accounting.money.Network;
 import network.mandala.accounting.money.Satoshis;
+import network.mandala.bridge.chain.MockChainServices;
 import network.mandala.bridge.testing.BridgeProgram;
 import network.mandala.bridge.testing.CarsCli;
 import network.mandala.bridge.testing.NodeProgram;
 import network.mandala.bridge.testing.RawClient;
-import network.mandala.bridge.testing.WalletStub;
+import network.mandala.bridge.testing.ToolboxWallet;
 import network.mandala.crds.project.Admin;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.Role;
@@ -48,12 +49,6 @@ class CarsIT {
   private static final WalletKey FRIEND = WalletKey.parse("33".repeat(32));
 
   /** A name server that refuses at once. */
-  private static final Map<String, ?> CONFIG =
-      Map.of(
-          "domains",
-          Map.of("dns", Map.of("servers", List.of("127.0.0.1:1"))),
-          "payments",
-          Map.of("verifier", "trusted-test"));
 
   @RegisterExtension static final ApiServer api = ApiServer.shared();
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
@@ -62,7 +57,8 @@ class CarsIT {
   @TempDir Path folder;
 
   private static BridgeProgram bridge;
-  private static WalletStub wallet;
+  private static ToolboxWallet wallet;
+  private static MockChainServices chain;
   private static RawClient owner;
 
   private String project;
@@ -71,8 +67,15 @@ class CarsIT {
   @BeforeAll
   static void start() throws IOException {
     assumeTrue(NodeProgram.isAvailable(), "there is no node on this machine");
-    bridge = BridgeProgram.start(files, api.kubeconfig(), mysql.settings(), CONFIG, List.of());
-    wallet = WalletStub.start(OWNER);
+    wallet = ToolboxWallet.onUsualPort(OWNER);
+    chain = new MockChainServices(wallet);
+    var config =
+        Map.of(
+            "domains",
+            Map.of("dns", Map.of("servers", List.of("127.0.0.1:1"))),
+            "payments",
+            Map.of("test", chain.urls(), "testPayers", List.of(OWNER.publicKey().hex())));
+    bridge = BridgeProgram.start(files, api.kubeconfig(), mysql.settings(), config, List.of());
     owner = new RawClient(OWNER, bridge.url()).shakeHands();
     register(owner);
     register(new RawClient(FRIEND, bridge.url()).shakeHands());
@@ -80,11 +83,12 @@ class CarsIT {
 
   @AfterAll
   static void stop() {
-    if (wallet != null) {
-      wallet.close();
-    }
     if (bridge != null) {
       bridge.close();
+    }
+    if (chain != null) {
+      chain.close();
+      wallet.close();
     }
   }
 
@@ -274,18 +278,26 @@ class CarsIT {
   }
 
   @Test
-  void aTopUpIsCreditedOnce() throws IOException {
+  void aTopUpIsCreditedOnceAndOnlyIfTheChainAcceptsIt() throws IOException {
     theOperatorKnowsIt();
 
     var run = cars.run("project", "topup", "0", "--amount", "1000");
 
     assertThat(run.said()).contains("✅ Balance topped up by 1000 sats.");
-    assertThat(wallet.nextPayment().satoshis()).isEqualTo(1000);
+    assertThat(wallet.payments()).containsExactly(1000L);
     assertThat(mysql.ledger().accounts().balance(project)).isEqualTo(Satoshis.of(1000));
     assertThat(cars.run("project", "ls", "0").said()).contains("1000.00000000");
     assertThat(cars.run("project", "billing-stats", "0").said())
         .containsPattern("credit +│ 1000\\.00000000 +│ 1000\\.00000000")
         .containsOnlyOnce("credit ");
+
+    chain.mine(1);
+    wallet.spendElsewhere();
+    // It reports a success whatever the answer is.
+    cars.run("project", "topup", "0", "--amount", "2000");
+
+    assertThat(wallet.payments()).containsExactly(1000L, 2000L);
+    assertThat(mysql.ledger().accounts().balance(project)).isEqualTo(Satoshis.of(1000));
   }
 
   /** What the operator does when it sees a project. */

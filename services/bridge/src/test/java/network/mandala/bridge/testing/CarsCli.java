@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 
 /**
  * The published command line {@code cars}, in a folder of its own with one configuration: index 0
- * is this node and this project. It needs a {@link WalletStub}.
+ * is this node and this project. It needs a {@link ToolboxWallet}.
  */
 public final class CarsCli {
   private static final ObjectMapper JSON = new ObjectMapper();
