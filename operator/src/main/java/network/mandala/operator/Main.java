@@ -29,10 +29,12 @@ public final class Main {
   private static OperatorProcess create(Map<String, String> environment) throws IOException {
     var config = OperatorConfig.load(Program.configuration(environment, CONFIG_FILE), environment);
     var clock = Clock.systemUTC();
+    var fence = new LeaseFence(config.leaderElection(), clock);
     return OperatorProcess.create(
         config,
         new OperatorProcess.Inputs(
-            KubernetesClients.create(new LeanSerialization()),
+            KubernetesClients.create(new LeanSerialization(), fence),
+            fence,
             environment.getOrDefault("POD_NAME", "operator-" + UUID.randomUUID()),
             clock,
             // The start time that the OS reports may be off by a second.

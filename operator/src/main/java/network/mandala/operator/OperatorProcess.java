@@ -96,9 +96,9 @@ public final class OperatorProcess implements Running {
   private final HealthServer health;
   private final HttpServer tokens;
   private final Leadership leadership;
+  private final LeaseFence fence;
   private final Operator operator;
-
-  /** Kept, because the SDK locks its list of controllers while it queues the first reconciles. */
+  private final ControllerSet controllers;
   private final Cache<Agent> agents;
 
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -109,12 +109,14 @@ public final class OperatorProcess implements Running {
   /**
    * The process's inputs besides its configuration.
    *
+   * @param fence must be an interceptor of the client
    * @param identity name of this replica
    * @param startedAt when the process began, for the time to its first reconcile
    * @param onLostLeadership must end the process at once
    */
   public record Inputs(
       KubernetesClient client,
+      LeaseFence fence,
       String identity,
       Clock clock,
       Instant startedAt,
@@ -141,12 +143,11 @@ public final class OperatorProcess implements Running {
       if (!awaitApiServer() || !awaitCrds()) {
         return;
       }
-      operator.start();
-      requireFilledCaches();
-      if (!config.leaderElection().enabled()) {
-        leadership.started();
+      controllers.startCaches();
+      if (awaitCaches()) {
+        leadership.start();
+        ready = true;
       }
-      ready = true;
     } catch (RuntimeException e) {
       close();
       throw e;
@@ -189,6 +190,19 @@ public final class OperatorProcess implements Running {
     return true;
   }
 
+  /** Returns false if the process is closed first. */
+  private boolean awaitCaches() {
+    for (var open = controllers.unhealthyCaches();
+        !open.isEmpty();
+        open = controllers.unhealthyCaches()) {
+      log.warn("Waiting for caches to sync: {}", open);
+      if (!pause(API_SERVER_RETRY)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   /** Returns false if the process is closed meanwhile. */
   private boolean pause(Duration time) {
     try {
@@ -204,6 +218,7 @@ public final class OperatorProcess implements Running {
     this.config = config;
     client = inputs.client();
     clock = inputs.clock();
+    fence = inputs.fence();
     crds = lifecycle.closeOnShutdown(new InstalledCrds(client));
     var stale = new StaleResources(metrics, clock);
     var projects = new ProjectController(stale, Background.THREADS);
@@ -212,7 +227,8 @@ public final class OperatorProcess implements Running {
     var canary =
         new Canary(client, metrics, clock, config.canary().interval(), config.canary().deadline());
     var certificates = new Certificates(client, config.acme(), config.ingress().className(), clock);
-    var threads = new ReconcilerThreads(config.reconcile().threads(), this::findAgent);
+    var threads =
+        new ReconcilerThreads(config.reconcile().threads(), this::findAgent, fence::runWhenOpen);
 
     var cleaner = createCleaner(grants);
     var quota =
@@ -224,8 +240,10 @@ public final class OperatorProcess implements Running {
     tokens = lifecycle.closeOnShutdown(serveTokensAndChallenges(grants, quota, certificates));
 
     // Only the leader reconciles. It releases the Lease after everything below has stopped.
-    leadership = prepareLeaderElection(inputs);
+    leadership = new Leadership(config.leaderElection(), client, inputs.identity(), fence, clock, this::startLeading, inputs.onLostLeadership(), metrics);
+    lifecycle.onShutdown(leadership::release);
     operator = new Operator(overrider -> configure(overrider, threads, inputs.startedAt()));
+    controllers = new ControllerSet(operator);
     var context = createContext(inputs.identity(), stale, grants, cleaner);
     projects.register(context, canary, tokens.port());
     var usage = registerWorkloads(context, lifecycle.closeOnShutdown(certificates), threads);
@@ -273,18 +291,9 @@ public final class OperatorProcess implements Running {
                 certificates.challenges())));
   }
 
-  private Leadership prepareLeaderElection(Inputs inputs) {
-    var election =
-        new Leadership(
-            config.leaderElection(),
-            inputs.identity(),
-            lifecycle::startLeading,
-            inputs.onLostLeadership(),
-            metrics);
-    if (config.leaderElection().enabled()) {
-      lifecycle.onShutdown(() -> election.release(client));
-    }
-    return election;
+  private void startLeading() {
+    lifecycle.startLeading();
+    controllers.startReconciling();
   }
 
   private void configure(
@@ -301,9 +310,6 @@ public final class OperatorProcess implements Running {
         .withStopOnInformerErrorDuringStartup(false)
         .withCacheSyncTimeout(CACHE_TIMEOUT)
         .withCloseClientOnStop(false);
-    if (config.leaderElection().enabled()) {
-      overrider.withLeaderElectionConfiguration(leadership.configuration());
-    }
   }
 
   private ControllerContext createContext(
@@ -356,8 +362,8 @@ public final class OperatorProcess implements Running {
             metrics.getPrometheusRegistry(),
             () -> Stream.concat(Stream.concat(runnerPods.get(), sporePods.get()), jobs.pods()));
     // Running jobs stop first, then reconciles, then the caches that both read.
-    lifecycle.onShutdown(operator::stop);
-    lifecycle.onShutdown(() -> threads.finish(STOP_TIMEOUT));
+    lifecycle.onShutdown(controllers::stop);
+    lifecycle.onShutdown(() -> threads.finish(fence.isOpen() ? STOP_TIMEOUT : Duration.ZERO));
     lifecycle.closeOnShutdown(jobs);
     return usage;
   }
@@ -371,12 +377,18 @@ public final class OperatorProcess implements Running {
       var sweep =
           new RegistrySweep(
               context.cleaner(), usage, registry.keepUnneeded(), sharedCache(), () -> ready, clock);
-      lifecycle.onLeading(() -> tasks.every(registry.sweepInterval(), "registry-sweep", sweep));
+      lifecycle.onLeading(
+          () -> tasks.every(registry.sweepInterval(), "registry-sweep", fenced(sweep)));
     }
     if (config.canary().enabled()) {
       lifecycle.closeOnShutdown(canary);
       lifecycle.onLeading(canary::start);
     }
+  }
+
+  /** For a task that deletes from the registry, which the fence cannot intercept. */
+  private Runnable fenced(Runnable task) {
+    return () -> fence.runWhenOpen(task);
   }
 
   private Set<String> sharedCache() {
@@ -394,7 +406,12 @@ public final class OperatorProcess implements Running {
     lifecycle.onLeading(() -> sweeping.set(!config.registry().sweepInterval().isZero()));
     var eviction =
         new RegistryEviction(
-            cleaner, quota, usage, sharedCache(), () -> ready && sweeping.get(), clock);
+            cleaner,
+            quota,
+            usage,
+            sharedCache(),
+            () -> ready && sweeping.get() && fence.isOpen(),
+            clock);
     var prune =
         new ModelPrune(
             client,
@@ -411,7 +428,7 @@ public final class OperatorProcess implements Running {
                 GarbageCollection.INTERVAL,
                 "registry-gc",
                 () -> collection.run(cleaner::isEmpty));
-    lifecycle.onLeading(() -> tasks.every(ModelPrune.INTERVAL, "registry-prune", prune));
+    lifecycle.onLeading(() -> tasks.every(ModelPrune.INTERVAL, "registry-prune", fenced(prune)));
     lifecycle.onShutdown(tasks::cancel);
   }
 
@@ -423,15 +440,6 @@ public final class OperatorProcess implements Running {
     lifecycle.onShutdown(
         new PeriodicTasks().every(BackupMetrics.INTERVAL, "backup-metrics", backups, collections, volumes)
             ::cancel);
-  }
-
-  private void requireFilledCaches() {
-    var runtime = operator.getRuntimeInfo();
-    if (!runtime.allEventSourcesAreHealthy()) {
-      throw new IllegalStateException(
-          "caches did not sync within %s: %s"
-              .formatted(CACHE_TIMEOUT, runtime.unhealthyEventSources()));
-    }
   }
 
   /** The port of health and metrics. */

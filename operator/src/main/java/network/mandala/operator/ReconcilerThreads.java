@@ -5,6 +5,7 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -26,8 +27,13 @@ final class ReconcilerThreads {
 
   private final ThreadPoolExecutor threads;
   private final Function<ResourceID, Optional<Agent>> cachedAgents;
+  private final Executor gate;
 
-  ReconcilerThreads(int number, Function<ResourceID, Optional<Agent>> cachedAgents) {
+  /**
+   * @param gate runs each reconcile on the calling thread, and may hold it back first
+   */
+  ReconcilerThreads(int number, Function<ResourceID, Optional<Agent>> cachedAgents, Executor gate) {
+    this.gate = gate;
     this.cachedAgents = cachedAgents;
     threads = new FairExecutor(number);
   }
@@ -92,7 +98,7 @@ final class ReconcilerThreads {
 
     private void run(ReconcileQueue.Started started) {
       try {
-        started.reconcile().run();
+        gate.execute(started.reconcile());
       } finally {
         queue.finished(started);
         startNext();

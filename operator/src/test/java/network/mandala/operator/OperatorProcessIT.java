@@ -2,26 +2,38 @@ package network.mandala.operator;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.condition.StatusConditions;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectSpec;
 import network.mandala.crds.testing.ApiServer;
+import network.mandala.crds.testing.TestResources;
+import network.mandala.fixtures.Clocks;
+import network.mandala.operator.config.OperatorConfig;
 import network.mandala.operator.testing.TestOperator;
 import network.mandala.operator.testing.Writes;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,6 +53,8 @@ class OperatorProcessIT {
           "MANDALA_CONFIG_LEADER_ELECTION_NAMESPACE", "mandala-system");
 
   @TempDir private static Path folder;
+  private final AtomicLong skipped = new AtomicLong();
+  private final Clock clock = Clocks.of(() -> Instant.now().plusSeconds(skipped.get()));
   private KubernetesClient client;
 
   @BeforeEach
@@ -81,6 +95,84 @@ class OperatorProcessIT {
                       > 0);
     } finally {
       first.close();
+    }
+  }
+
+  @Test
+  void theLeaderOutlastsAnOutageOfTheApiServerAndTheStandbyLeavesItTheLease() {
+    try (var first = replica(Writes.unlimited())) {
+      awaitLeading(first);
+      var leader = leaseHolder();
+      try (var second = replica(Writes.unlimited())) {
+        api.stop();
+        try {
+          skipped.addAndGet(600);
+          assertThat(first.metric("mandala_leader")).isZero();
+          assertThat(first.get("/readyz").statusCode()).isEqualTo(200);
+        } finally {
+          api.start();
+        }
+        client = api.client();
+
+        create("resumed");
+        awaitReady("resumed");
+        assertThat(leaseHolder()).isEqualTo(leader);
+        assertThat(List.of(first, second)).noneMatch(TestOperator::hasExited);
+      }
+    }
+  }
+
+  @Test
+  void aLeaderThatCannotRenewDoesNothingAndExitsOnlyOnceAnotherLeads() {
+    var stall = new AtomicReference<>(CompletableFuture.<Void>completedFuture(null));
+    var stalled = new AtomicBoolean();
+    var writes =
+        Writes.heldBy(
+            path -> {
+              if (path.endsWith("/leases/mandala-operator")) {
+                stalled.set(!stall.get().isDone());
+                stall.get().join();
+              }
+            });
+    try (var first = replica(writes)) {
+      try {
+        awaitLeading(first);
+        stall.set(new CompletableFuture<>());
+        await().atMost(SOON).untilTrue(stalled);
+        skipped.addAndGet(60);
+        create("meanwhile");
+
+        try (var second = replica(Writes.unlimited())) {
+          awaitLeading(second);
+          awaitReady("meanwhile");
+          assertThat(first.hasExited()).isFalse();
+          stall.get().complete(null);
+
+          await().atMost(SOON).until(first::hasExited);
+          assertThat(writes.withReads()).noneMatch(request -> request.contains("meanwhile"));
+        }
+      } finally {
+        stall.get().complete(null);
+      }
+    }
+  }
+
+  @Test
+  void anOverdueLeaseStopsWritesThatAreAlreadyDecided() {
+    var fence = new LeaseFence(new OperatorConfig.LeaderElection(true, "a", "default"), clock);
+    try (var fenced =
+        new KubernetesClientBuilder()
+            .withConfig(new ConfigBuilder(api.config()).withRequestRetryBackoffLimit(2).build())
+            .withHttpClientBuilderConsumer(http -> http.addOrReplaceInterceptor("fence", fence))
+            .build()) {
+      var namespace = fenced.resource(TestResources.namespace("fenced"));
+      fence.openUntil(clock.instant());
+
+      assertThatThrownBy(namespace::create).isInstanceOf(KubernetesClientException.class);
+      assertThat(namespace.get()).isNull();
+
+      fence.openUntil(Instant.MAX);
+      assertThat(namespace.create()).isNotNull();
     }
   }
 
@@ -210,6 +302,14 @@ class OperatorProcessIT {
 
     assertThat(starting.join(SOON.plusSeconds(30))).isTrue();
     awaitReady("patient");
+  }
+
+  private TestOperator replica(Writes writes) {
+    return TestOperator.start(api, folder, REPLICATED, writes, clock);
+  }
+
+  private static void awaitLeading(TestOperator replica) {
+    await().atMost(SOON).until(() -> replica.metric("mandala_leader") == 1);
   }
 
   private String leaseHolder() {

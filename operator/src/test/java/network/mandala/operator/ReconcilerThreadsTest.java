@@ -11,7 +11,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class ReconcilerThreadsTest {
-  private final ReconcilerThreads threads = new ReconcilerThreads(1, _ -> Optional.empty());
+  private final ReconcilerThreads threads =
+      new ReconcilerThreads(1, _ -> Optional.empty(), Runnable::run);
   private final List<String> done = new CopyOnWriteArrayList<>();
   private final CountDownLatch begun = new CountDownLatch(1);
   private final CountDownLatch free = new CountDownLatch(1);

@@ -16,8 +16,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import network.mandala.crds.testing.ApiServer;
+import network.mandala.operator.LeaseFence;
 import network.mandala.operator.OperatorProcess;
 import network.mandala.operator.config.OperatorConfig;
 import network.mandala.operator.reconcile.LeanSerialization;
@@ -45,8 +47,10 @@ public final class TestOperator implements AutoCloseable {
 
   private final KubernetesClient client;
   private final OperatorProcess process;
+  private final AtomicBoolean exited;
 
-  private TestOperator(KubernetesClient client, OperatorProcess process) {
+  private TestOperator(KubernetesClient client, OperatorProcess process, AtomicBoolean exited) {
+    this.exited = exited;
     this.client = client;
     this.process = process;
   }
@@ -60,29 +64,37 @@ public final class TestOperator implements AutoCloseable {
    */
   public static TestOperator start(
       ApiServer api, Path folder, Map<String, String> overrides, Writes writes) {
-    var client =
-        new KubernetesClientBuilder()
-            .withKubernetesSerialization(SERIALIZATION)
-            .withConfig(OperatorRole.configOf(api))
-            .withHttpClientBuilderConsumer(http -> http.addOrReplaceInterceptor("writes", writes))
-            .build();
+    return start(api, folder, overrides, writes, Clock.systemUTC());
+  }
+
+  /** As above, with a clock that the test moves. */
+  public static TestOperator start(
+      ApiServer api, Path folder, Map<String, String> overrides, Writes writes, Clock clock) {
     try {
-      var clock = Clock.systemUTC();
-      var process =
-          OperatorProcess.create(
-              config(folder, overrides),
-              new OperatorProcess.Inputs(
-                  client,
-                  "test-" + UUID.randomUUID(),
-                  clock,
-                  clock.instant(),
-                  () -> {
-                    throw new IllegalStateException("leadership lost");
-                  }));
+      var config = config(folder, overrides);
+      var fence = new LeaseFence(config.leaderElection(), clock);
+      var client =
+          new KubernetesClientBuilder()
+              .withKubernetesSerialization(SERIALIZATION)
+              .withConfig(OperatorRole.configOf(api))
+              .withHttpClientBuilderConsumer(
+                  http ->
+                      http.addOrReplaceInterceptor("writes", writes)
+                          .addOrReplaceInterceptor("fence", fence))
+              .build();
+      var exited = new AtomicBoolean();
+      var inputs =
+          new OperatorProcess.Inputs(
+              client,
+              fence,
+              "test-" + UUID.randomUUID(),
+              clock,
+              clock.instant(),
+              () -> exited.set(true));
+      var process = OperatorProcess.create(config, inputs);
       startUnlessDead(process, writes);
-      return new TestOperator(client, process);
+      return new TestOperator(client, process, exited);
     } catch (IOException e) {
-      client.close();
       throw new UncheckedIOException(e);
     }
   }
@@ -132,6 +144,11 @@ public final class TestOperator implements AutoCloseable {
 
   public OperatorProcess process() {
     return process;
+  }
+
+  /** Whether a real process would have halted for its lost Lease. */
+  public boolean hasExited() {
+    return exited.get();
   }
 
   /** What it answers at a path of its health port. */

@@ -3,6 +3,7 @@ package network.mandala.kubernetes;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.http.Interceptor;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 
 /** Creates clients that fail within seconds when the API server is down, instead of minutes. */
@@ -18,12 +19,23 @@ public final class KubernetesClients {
   }
 
   public static KubernetesClient create(KubernetesSerialization serialization) {
+    return builder(serialization).build();
+  }
+
+  /** The interceptor sees each request, and each retry of one. */
+  public static KubernetesClient create(
+      KubernetesSerialization serialization, Interceptor interceptor) {
+    return builder(serialization)
+        .withHttpClientBuilderConsumer(http -> http.addOrReplaceInterceptor("own", interceptor))
+        .build();
+  }
+
+  private static KubernetesClientBuilder builder(KubernetesSerialization serialization) {
     var config = Config.autoConfigure(null);
     config.setRequestTimeout(REQUEST_TIMEOUT_MILLIS);
     config.setRequestRetryBackoffLimit(RETRIES);
     return new KubernetesClientBuilder()
         .withConfig(config)
-        .withKubernetesSerialization(serialization)
-        .build();
+        .withKubernetesSerialization(serialization);
   }
 }
