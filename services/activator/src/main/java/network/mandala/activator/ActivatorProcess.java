@@ -10,7 +10,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeoutException;
 import network.mandala.activator.access.AccessProxy;
 import network.mandala.activator.edge.Edge;
 import network.mandala.proxy.ConnectionShares;
@@ -26,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ActivatorProcess implements Running {
   private static final Logger log = LoggerFactory.getLogger(ActivatorProcess.class);
-  private static final Duration CACHE_SYNC_TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration CALLERS_TIMEOUT = Duration.ofSeconds(30);
 
   private final Settings settings;
   private final OtlpExport export;
@@ -53,7 +52,7 @@ final class ActivatorProcess implements Running {
   @Override
   public void start() {
     try {
-      agents.start(CACHE_SYNC_TIMEOUT);
+      agents.start(CALLERS_TIMEOUT);
       var queue = new ColdStartQueue(agents, settings.longestHold(), settings.mostHeld());
       metrics.gauge("mandala.activator.held", queue, ColdStartQueue::total);
       listener = new ProxyServer(settings.mostConnections(), settings.toDrain(), Clock.systemUTC());
@@ -77,14 +76,12 @@ final class ActivatorProcess implements Running {
           access.port(),
           access.internalPort());
       if (settings.hasEdge()) {
-        edge = Edge.open(client, settings.edge(), metrics, export, CACHE_SYNC_TIMEOUT);
+        edge = Edge.open(client, settings.edge(), metrics, export);
         log.info("Serving spores on port {}", edge.port());
       }
       log.info("Listening on port {}, health on {}", port, health.port());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    } catch (TimeoutException e) {
-      throw new IllegalStateException("caches did not sync in " + CACHE_SYNC_TIMEOUT, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

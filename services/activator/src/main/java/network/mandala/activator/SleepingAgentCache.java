@@ -20,8 +20,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import network.mandala.activator.caller.Callers;
 import network.mandala.activator.endpoint.Endpoints;
 import network.mandala.crds.agent.AgentActivity;
@@ -124,20 +122,23 @@ public final class SleepingAgentCache implements AutoCloseable, Activity.Reports
   }
 
   /**
-   * Returns when the caches have synced.
+   * Returns when the caches have synced. It waits for the API server, because exiting would mean
+   * minutes of CrashLoopBackOff.
    *
-   * @throws TimeoutException if they do not sync in time
+   * @param forCallers how long to wait for the cache of callers
    */
-  void start(Duration atMost) throws InterruptedException, TimeoutException {
+  void start(Duration forCallers) throws InterruptedException {
+    leases.exceptionHandler((_, _) -> true);
+    slices.exceptionHandler((_, _) -> true);
     try {
       CompletableFuture.allOf(
               leases.start().toCompletableFuture(), slices.start().toCompletableFuture())
-          .get(atMost.toMillis(), TimeUnit.MILLISECONDS);
+          .get();
     } catch (ExecutionException e) {
       throw new IllegalStateException("cannot watch Leases and EndpointSlices", e);
     }
     if (leases.getStore().list().stream().anyMatch(ScaledToZeroAgent::hasAccess)) {
-      callers.awaitSynced(atMost.dividedBy(2));
+      callers.awaitSynced(forCallers);
     }
   }
 

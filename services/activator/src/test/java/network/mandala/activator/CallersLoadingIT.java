@@ -7,11 +7,14 @@ import static org.awaitility.Awaitility.await;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.net.InetAddress;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import network.mandala.activator.access.AgentDirectory.UnknownCaller;
 import network.mandala.crds.testing.ApiServer;
 import org.junit.jupiter.api.AfterEach;
@@ -108,6 +111,25 @@ class CallersLoadingIT {
               () ->
                   assertThat(agents.callers().findService("default", serviceAddress))
                       .contains("api"));
+    }
+  }
+
+  @Test
+  void aCacheThatStartsWhileTheApiServerIsAwayWaitsForIt() throws Exception {
+    var impatient = new ConfigBuilder(api.config()).withRequestRetryBackoffLimit(0).build();
+    try (var client = new KubernetesClientBuilder().withConfig(impatient).build();
+        var agents = new SleepingAgentCache(client, Clock.systemUTC())) {
+      var starting =
+          new FutureTask<>(
+              () -> {
+                agents.start(SOON);
+                return agents.isSynced();
+              });
+      api.stop();
+      Thread.startVirtualThread(starting);
+      api.start();
+
+      assertThat(starting.get(2, TimeUnit.MINUTES)).isTrue();
     }
   }
 

@@ -34,19 +34,11 @@ public final class Edge implements AutoCloseable {
     this.listener = listener;
   }
 
-  /**
-   * Starts listening once the caches have synced.
-   *
-   * @param syncTimeout how long that may take
-   */
+  /** Starts listening once the caches have synced. */
   public static Edge open(
-      KubernetesClient client,
-      Settings settings,
-      MeterRegistry registry,
-      OtlpExport export,
-      Duration syncTimeout)
-      throws IOException, InterruptedException, TimeoutException {
-    return open(client, settings, registry, export, syncTimeout, UnaryOperator.identity());
+      KubernetesClient client, Settings settings, MeterRegistry registry, OtlpExport export)
+      throws IOException, InterruptedException {
+    return open(client, settings, registry, export, UnaryOperator.identity());
   }
 
   static Edge open(
@@ -54,13 +46,12 @@ public final class Edge implements AutoCloseable {
       Settings settings,
       MeterRegistry registry,
       OtlpExport export,
-      Duration syncTimeout,
       UnaryOperator<Endpoint> addresses)
-      throws IOException, InterruptedException, TimeoutException {
+      throws IOException, InterruptedException {
     var metrics = new EdgeMetrics(registry);
     var routes = new Routes(client, metrics::forget);
     try {
-      routes.start(syncTimeout);
+      routes.start();
       var server =
           new ProxyServer(settings.mostConnections(), settings.toDrain(), Clock.systemUTC());
       registry.gauge("mandala.edge.connections", server, ProxyServer::openRequests);
@@ -76,7 +67,7 @@ public final class Edge implements AutoCloseable {
               new ConnectionShares(settings.mostConnections()));
       int port = server.listen(new InetSocketAddress(settings.port()), exchange::serve);
       return new Edge(routes, server, port);
-    } catch (IOException | InterruptedException | TimeoutException | RuntimeException e) {
+    } catch (IOException | InterruptedException | RuntimeException e) {
       routes.close();
       throw e;
     }

@@ -7,15 +7,12 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import network.mandala.activator.endpoint.Endpoints;
@@ -60,16 +57,14 @@ final class Routes implements AutoCloseable {
     slices.addEventHandler(changes(Endpoints::service));
   }
 
-  /**
-   * Returns when the caches have synced.
-   *
-   * @throws TimeoutException if they do not sync in time
-   */
-  void start(Duration atMost) throws InterruptedException, TimeoutException {
+  /** Returns when the caches have synced, however long the API server is away. */
+  void start() throws InterruptedException {
+    spores.exceptionHandler((_, _) -> true);
+    slices.exceptionHandler((_, _) -> true);
     try {
       CompletableFuture.allOf(
               spores.start().toCompletableFuture(), slices.start().toCompletableFuture())
-          .get(atMost.toMillis(), TimeUnit.MILLISECONDS);
+          .get();
     } catch (ExecutionException e) {
       throw new IllegalStateException("cannot watch Spores and EndpointSlices", e);
     }

@@ -58,7 +58,6 @@ class EdgeOnTheApiServerIT {
             new Edge.Settings(0, 1000, Duration.ofSeconds(30), Duration.ofSeconds(60)),
             metrics,
             OtlpExport.NONE,
-            SOON,
             endpoint -> {
               var pod = pods.get(endpoint.address() + ":" + endpoint.port());
               // Nobody can listen on port 0.

@@ -64,6 +64,8 @@ public final class ProjectStore implements AutoCloseable {
                     : project.getSpec().admins().stream().map(Admin::identityKey).toList()));
     informer.addIndexers(
         Map.of(UNPAID, project -> FirstDeposit.isAwaited(project) ? List.of(UNPAID) : List.of()));
+    // Exiting while the API server is away would mean minutes of CrashLoopBackOff.
+    informer.exceptionHandler((_, _) -> true);
     informer.run();
     return new ProjectStore(client, informer);
   }
