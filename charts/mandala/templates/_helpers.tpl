@@ -121,7 +121,7 @@ livenessProbe:
   httpGet: {path: /healthz, port: {{ .port }}}
   periodSeconds: 10
   timeoutSeconds: 10
-  failureThreshold: 6
+  failureThreshold: 18
 {{- end }}
 
 {{/* "true" where lookup sees no cluster, as under helm template and Argo CD; else nothing. */}}

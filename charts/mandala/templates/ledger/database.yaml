@@ -75,7 +75,7 @@ spec:
             tcpSocket: {port: mysql}
             periodSeconds: 20
             timeoutSeconds: 5
-            failureThreshold: 6
+            failureThreshold: 9
           # The last lines of a server that crashed are in its pod's status.
           terminationMessagePolicy: FallbackToLogsOnError
           resources: {{- toYaml .Values.ledger.database.resources | nindent 12 }}

@@ -59,7 +59,7 @@ spec:
             httpGet: {path: /-/healthy, port: http}
             periodSeconds: 10
             timeoutSeconds: 10
-            failureThreshold: 12
+            failureThreshold: 18
           resources: {{- toYaml $values.resources | nindent 12 }}
           securityContext: {{- include "mandala.containerSecurityContext" . | nindent 12 }}
           volumeMounts:

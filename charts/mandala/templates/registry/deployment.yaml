@@ -115,7 +115,7 @@ spec:
             httpGet: {path: /, port: registry}
             periodSeconds: 10
             timeoutSeconds: 10
-            failureThreshold: 6
+            failureThreshold: 18
           resources: {{- toYaml .Values.registry.resources | nindent 12 }}
           securityContext: {{- include "mandala.containerSecurityContext" . | nindent 12 }}
           volumeMounts:

@@ -152,6 +152,10 @@ class ChartIT {
         assertThat(probe.path("timeoutSeconds").asInt()).as(which).isGreaterThanOrEqualTo(5);
         assertThat(name.equals("startupProbe") || !probe.has("exec")).as(which).isTrue();
       }
+      var liveness = pod.at("/containers/0/livenessProbe");
+      assertThat(liveness.path("periodSeconds").asInt() * liveness.path("failureThreshold").asInt())
+          .as("seconds that %s may stall", workload.at("/metadata/name"))
+          .isGreaterThanOrEqualTo(180);
     }
   }
 
