@@ -4,6 +4,9 @@ images:
   registry: 10.43.0.20:5000/mandala/registry:debian
   mysql: 10.43.0.20:5000/mandala/mysql:9
   node: 10.43.0.20:5000/mandala/node:1
+# The built-in Kubernetes offers six cores on a machine with two. So this is a tenth of a core while all tenants are busy.
+operator:
+  resources: {requests: {cpu: 300m}}
 ingress:
   ports: [] # the registry is not behind it
 tls:

@@ -9,6 +9,7 @@ UNITS=$ROOT/etc/systemd/system
 PROFILE=mandala-build
 PROFILE_FILE=$ROOT/etc/apparmor.d/$PROFILE
 NEEDRESTART_FILE=$ROOT/etc/needrestart/conf.d/mandala.conf
+PROCESS_LIMITS_FILE=$ROOT/etc/sysctl.d/60-mandala.conf
 
 server_setting() { sed -n "s/^$1=//p" "$SERVER_SETTINGS"; }
 
@@ -57,10 +58,19 @@ exempt_from_needrestart() {
   echo '$nrconf{override_rc}{qr(^mandala\.service$)} = 0;' >"$NEEDRESTART_FILE"
 }
 
+# The kernel allows about 8,000 threads per GiB, so a few pods within their own limit could leave none for the operator or Kubernetes.
+# With the highest limits that it takes, only a pod's own limit and its memory count.
+raise_process_limits() {
+  mkdir -p "${PROCESS_LIMITS_FILE%/*}"
+  printf 'kernel.%s = 4194304\n' pid_max threads-max >"$PROCESS_LIMITS_FILE"
+  sysctl -qp "$PROCESS_LIMITS_FILE" ||
+    say "warning: this machine did not take the settings in $PROCESS_LIMITS_FILE, so tenants together can use up its processes"
+}
+
 # The settings go last, so that an interrupted removal can be repeated.
 remove_from_host() {
   if [ -f "$PROFILE_FILE" ]; then apparmor_parser --remove "$PROFILE_FILE" || true; fi
-  rm -f "$PROFILE_FILE" "$NEEDRESTART_FILE"
+  rm -f "$PROFILE_FILE" "$NEEDRESTART_FILE" "$PROCESS_LIMITS_FILE"
   find "$STATE" -mindepth 1 -maxdepth 1 ! -path "$SERVER_SETTINGS" -exec rm -rf --one-file-system {} +
   [ "$(readlink "$COMMAND")" != "$PACKAGE/mandala" ] || rm "$COMMAND"
   rm -rf --one-file-system "$SERVER_HOME" "$STATE"

@@ -78,6 +78,7 @@ open_link_local() {
 prepare_node() {
   load_build_profile
   close_link_local
+  raise_process_limits
   limit_processes
 }
 

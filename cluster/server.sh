@@ -60,6 +60,8 @@ TimeoutStartSec=15min
 KillMode=mixed
 Delegate=yes
 TasksMax=infinity
+# The kernel counts processes by user, and tenants run as the same user as the operator.
+LimitNPROC=infinity
 LimitNOFILE=1048576
 
 [Install]
@@ -88,6 +90,7 @@ install_service() {
   copy_package
   load_build_profile
   exempt_from_needrestart
+  raise_process_limits
   write_unit
   if systemctl is-active --quiet mandala && [ "$(cat "$RUN/made-of" 2>/dev/null)" = "$(made_of)" ]; then return; fi
   with_progress "starting Kubernetes" restart

@@ -97,6 +97,9 @@ registry:
     enabled: false
 token:
   clusterIP: 10.43.0.21
+# The built-in Kubernetes offers six cores on a machine with two. So this is a tenth of a core while all tenants are busy.
+operator:
+  resources: {requests: {cpu: 300m}}
 activator:
   replicas: 1
 ledger:

@@ -151,6 +151,7 @@ class K3sServerIT {
         .containsSubsequence(
             "apparmor_parser --replace " + root + "/etc/apparmor.d/mandala-build",
             "systemctl enable --now --quiet mandala-link-local.service",
+            "sysctl -qp " + root + "/etc/sysctl.d/60-mandala.conf",
             "systemctl restart k3s",
             "systemctl enable --now --quiet mandala-volumes.timer");
   }

@@ -51,6 +51,7 @@ record StandInMachine(Path root) {
     Files.createSymbolicLink(root.resolve("unpacked/tools/helm"), program("helm"));
     var note = "echo \"${0##*/} $*\" >>%s\n".formatted(root.resolve("calls"));
     machine.stub("chown", note);
+    machine.stub("sysctl", note);
     machine.stub("apparmor_parser", note);
     machine.stub("ip6tables", note + "exit 1\n"); // as if it had no such rule
     machine.stub("systemctl", "[ $1 != is-active ] || { [ $3 = k3s ]; exit; }\n" + note);
