@@ -135,7 +135,7 @@ clusterDNS: [$DNS_SERVICE_IP]
 clusterDomain: $CLUSTER_DOMAIN
 resolvConf: $STATE/resolv.conf
 $(disk_thresholds)
-systemReserved: {memory: $(reserved_memory_mib)Mi}
+systemReserved: {memory: $(reserved_memory_mib)Mi, pid: "4096"}
 serializeImagePulls: false
 registryPullQPS: 0
 podPidsLimit: 4096
