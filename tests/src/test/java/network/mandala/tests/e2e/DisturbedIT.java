@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
@@ -186,6 +187,47 @@ class DisturbedIT {
     Web.awaitWords(url, "after");
   }
 
+  /** Each agent spins, starts programs and syncs a file for twice as long as the Lease lasts. */
+  @Test
+  void tenantsWhoSpinForkAndSyncDoNotCostTheOperatorItsLease() {
+    var spec =
+        """
+        source: {image: 10.43.0.20:5000/mandala/node:1}
+        resources: {cpu: 1}
+        command:
+          - node
+          - -e
+          - |
+            const {spawn} = require('child_process');
+            const works = [
+              "",
+              "require('child_process').spawnSync(process.execPath, ['--version'])",
+              "require('fs').writeFileSync('/tmp/' + process.pid, Buffer.alloc(1 << 22), {flush: true})"];
+            let started = false, ended = 0, failed = 0;
+            require('http').createServer((question, answer) => {
+              if (question.url === '/start' && !started) {
+                started = true;
+                for (let i = 0; i < 12; i++) {
+                  const loop = `while (process.uptime() < 60) { ${works[i % 3]} }`;
+                  spawn(process.execPath, ['-e', loop]).on('exit', code => { ended++; failed += code !== 0; });
+                }
+              }
+              answer.end(`ended ${ended}, failed ${failed}.`);
+            }).listen(8080);
+        """;
+    var agents = List.of("busy-1", "busy-2");
+    agents.forEach(agent -> PROJECT.apply(agent, spec));
+    var urls = agents.stream().map(DisturbedIT::awaitRunning).toList();
+    urls.forEach(url -> Web.awaitWords(url, "ended 0,"));
+    var before = leadership();
+
+    urls.forEach(url -> Web.awaitWords(URI.create(url).resolve("/start").toString(), "ended"));
+    urls.forEach(url -> Web.awaitWords(url, "ended 12, failed 0."));
+
+    assertThat(leadership()).isEqualTo(before);
+    agents.forEach(agent -> TestCluster.delete(PROJECT.agent(agent)));
+  }
+
   @Test
   void aProjectIsDeletedWhileABuildRuns() {
     var name = PROJECT.name() + "-x";
@@ -217,6 +259,20 @@ class DisturbedIT {
     assertThat(TestCluster.client().namespaces().withName("mandala-project-" + name).get())
         .isNull();
     assertThat(TestCluster.client().resources(Project.class).withName(name).get()).isNull();
+  }
+
+  /** The Lease's holder, how often it has changed, and how often each replica has restarted. */
+  private static Map<String, Integer> leadership() {
+    var leases = TestCluster.client().leases().inNamespace(TestCluster.SYSTEM);
+    var lease = leases.withName("mandala-operator").get().getSpec();
+    var counts = new TreeMap<String, Integer>();
+    counts.put("held by " + lease.getHolderIdentity(), lease.getLeaseTransitions());
+    for (var pod : TestCluster.operatorPods()) {
+      counts.put(
+          pod.getMetadata().getName(),
+          pod.getStatus().getContainerStatuses().getFirst().getRestartCount());
+    }
+    return counts;
   }
 
   private static void startAgain() {
