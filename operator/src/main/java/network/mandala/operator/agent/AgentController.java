@@ -70,12 +70,16 @@ public final class AgentController {
             .lifecycle()
             .closeOnShutdown(
                 new AgentMeter(platform.client(), config.prometheus(), platform.clock()));
+    var freeBuilds = new FreeBuildMetrics(platform.clock());
     var eventSources =
         new AgentEventSources(
             context.stale(),
             new QuotaWatch(context.operator(), context.platform().client()),
             routes,
-            logs::observe,
+            pod -> {
+              logs.observe(pod);
+              freeBuilds.observe(pod);
+            },
             context.background());
     if (ledgerClient.isConnected()) {
       series.register(
@@ -86,6 +90,7 @@ public final class AgentController {
       series.register(
           new CostOwnerMetrics(
               eventSources::claims, () -> Stream.concat(eventSources.pods(), otherPods.get())));
+      series.register(freeBuilds.collector(eventSources::pods));
       series.register(
           new ReservationMetrics(() -> Stream.concat(eventSources.pods(), otherPods.get())));
     }

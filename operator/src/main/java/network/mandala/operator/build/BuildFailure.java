@@ -29,12 +29,31 @@ final class BuildFailure {
       Pattern.compile(
           "Cannot fork|fork: retry|Resource temporarily unavailable|failed to create new OS thread");
 
+  private static final String FREE = " The provider is at fault, so this attempt is free.";
+
   private BuildFailure() {}
 
   static BuildState.Failed of(Pod pod) {
+    var failure = explain(pod);
+    if (!ProviderFault.hasEnded(pod)) {
+      return failure;
+    }
+    // BuildFailed would ask the tenant to change the source.
+    var reason =
+        failure.reason() == AgentReason.BUILD_FAILED ? AgentReason.NODE_ERROR : failure.reason();
+    return new BuildState.Failed(reason, failure.message() + FREE, true);
+  }
+
+  private static BuildState.Failed explain(Pod pod) {
     var status = pod.getStatus();
+    if (ProviderFault.isDisrupted(pod)) {
+      return new BuildState.Failed(
+          AgentReason.BUILD_FAILED,
+          "The build pod was removed from its node, or lost with it.",
+          true);
+    }
     if ("DeadlineExceeded".equals(status.getReason())) {
-      if (Jobs.containers(pod).allMatch(BuildFailure::neverRan)) {
+      if (ProviderFault.hasEnded(pod)) {
         return new BuildState.Failed(
             AgentReason.BUILD_FAILED,
             "The build pod did not start before its deadline. Ask the provider to check it with kubectl describe pod. Dockerfiles and buildpacks need a node with user namespaces for pods.",
@@ -67,6 +86,12 @@ final class BuildFailure {
   }
 
   private static BuildState.Failed of(ContainerStatus container, ContainerStateTerminated end) {
+    if (BuildSteps.NETWORK.equals(container.getName())) {
+      return new BuildState.Failed(
+          AgentReason.BUILD_FAILED,
+          "The cluster's network rules did not take hold for the build pod.",
+          true);
+    }
     if ("OOMKilled".equals(end.getReason())) {
       return new BuildState.Failed(
           AgentReason.BUILD_FAILED,
@@ -81,7 +106,9 @@ final class BuildFailure {
           true);
     }
     boolean retryable = end.getExitCode() != BuildSteps.SOURCE_ERROR;
-    var result = BuildResult.parse(end.getMessage());
+    var result =
+        BuildResult.parse(end.getMessage())
+            .filter(_ -> !BuildSteps.OF_TENANT.contains(container.getName()));
     if (result.isPresent() && result.get() instanceof BuildResult.Failure failure) {
       var reason = reason(failure.reason());
       return new BuildState.Failed(
@@ -125,12 +152,6 @@ final class BuildFailure {
         : "";
   }
 
-  private static boolean neverRan(ContainerStatus container) {
-    return container.getState() == null
-        || (container.getState().getRunning() == null
-            && container.getState().getTerminated() == null);
-  }
-
   /** The kubelet's messages differ when the node itself is short of disk. */
   private static BuildState.Failed evicted(Pod pod, Eviction eviction) {
     if (eviction.isOverDiskLimit()) {
@@ -144,8 +165,12 @@ final class BuildFailure {
     }
     return new BuildState.Failed(
         AgentReason.BUILD_FAILED,
-        "The build was evicted from its node: %s The node is short of disk or memory: remove dependencies that the program does not need."
-            .formatted(eviction.message()),
+        "The build was evicted from its node: %s The node is short of disk or memory%s."
+            .formatted(
+                eviction.message(),
+                ProviderFault.hasEnded(pod)
+                    ? ""
+                    : ": remove dependencies that the program does not need"),
         true);
   }
 
@@ -161,7 +186,7 @@ final class BuildFailure {
         .orElseGet(
             () ->
                 switch (word) {
-                  case "RegistryDenied" -> AgentReason.REGISTRY_UNAVAILABLE;
+                  case "RegistryDenied", "BaseImageNotFound" -> AgentReason.REGISTRY_UNAVAILABLE;
                   default -> AgentReason.BUILD_FAILED;
                 });
   }

@@ -15,8 +15,9 @@ sealed interface BuildResult {
 
   /**
    * @param reason the builder's reason, usually an AgentReason
+   * @param outage whether the installation's registry then failed a harmless request too
    */
-  record Failure(String reason, String message) implements BuildResult {}
+  record Failure(String reason, String message, boolean outage) implements BuildResult {}
 
   /** Empty when it is not the JSON of the builder: the text of another program, or cut off. */
   static Optional<BuildResult> parse(String terminationMessage) {
@@ -30,7 +31,10 @@ sealed interface BuildResult {
       }
       if (tree.path("reason").isTextual() && tree.path("message").isTextual()) {
         return Optional.of(
-            new Failure(tree.path("reason").textValue(), tree.path("message").textValue()));
+            new Failure(
+                tree.path("reason").textValue(),
+                tree.path("message").textValue(),
+                tree.path("outage").asBoolean()));
       }
       return Optional.empty();
     } catch (JsonProcessingException notOurs) {

@@ -63,7 +63,7 @@ public sealed interface BuildState {
       return finalFailure.get();
     }
     if (Jobs.isFinished(job) && ours.stream().anyMatch(Jobs::isActive)) {
-      return progress(ours.getLast());
+      return progress(ours);
     }
     if (Jobs.hasCondition(job, "Complete")) {
       // The image was pushed, but its digest is lost with the pod: the same build finds it again.
@@ -83,7 +83,16 @@ public sealed interface BuildState {
           AgentReason.BUILD_QUEUED,
           "The build is queued: this installation limits concurrent Dockerfile and buildpack builds.");
     }
-    return ours.isEmpty() ? new Waiting(AgentReason.BUILD_QUEUED, "") : progress(ours.getLast());
+    return ours.isEmpty() ? new Waiting(AgentReason.BUILD_QUEUED, "") : progress(ours);
+  }
+
+  /** A new attempt does not hide that the provider has a problem. */
+  private static BuildState progress(List<Pod> attempts) {
+    var state = progress(attempts.getLast());
+    return state instanceof Running(var step) && attempts.stream().anyMatch(ProviderFault::hasEnded)
+        ? new Running(
+            step + ", after an attempt that failed through the provider's fault and is free")
+        : state;
   }
 
   private static BuildState progress(Pod pod) {

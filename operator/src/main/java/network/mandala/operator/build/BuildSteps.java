@@ -8,6 +8,7 @@ import java.util.List;
 /** The steps of builds: their container names, exit codes and scripts. */
 final class BuildSteps {
 
+  static final String NETWORK = "network";
   static final String FETCH = "fetch";
   static final String SITE = "site";
   static final String DEPENDENCIES = "dependencies";
@@ -17,6 +18,9 @@ final class BuildSteps {
   static final String PUSH = "push";
   static final String DOCKERFILE = "dockerfile";
   static final String BUILDPACKS = "buildpacks";
+
+  /** These run a tenant's code, which chooses their exit code and their message. */
+  static final List<String> OF_TENANT = List.of(DEPENDENCIES, DOCKERFILE, BUILDPACKS);
 
   /** Exit code for an error in the source; it is not retried. */
   static final int SOURCE_ERROR = 2;

@@ -34,8 +34,7 @@ class NodeRefusalTest {
     assertThat(failure.reason()).isEqualTo(AgentReason.RUNTIME_UNSUPPORTED);
     assertThat(failure.message())
         .startsWith("This node ")
-        .contains(words)
-        .endsWith("The source is not at fault.");
+        .contains(words, "The source is not at fault.");
     assertThat(failure.retryable()).isTrue();
   }
 

@@ -57,7 +57,11 @@ public final class Main {
       exitCode = ExitCode.TRY_AGAIN;
     } catch (IOException | RuntimeException e) {
       var failed = ErrorClassifier.classify(e);
-      outcome = new Outcome.Failed(failed.reason().word(), failed.getMessage());
+      boolean outage =
+          failed.reason() == Reason.REGISTRY_UNAVAILABLE
+              && RegistryOutage.STEPS.contains(arguments[0])
+              && RegistryOutage.isConfirmed(Settings.of(environment));
+      outcome = new Outcome.Failed(failed.reason().word(), failed.getMessage(), outage);
       exitCode = failed.reason().exitCode();
       explain(failed);
     }

@@ -47,7 +47,12 @@ sealed interface Outcome {
   /** The repository is still at the commit that was planned last. */
   record Unchanged(String commit) implements Outcome {}
 
-  record Failed(String reason, String message) implements Outcome {
+  /**
+   * @param outage see {@link RegistryOutage}
+   */
+  record Failed(
+      String reason, String message, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean outage)
+      implements Outcome {
     /**
      * Kubernetes keeps 4096 bytes of a termination log: so many letters surely fit, however JSON
      * writes them.
@@ -57,6 +62,10 @@ sealed interface Outcome {
     public Failed {
       message =
           message.length() <= MAX_LETTERS ? message : message.substring(0, MAX_LETTERS - 3) + "...";
+    }
+
+    Failed(String reason, String message) {
+      this(reason, message, false);
     }
   }
 

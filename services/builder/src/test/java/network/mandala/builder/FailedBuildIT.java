@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
+import network.mandala.fixtures.Ports;
 import network.mandala.registry.Digest;
 import network.mandala.registry.LocalRegistry;
 import network.mandala.registry.Manifest;
@@ -116,10 +117,20 @@ class FailedBuildIT {
           75,
           "RegistryUnavailable",
           "Registry " + REGISTRY.host() + " does not answer");
+      assertThat(build.outcome().path("outage").asBoolean()).isTrue();
     } finally {
       REGISTRY.start();
     }
     assertThat(build.run("assemble")).as(build.output()).isZero();
+  }
+
+  @Test
+  void anotherRegistryThatDoesNotAnswerIsNoOutageOfTheProvider() throws IOException {
+    build.environment.put(
+        "MANDALA_SOURCE", "127.0.0.1:" + Ports.free() + "/a/b@sha256:" + "0".repeat(64));
+
+    assertFails("fetch", 75, "RegistryUnavailable", "does not answer");
+    assertThat(build.outcome().has("outage")).isFalse();
   }
 
   @Test

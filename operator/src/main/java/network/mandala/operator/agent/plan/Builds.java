@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 import network.mandala.crds.agent.AgentCondition;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.BuildStatus;
@@ -23,6 +24,9 @@ public final class Builds {
 
   /** The delay before a transient failure is retried. */
   static final Duration RETRY = Duration.ofMinutes(5);
+
+  private static final Set<AgentReason> TRANSIENT =
+      Set.of(AgentReason.REGISTRY_UNAVAILABLE, AgentReason.NODE_ERROR);
 
   private Builds() {}
 
@@ -99,7 +103,7 @@ public final class Builds {
             .orElse(AgentReason.BUILD_FAILED);
     var message =
         built.map(condition -> condition.getMessage()).orElse("The build of this source failed.");
-    if ((reason == AgentReason.REGISTRY_UNAVAILABLE && isTimeToRetry(observed, input, now))
+    if ((TRANSIENT.contains(reason) && isTimeToRetry(observed, input, now))
         || isLimitRaised(observed, input, reason, message)) {
       return new BuildStep.Again(input);
     }
