@@ -15,16 +15,20 @@ import network.mandala.billing.config.BillingConfig;
 import network.mandala.billing.config.LedgerSecrets;
 import network.mandala.billing.pricing.PriceUpdates;
 import network.mandala.billing.tick.BillingMetrics;
+import network.mandala.billing.tick.BuildRefunds;
 import network.mandala.billing.tick.JdbiMeteringLock;
 import network.mandala.billing.tick.MeteringLoop;
 import network.mandala.billing.tick.MeteringRun;
 import network.mandala.identity.PrivateKey;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.database.DatabaseSettings;
+import network.mandala.ledger.database.LedgerUnavailable;
 import network.mandala.ledger.database.LedgerWait;
 import network.mandala.prometheus.PrometheusClient;
+import network.mandala.prometheus.PrometheusFault;
 import network.mandala.prometheus.PrometheusSettings;
 import network.mandala.runtime.HealthServer;
+import network.mandala.runtime.PeriodicTasks;
 import network.mandala.runtime.Running;
 import network.mandala.runtime.config.KeyHistory;
 import org.slf4j.Logger;
@@ -44,6 +48,9 @@ public final class BillingProcess implements Running {
   private final PrometheusClient prometheus;
   private final PriceUpdates prices;
   private final MeteringLoop ticks;
+  private final BuildRefunds refunds;
+  private final PeriodicTasks refunding =
+      new PeriodicTasks(e -> e instanceof PrometheusFault || e instanceof LedgerUnavailable);
   private final Alerts alerts;
   private final ProviderAlerts providerAlerts;
   private final AuditJob audit;
@@ -93,6 +100,7 @@ public final class BillingProcess implements Running {
             clock,
             config.windows().interval(),
             config.windows().length().multipliedBy(2).plus(config.windows().staleness()));
+    refunds = new BuildRefunds(prometheus, ledger, ledger.debits(nodeKey), config, clock);
     alerts =
         Alerts.create(
             config.alerts(), ledger.database(), ledger.projects(), nodeKey, registry, clock);
@@ -128,6 +136,7 @@ public final class BillingProcess implements Running {
       ready = true;
       prices.start();
       ticks.start();
+      refunding.every(config.windows().length(), "build-refunds", refunds);
       alerts.start();
       audit.start();
       archive.start();
@@ -179,6 +188,7 @@ public final class BillingProcess implements Running {
     closed.countDown();
     ready = false;
     prices.close();
+    refunding.cancel();
     ticks.close();
     alerts.close();
     providerAlerts.close();

@@ -153,7 +153,7 @@ public final class UsageAccumulator {
   }
 
   /** A label as it was exported, before the scrape put its own in its place. */
-  static String own(Series series, String label) {
+  public static String own(Series series, String label) {
     var exported = series.label("exported_" + label);
     return exported.isEmpty() ? series.label(label) : exported;
   }

@@ -108,6 +108,17 @@ record Metering(
     return List.copyOf(all);
   }
 
+  /** Reads only pods of this name. Reservations count only for pods whose usage is read. */
+  Metering ofPod(String name) {
+    return less == null
+        ? new Metering(
+            meter,
+            source,
+            measure,
+            selectors.stream().map(it -> PromQl.ofPods(it, List.of(name))).toList())
+        : new Metering(meter, source, measure, selectors, less.ofPod(name));
+  }
+
   boolean isGauge() {
     return measure.kind() == MeterConversion.Kind.GAUGE;
   }

@@ -47,6 +47,11 @@ final class PromQl {
             .collect(Collectors.joining(",", "{", "}"));
   }
 
+  /** Narrows a selector that has matchers. */
+  static String ofPods(String selector, Collection<String> pods) {
+    return selector.substring(0, selector.length() - 1) + "," + isOneOf("pod", pods) + "}";
+  }
+
   static String startsWith(String label, String... prefixes) {
     return "%s=~\"%s\""
         .formatted(

@@ -230,13 +230,7 @@ final class UsageReader {
     if (pods.isEmpty()) {
       return;
     }
-    var narrowed =
-        pods.size() > MAX_NAMED
-            ? selector
-            : selector.substring(0, selector.length() - 1)
-                + ","
-                + PromQl.isOneOf("pod", pods)
-                + "}";
+    var narrowed = pods.size() > MAX_NAMED ? selector : PromQl.ofPods(selector, pods);
     long at = accumulator.from();
     var question =
         new PromQuery(

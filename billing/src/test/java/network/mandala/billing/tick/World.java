@@ -69,6 +69,10 @@ final class World {
     pods.put(project + "/" + name, new Pod("mandala-project-" + project, name, cores, bytes, now));
   }
 
+  void endPod(String project, String name) {
+    pods.remove(project + "/" + name);
+  }
+
   void dockerfileBuild(String project, double cores) {
     pods.put(project + "/build", new Pod("mandala-build-" + project, "build", cores, 1, now));
   }
