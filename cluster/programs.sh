@@ -13,6 +13,7 @@
 #   pebble          an ACME server, for tests
 #   cert-manager    its controllers and the definitions of its resources, for tests
 #   lightning       lnd and btcd, for tests
+#   gvisor          runsc and its shim for containerd, for tests
 #   lifecycle       what runs Cloud Native Buildpacks, for tests
 #   mysql           the server of the MySQL image, which tests run without root
 #   seaweedfs       S3-compatible storage, for tests
@@ -21,7 +22,7 @@
 # Result: $MANDALA_CACHE/packages/<name>-<hash>, and $MANDALA_CACHE/bin/* as links to the current ones.
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-for part in lib conda go debian sid; do
+for part in lib conda go debian sid programs/gvisor/build; do
   # shellcheck source=/dev/null
   . "$HERE/$part.sh"
 done
@@ -136,6 +137,7 @@ get() ( # name, folder: nothing half-made is left under the final name
   trap 'rm -rf "$work"' EXIT
   case $1 in
     kubernetes) need_free_space "$CACHE" 3 "for the programs of the cluster"; get_kubernetes "$work" "$2" ;;
+    gvisor) need_free_space "$CACHE" 3 "to compile $1"; get_gvisor "$work" ;;
     prometheus) get_static_programs prometheus "$work" "$2" prometheus ;; # Debian's cannot find pods by itself
     linters) get_static_programs linters "$work" "$2" shellcheck ruff staticcheck actionlint ;;
     seaweedfs) get_static_programs seaweedfs "$work" "$2" weed ;;
