@@ -14,7 +14,7 @@ maySkip: [K3sInDockerIT]
 # These run before every group but the core, which must work without root.
 prepare:
   - cluster/packages.sh jq
-  - cluster/programs.sh kubernetes mysql registry prometheus pebble seaweedfs compose gateway-api
+  - cluster/programs.sh kubernetes mysql registry prometheus-3 pebble seaweedfs compose gateway-api
   - services/p2p/build.sh
   - cluster/service-images.sh mysql llama
 
@@ -93,7 +93,7 @@ groups:
 
   - name: data
     about: Removed data, backups of databases under writes, and each engine with only a key
-    minutes: 9
+    minutes: 13
     sources: [cli/admin, lib/base/kubernetes, lib/tenant/service, operator]
     classes: ["tests.e2e.{RemovedData,VolumeBackup,DatabasesByKey}IT"]
     cluster: installed
@@ -115,11 +115,11 @@ groups:
     cluster: installed
 
   - name: console
-    about: A newcomer and the provider in Chromium, with axe and passkeys
-    minutes: 23
+    about: A newcomer and the provider in Chromium, with axe, passkeys and a wallet; a journey in Firefox
+    minutes: 26
     sources: [services/console, services/bridge, lib/tenant/api, lib/tenant/service,
       docs/README.md, docs/concepts.md, docs/concepts.svg, docs/tenants/console.md, docs/reference/credentials.md]
-    prepare: [cluster/packages.sh chromium]
+    prepare: [cluster/packages.sh chromium firefox=firefox-esr]
     script: services/console/test.sh
     cluster: installed
     images: ["redis:8"]
@@ -166,7 +166,7 @@ groups:
 
   - name: disruption
     about: Killed processes, and rollouts under load
-    minutes: 10
+    minutes: 12
     sources: [operator, services/activator, lib/traffic/proxy, charts]
     classes: ["tests.e2e.{Disturbed,ReleaseUnderLoad,SporeRollout}IT"]
     cluster: installed
@@ -180,12 +180,12 @@ groups:
     images: ["redis:8"]
 
   - name: doctor
-    about: mandala doctor and helm test, also without Prometheus and without policy enforcement
-    minutes: 10
+    about: mandala doctor and helm test with every engine, also without Prometheus, policy enforcement and link-local rules
+    minutes: 18
     sources: [cli/admin/src/main/java/network/mandala/admin/doctor, charts/mandala/templates/tests]
     classes: [tests.e2e.DoctorIT]
     cluster: installed
-    images: ["node:22-build", "buildah:1", "redis:8"]
+    images: ["node:22-build", "buildah:1", "postgres:18", "mongo:8", "redis:8"]
 
   - name: frameworks
     about: MCP servers and agent frameworks with a real model
@@ -274,7 +274,7 @@ groups:
 
   - name: server
     about: Installation, reboot, upgrade and removal of a server in a container
-    minutes: 24
+    minutes: 29
     sources: [cluster, cli/admin, dev/package, tests/release]
     prepare: [tests/cluster/fill-cache.sh, mandala package]
     script: tests/release/test-server.sh
@@ -300,8 +300,9 @@ groups:
 
   - name: operator
     about: The controllers' other cases, the CRDs and the chart on an API server
-    minutes: 21
+    minutes: 26
     sources: [operator, webhook, services/activator, crds, charts, lib/base/kubernetes]
+    prepare: [cluster/programs.sh registry-3 cert-manager]
     classes: ["{operator,activator,crds}.*"]
 
   - name: ledger
@@ -318,14 +319,15 @@ groups:
 
   - name: payments
     about: Deposits, payments, wallets, metering and alerts with their servers
-    minutes: 5
-    sources: [services/bridge, billing, lib/money, lib/base/prometheus]
-    classes: ["bridge.{deposit,payment,wallet}.*", "billing.*"]
+    minutes: 7
+    sources: [services/bridge, billing, lib/money, lib/base/prometheus, cli/tenant/src/main/java/network/mandala/cli/payment]
+    classes: ["bridge.{deposit,payment,wallet}.*", "billing.*", admin.ledger.WalletToolboxIT]
 
   - name: bridge
     about: The signed API and the console's sessions with their servers
     minutes: 6
     sources: [services/bridge, lib/money, lib/base/identity, lib/deploy/manifest, lib/base/runtime, lib/base/http, lib/traffic/domain-verification, tests/fixtures]
+    prepare: [cluster/programs.sh registry-3]
     classes: ["{bridge,identity,runtime}.*"]
 
   - name: models
@@ -365,6 +367,7 @@ groups:
     about: The command line, the builder and the manual with their servers
     minutes: 16
     sources: [cli/tenant, cli/admin, cluster, services/builder, docs, lib/base/terminal, lib/base/text, lib/tenant/kubeconfig, lib/base/bucket, lib/base/legacy-settings, lib/deploy/registry, lib/deploy/source, lib/deploy/plan, lib/models/model-files]
+    prepare: [cluster/programs.sh registry-3]
     classes: ["{cli,admin,cluster,bucket,builder,registry,source,tests.docs}.*"]
 
   - name: images
@@ -374,8 +377,8 @@ groups:
     classes: ["images.*"]
 
   - name: lint
-    about: The linters of the Go programs that use Kubernetes' libraries
-    minutes: 4
+    about: The linters of the Go programs whose libraries take minutes to compile
+    minutes: 10
     sources: [cluster/programs, dev/benchmarks/scale, .ci]
     script: tests/lint/test.sh
 
