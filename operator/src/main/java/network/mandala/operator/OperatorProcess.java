@@ -438,7 +438,8 @@ public final class OperatorProcess implements Running {
     var volumes = new VolumeCapacities(client, config.leaderElection().namespace(), metrics);
 
     lifecycle.onShutdown(
-        new PeriodicTasks().every(BackupMetrics.INTERVAL, "backup-metrics", backups, collections, volumes)
+        new PeriodicTasks()
+                .every(BackupMetrics.INTERVAL, "backup-metrics", backups, collections, volumes)
             ::cancel);
   }
 

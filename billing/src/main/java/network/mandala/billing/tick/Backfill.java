@@ -95,10 +95,7 @@ final class Backfill {
       ProjectIndex directory) {
     var together =
         open.stream().filter(one -> !one.window().end().isAfter(oldest.window().end())).toList();
-    int needed =
-        together.stream()
-            .mapToInt(one -> queries(metering(one)))
-            .sum();
+    int needed = together.stream().mapToInt(one -> queries(metering(one))).sum();
     if (questions.left() < needed + OWNER_QUERIES) {
       return 0;
     }

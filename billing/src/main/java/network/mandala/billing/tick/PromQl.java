@@ -27,7 +27,8 @@ final class PromQl {
 
   /**
    * The claims that have a file system of their own in such a range. For a folder, a kubelet
-   * reports the whole disk or share, which is larger than the volume. The tenth allows for rounding.
+   * reports the whole disk or share, which is larger than the volume. The tenth allows for
+   * rounding.
    *
    * @param fileSystems selects the capacities that kubelets report
    * @param volumes selects those that the operator reports

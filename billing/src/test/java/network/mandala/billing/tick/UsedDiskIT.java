@@ -86,7 +86,10 @@ class UsedDiskIT {
       assertThat(usages.stream().collect(Collectors.toMap(Usage::namespace, it -> it.quantity(0))))
           .isEqualTo(
               Map.of(
-                  "mandala-project-block", 100 * MIB * 60, "mandala-project-quota", 200 * MIB * 60));
+                  "mandala-project-block",
+                  100 * MIB * 60,
+                  "mandala-project-quota",
+                  200 * MIB * 60));
     }
   }
 
@@ -123,7 +126,8 @@ class UsedDiskIT {
       for (var at : List.of(start, start.plus(MINUTE))) {
         text.append(
             "%s{namespace=\"mandala-project-%s\",persistentvolumeclaim=\"data\"} %d %d\n"
-                .formatted(name, volume.project(), mebibytes.apply(volume) * MIB, at.toEpochMilli()));
+                .formatted(
+                    name, volume.project(), mebibytes.apply(volume) * MIB, at.toEpochMilli()));
       }
     }
     return text.toString();

@@ -334,7 +334,8 @@ final class AgentObserver {
     if (settings.usesCertManager() && decision.routing() == DomainDecision.Routing.ROUTED) {
       var certificate =
           new CertManagerReader(context.getClient())
-              .load(agent.getMetadata().getNamespace(), all(Ingress.class, context), decision.host());
+              .load(
+                  agent.getMetadata().getNamespace(), all(Ingress.class, context), decision.host());
       return CertManagerStatus.describe(decision, certificate);
     }
     return settings.acme()

@@ -94,7 +94,8 @@ final class AllocationMetrics implements MultiCollector {
         confidential.dataPoint(point(1, Labels.of("namespace", namespace, "pod", name)));
       }
     }
-    return MetricSnapshots.of(volumes.build(), capacities.build(), devices.build(), confidential.build());
+    return MetricSnapshots.of(
+        volumes.build(), capacities.build(), devices.build(), confidential.build());
   }
 
   /** Null until the claim is bound, and while it awaits deletion. Growth counts once it is done. */

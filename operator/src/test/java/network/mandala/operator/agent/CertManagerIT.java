@@ -90,12 +90,17 @@ class CertManagerIT {
       var reported = tenant.get("shop").getStatus().domains().getFirst().certificate();
       assertThat(reported.expiresAt())
           .isEqualTo(
-              certificate(tenant.namespace(), reported.secret()).getNotAfter().toInstant().toString());
+              certificate(tenant.namespace(), reported.secret())
+                  .getNotAfter()
+                  .toInstant()
+                  .toString());
     }
   }
 
   private static void installDefinitions() throws IOException {
-    try (var files = Files.newDirectoryStream(Programs.packageFolder("cert-manager").resolve("crds"), "*.yaml")) {
+    try (var files =
+        Files.newDirectoryStream(
+            Programs.packageFolder("cert-manager").resolve("crds"), "*.yaml")) {
       for (var file : files) {
         api.client().resource(Files.readString(file)).create();
       }
@@ -162,7 +167,13 @@ class CertManagerIT {
         var namespace = ingress.getMetadata().getNamespace();
         var name = route.getBackend().getService().getName();
         var selector =
-            client.services().inNamespace(namespace).withName(name).require().getSpec().getSelector();
+            client
+                .services()
+                .inNamespace(namespace)
+                .withName(name)
+                .require()
+                .getSpec()
+                .getSelector();
         return client.pods().inNamespace(namespace).withLabels(selector).list().getItems().stream()
             .findFirst();
       }
@@ -173,7 +184,14 @@ class CertManagerIT {
   /** Each host of the Ingress has a certificate of Pebble in the Secret that the Ingress names. */
   private static void assertCertified(String namespace, String name) throws CertificateException {
     var spec =
-        api.client().network().v1().ingresses().inNamespace(namespace).withName(name).require().getSpec();
+        api.client()
+            .network()
+            .v1()
+            .ingresses()
+            .inNamespace(namespace)
+            .withName(name)
+            .require()
+            .getSpec();
     for (var rule : spec.getRules()) {
       var tls =
           spec.getTls().stream().filter(it -> it.getHosts().contains(rule.getHost())).findFirst();
@@ -195,7 +213,10 @@ class CertManagerIT {
 
   private static void eventually(RunningProgram certManager, ThrowingRunnable assertion) {
     try {
-      await().atMost(Duration.ofMinutes(2)).pollInterval(Duration.ofSeconds(1)).untilAsserted(assertion);
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .pollInterval(Duration.ofSeconds(1))
+          .untilAsserted(assertion);
     } catch (ConditionTimeoutException e) {
       throw new AssertionError(certManager.describe(), e);
     }

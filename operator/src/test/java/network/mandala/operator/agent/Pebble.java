@@ -37,6 +37,7 @@ final class Pebble {
     return RunningProgram.start(
         folder,
         "pebble",
-        List.of("-config", config.toString(), "-dnsserver", "127.0.0.1:" + dns.address().getPort()));
+        List.of(
+            "-config", config.toString(), "-dnsserver", "127.0.0.1:" + dns.address().getPort()));
   }
 }

@@ -66,7 +66,13 @@ class ProviderValuesIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"3.0.0, true", "3.1.1, true", "3.1.1@sha256:0, true", "3.1.2, false", "3.1.10, false"})
+  @CsvSource({
+    "3.0.0, true",
+    "3.1.1, true",
+    "3.1.1@sha256:0, true",
+    "3.1.2, false",
+    "3.1.10, false"
+  })
   void aRegistryThatLeavesNamesOutOfItsListsIsRefusedOnS3(String tag, boolean isRefused)
       throws Exception {
     var image = "--set=domain=a.example,images.registry=r.example:5000/registry:" + tag;

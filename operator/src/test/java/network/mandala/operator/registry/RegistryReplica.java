@@ -41,7 +41,8 @@ record RegistryReplica(RunningProgram program, Path config, int port) implements
     environment.put("REGISTRY_AUTH_TOKEN_ROOTCERTBUNDLE", keys.resolve("tls.crt").toString());
     environment.put("AWS_EC2_METADATA_DISABLED", "true");
     var program =
-        RunningProgram.start(folder, "registry-3", List.of("serve", config.toString()), environment);
+        RunningProgram.start(
+            folder, "registry-3", List.of("serve", config.toString()), environment);
     var replica = new RegistryReplica(program, config, port);
     await().atMost(Duration.ofMinutes(2)).until(() -> replica.listens() || !program.isAlive());
     if (!program.isAlive()) {

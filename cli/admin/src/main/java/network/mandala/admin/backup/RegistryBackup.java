@@ -95,7 +95,8 @@ record RegistryBackup(KubernetesClient client, String namespace, String host) {
       if (fault.kind() != RegistryFault.Kind.TOO_LARGE) {
         throw fault;
       }
-      problems.add("left out: the tags of %s, because %s".formatted(repository, fault.getMessage()));
+      problems.add(
+          "left out: the tags of %s, because %s".formatted(repository, fault.getMessage()));
       return List.of();
     }
   }

@@ -152,7 +152,8 @@ final class DomainConditions {
         AgentHosts.in(observed, DomainDecision.Routing.ROUTED)
             .filter(decision -> !decision.isImplied())
             .toList();
-    if (!(observed.settings().acme() || observed.settings().usesCertManager()) || routed.isEmpty()) {
+    if (!(observed.settings().acme() || observed.settings().usesCertManager())
+        || routed.isEmpty()) {
       return null;
     }
     var lacking =
