@@ -86,12 +86,6 @@ final class BuildFailure {
   }
 
   private static BuildState.Failed of(ContainerStatus container, ContainerStateTerminated end) {
-    if (BuildSteps.NETWORK.equals(container.getName())) {
-      return new BuildState.Failed(
-          AgentReason.BUILD_FAILED,
-          "The cluster's network rules did not take hold for the build pod.",
-          true);
-    }
     if ("OOMKilled".equals(end.getReason())) {
       return new BuildState.Failed(
           AgentReason.BUILD_FAILED,
