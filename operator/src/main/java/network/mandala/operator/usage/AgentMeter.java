@@ -163,16 +163,16 @@ public final class AgentMeter implements AutoCloseable {
             .stream()
             .map(pod -> pod.getMetadata().getName())
             .collect(Collectors.joining("|"));
-    var containers =
-        "{%s,container=\"agent\",namespace=\"%s\",pod=~\"%s\"}"
-            .formatted(config.cadvisor(), namespace, pods);
+    var usage =
+        new PodSeries(
+            "%s,namespace=\"%s\",pod=~\"%s\"".formatted(config.cadvisor(), namespace, pods),
+            "agent");
     var queries =
         Map.of(
             "cpuMillicores",
-            "1000 * sum(rate(container_cpu_usage_seconds_total%s[5m]))".formatted(containers),
+            "1000 * sum" + usage.cpu("rate", "5m"),
             "memoryBytes",
-            "sum(max by (pod) (last_over_time(container_memory_working_set_bytes%s[2m])))"
-                .formatted(containers),
+            "sum" + usage.memoryBytes(),
             "requestsLastHour",
             "sum(%1$s - (%1$s offset 1h) >= 0 or %1$s)"
                 .formatted(

@@ -38,19 +38,18 @@ record AgentSeriesQueries(PrometheusConfig config, Samples prometheus) {
 
   private Map<String, String> queries(String namespace, String agent, int stepSeconds) {
     // By name, because most pods of the period are gone. A longer agent's name has another dash.
-    var containers =
-        "{%s,container=\"agent\",namespace=\"%s\",pod=~\"%s-[a-z0-9]+-[a-z0-9]{5}\"}"
-            .formatted(config.cadvisor(), namespace, agent);
+    var usage =
+        new PodSeries(
+            "%s,namespace=\"%s\",pod=~\"%s-[a-z0-9]+-[a-z0-9]{5}\""
+                .formatted(config.cadvisor(), namespace, agent),
+            "agent");
     var requests = config.requests().replace("NAMESPACE", namespace).replace("AGENT", agent);
     // A mean over more than the step would understate a young pod.
     var rate = stepSeconds < SHORTEST_RATE_SECONDS ? "irate" : "rate";
+    var range = Math.max(stepSeconds, SHORTEST_RATE_SECONDS) + "s";
     return Map.of(
-        "cpuMillicores",
-            "1000 * sum(%s(container_cpu_usage_seconds_total%s[%ds]))"
-                .formatted(rate, containers, Math.max(stepSeconds, SHORTEST_RATE_SECONDS)),
-        "memoryBytes",
-            "sum(max by (pod) (last_over_time(container_memory_working_set_bytes%s[2m])))"
-                .formatted(containers),
+        "cpuMillicores", "1000 * sum" + usage.cpu(rate, range),
+        "memoryBytes", "sum" + usage.memoryBytes(),
         "requests",
             "sum(%1$s - (%1$s offset %2$ds) >= 0 or %1$s)".formatted(requests, stepSeconds));
   }

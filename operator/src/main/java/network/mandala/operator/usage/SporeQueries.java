@@ -19,17 +19,12 @@ final class SporeQueries {
 
   /** Seconds of processor time within the last hour. */
   String cpuSeconds() {
-    return bySpore("increase(%s[1h])".formatted(containers("container_cpu_usage_seconds_total")));
+    return bySpore(pods().cpu("increase", "1h"));
   }
 
-  /**
-   * Byte-minutes in the last hour. The two-minute range keeps a stopped container from counting for
-   * the whole lookback period.
-   */
+  /** Byte-minutes in the last hour. */
   String memoryByteMinutes() {
-    return bySpore(
-        "sum_over_time(last_over_time(%s[2m])[1h:1m])"
-            .formatted(containers("container_memory_working_set_bytes")));
+    return bySpore("sum_over_time(%s[1h:1m])".formatted(pods().memoryBytes()));
   }
 
   /**
@@ -41,9 +36,11 @@ final class SporeQueries {
         + " (rate(mandala_edge_answer_seconds_bucket{%s}[5m])))".formatted(config.edge());
   }
 
-  private String containers(String metric) {
-    return "%s{%s,container=\"spore\",namespace=~\"%s.+\"}"
-        .formatted(metric, config.cadvisor(), Namespaces.PREFIX);
+  private PodSeries pods() {
+    return new PodSeries(
+        "%s,namespace=~\"%s.+\",pod=~\"%s\""
+            .formatted(config.cadvisor(), Namespaces.PREFIX, POD_OF_A_SPORE),
+        "spore");
   }
 
   private static String bySpore(String values) {

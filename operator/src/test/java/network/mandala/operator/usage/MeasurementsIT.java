@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import network.mandala.crds.testing.RunningProgram;
 import network.mandala.fixtures.Ports;
 import network.mandala.fixtures.StubServer;
@@ -106,15 +107,28 @@ class MeasurementsIT {
   private static String history() {
     var text = new StringBuilder();
     var began = Instant.now().minus(Duration.ofMinutes(MINUTES));
-    for (var pod : List.of("a-green-blue-5d4f-x2x", "a-green-blue-5d4f-y3y")) {
-      var labels =
-          "{namespace=\"mandala-project-demo\",container=\"spore\",pod=\"%s\"}".formatted(pod);
-      for (int i = 0; i <= MINUTES * 4; i++) {
-        long at = began.plus(SCRAPE.multipliedBy(i)).toEpochMilli();
-        text.append("container_cpu_usage_seconds_total%s %s %d\n".formatted(labels, i * 7.5, at));
-        text.append("container_memory_working_set_bytes%s %d %d\n".formatted(labels, 64 << 20, at));
-      }
-    }
+    BiConsumer<String, Integer> uses =
+        (ofPod, share) -> {
+          var labels = "{namespace=\"mandala-project-demo\",%s}".formatted(ofPod);
+          for (int i = 0; i <= MINUTES * 4; i++) {
+            long at = began.plus(SCRAPE.multipliedBy(i)).toEpochMilli();
+            if (share > 0) {
+              text.append(
+                  "container_cpu_usage_seconds_total%s %s %d\n".formatted(labels, i * 7.5, at));
+            }
+            text.append(
+                "container_memory_working_set_bytes%s %d %d\n"
+                    .formatted(labels, share * (64 << 20), at));
+          }
+        };
+    uses.accept("pod=\"a-green-blue-5d4f-x2x\"", 1);
+    uses.accept("pod=\"a-green-blue-5d4f-x2x\",container=\"spore\"", 1);
+    // Under gVisor, a container has no CPU series, and its memory is zero.
+    uses.accept("pod=\"a-green-blue-5d4f-y3y\"", 1);
+    uses.accept("pod=\"a-green-blue-5d4f-y3y\",container=\"spore\"", 0);
+    // An agent's pod may have a name like a spore's.
+    uses.accept("pod=\"a-green-blue-5d4f-z4z\"", 1);
+    uses.accept("pod=\"a-green-blue-5d4f-z4z\",container=\"agent\"", 1);
     for (var bound : List.of("0.05", "0.1", "+Inf")) {
       for (int i = 0; i <= MINUTES * 4; i++) {
         text.append(
