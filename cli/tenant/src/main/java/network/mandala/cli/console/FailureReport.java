@@ -3,6 +3,7 @@ package network.mandala.cli.console;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.PrintWriter;
 import java.net.ConnectException;
+import java.net.http.HttpConnectTimeoutException;
 import java.nio.channels.ClosedChannelException;
 import network.mandala.kubernetes.admission.Rejection;
 import network.mandala.tenant.api.error.ErrorCode;
@@ -77,7 +78,7 @@ public final class FailureReport implements IExecutionExceptionHandler {
   /** The deepest cause says what happened; a refused connection has no words of its own. */
   private static String innermost(Throwable thrown) {
     Throwable deepest = thrown;
-    while (deepest.getCause() != null) {
+    while (deepest.getCause() != null && !(deepest instanceof HttpConnectTimeoutException)) {
       deepest = deepest.getCause();
     }
     if (deepest instanceof ClosedChannelException || deepest instanceof ConnectException) {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.ConnectException;
+import java.net.http.HttpConnectTimeoutException;
 import network.mandala.terminal.Failure;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -29,6 +30,16 @@ class FailureReportTest {
     assertThat(shown.text())
         .contains("does not answer: connection refused")
         .contains("./mandala status");
+  }
+
+  @Test
+  void tellsATimeoutFromARefusedConnection() {
+    var timeout = new HttpConnectTimeoutException("HTTP connect timed out");
+    timeout.initCause(new ConnectException("HTTP connect timed out"));
+
+    var shown = run(new KubernetesClientException("list", timeout));
+
+    assertThat(shown.text()).contains("does not answer: HTTP connect timed out");
   }
 
   @Test
