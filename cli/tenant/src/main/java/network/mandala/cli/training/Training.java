@@ -52,6 +52,11 @@ public final class Training {
         var cluster = new StandInCluster(folder, registry.host());
         var bridge = new StandInBridge()) {
       var kubeconfig = List.of("--kubeconfig", cluster.kubeconfig().toString());
+      // Under emulation, the first TLS handshake can outlast the connection's timeout.
+      execute(
+          folder,
+          new PrintWriter(Writer.nullWriter()),
+          at(kubeconfig, "project", "list").toArray(String[]::new));
       for (var target :
           List.of(kubeconfig, List.of("--remote", bridge.url(), "--key-file", key.toString()))) {
         commands.add(at(target, "agent", "list"));
