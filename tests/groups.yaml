@@ -40,6 +40,7 @@ shards:
   - [server]
   - [commands, simulation, databases]
   - [console]
+  - [gvisor, arm64]
   - [benchmarks, benchmarks-scale]
   - [benchmarks-cluster]
 
@@ -140,6 +141,15 @@ groups:
     classes: [tests.e2e.GpusIT]
     cluster: installed
 
+  - name: gvisor
+    about: A project whose builds, agent and Redis run under gVisor, with its isolation and its bill
+    minutes: 8
+    sources: [cluster/programs/gvisor, cluster/node.sh, operator/src/main/java/network/mandala/operator/usage, billing, services/network-wait]
+    prepare: [cluster/programs.sh gvisor]
+    classes: [tests.e2e.GvisorIT]
+    cluster: installed
+    images: ["node:22-build", "redis:8"]
+
   - name: access
     about: Agents for members, private ones, allowed hosts, and paid calls from a balance and by BRC-105
     minutes: 12
@@ -225,6 +235,12 @@ groups:
     prepare: [mandala package]
     script: tests/release/test-helm.sh
     cluster: replaced
+
+  - name: arm64
+    about: The command line's archive and installer for arm64 Linux, under QEMU
+    minutes: 16
+    sources: [dev/package, tests/release/arm64.sh, tests/release/try-command-line.sh]
+    script: tests/release/test-arm64.sh
 
   - name: clone
     about: The README's first commands in a fresh clone
