@@ -240,7 +240,16 @@ public final class OperatorProcess implements Running {
     tokens = lifecycle.closeOnShutdown(serveTokensAndChallenges(grants, quota, certificates));
 
     // Only the leader reconciles. It releases the Lease after everything below has stopped.
-    leadership = new Leadership(config.leaderElection(), client, inputs.identity(), fence, clock, this::startLeading, inputs.onLostLeadership(), metrics);
+    leadership =
+        new Leadership(
+            config.leaderElection(),
+            client,
+            inputs.identity(),
+            fence,
+            clock,
+            this::startLeading,
+            inputs.onLostLeadership(),
+            metrics);
     lifecycle.onShutdown(leadership::release);
     operator = new Operator(overrider -> configure(overrider, threads, inputs.startedAt()));
     controllers = new ControllerSet(operator);

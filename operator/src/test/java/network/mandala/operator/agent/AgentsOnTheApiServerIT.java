@@ -231,7 +231,14 @@ class AgentsOnTheApiServerIT {
         api.client().apps().deployments().inNamespace(tenant.namespace()).withName("kept");
     Supplier<String> image =
         () ->
-            deployment.get().getSpec().getTemplate().getSpec().getInitContainers().getFirst().getImage();
+            deployment
+                .get()
+                .getSpec()
+                .getTemplate()
+                .getSpec()
+                .getInitContainers()
+                .getFirst()
+                .getImage();
     var current = image.get();
 
     deployment.patch(

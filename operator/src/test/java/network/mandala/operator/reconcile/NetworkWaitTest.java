@@ -133,7 +133,8 @@ class NetworkWaitTest {
                 .formatted(exitCode),
             Pod.class);
 
-    assertThat(Jobs.containers(pod).map(ContainerStatus::getName)).containsExactly(steps.split(" "));
+    assertThat(Jobs.containers(pod).map(ContainerStatus::getName))
+        .containsExactly(steps.split(" "));
   }
 
   private static HasMetadata workload(String kind, String namespace, String image, int readyPods) {

@@ -70,9 +70,15 @@ public final class PodReports {
       return status;
     }
     var ended =
-        new ContainerStateBuilder().withNewTerminated().withExitCode(0).withReason("Completed").endTerminated().build();
+        new ContainerStateBuilder()
+            .withNewTerminated()
+            .withExitCode(0)
+            .withReason("Completed")
+            .endTerminated()
+            .build();
     return new PodStatusBuilder(status)
-        .addToInitContainerStatuses(0, container(NetworkWait.CONTAINER, ended).withReady(true).build())
+        .addToInitContainerStatuses(
+            0, container(NetworkWait.CONTAINER, ended).withReady(true).build())
         .build();
   }
 

@@ -170,7 +170,10 @@ public final class ScheduledRuns {
         .or(
             () ->
                 PodProblem.findNetworkError(pod)
-                    .map(error -> "It did not start, through a fault of the provider: " + error.message()))
+                    .map(
+                        error ->
+                            "It did not start, through a fault of the provider: "
+                                + error.message()))
         .or(
             () ->
                 pod.getStatus().getContainerStatuses().stream()
