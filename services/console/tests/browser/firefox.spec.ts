@@ -35,7 +35,8 @@ const test = base.extend<{ downloads: string; firefox: Page }>({
   },
 });
 
-const textOf = (page: Page, selector = 'body') => page.evaluate((found) => document.querySelector<HTMLElement>(found)?.innerText ?? '', selector);
+const textOf = (page: Page, selector = 'body') =>
+  page.evaluate((found) => document.querySelector<HTMLElement>(found)?.innerText ?? '', selector);
 
 const sees = (page: Page, text: string) => expect.poll(() => textOf(page)).toContain(text);
 
@@ -47,7 +48,10 @@ async function chooseFile(page: Page, path: string) {
 
 /** WebDriver cannot choose a folder, so its files are handed over as the browser's dialog would do it. */
 async function chooseNeighbor(page: Page) {
-  const files = readdirSync('tests/browser/neighbor').map((name) => ({ name, text: readFileSync(`tests/browser/neighbor/${name}`, 'utf8') }));
+  const files = readdirSync('tests/browser/neighbor').map((name) => ({
+    name,
+    text: readFileSync(`tests/browser/neighbor/${name}`, 'utf8'),
+  }));
   const picker = await page.waitForSelector('input[webkitdirectory]');
   await picker?.evaluate((input, chosen) => {
     const transfer = new DataTransfer();
@@ -64,7 +68,10 @@ test.afterAll(async () => {
   if (project) await mandala('project', 'delete', project, '--yes');
 });
 
-test('in Firefox, a newcomer signs up, deploys a folder, sees its log and the bill, and signs out and in', async ({ firefox, downloads }) => {
+test('in Firefox, a newcomer signs up, deploys a folder, sees its log and the bill, and signs out and in', async ({
+  firefox,
+  downloads,
+}) => {
   test.slow();
   const open = (path: string) => firefox.goto(`${process.env.CONSOLE_URL}${path}`);
   await open('/');
@@ -88,7 +95,7 @@ test('in Firefox, a newcomer signs up, deploys a folder, sees its log and the bi
 
   await expect(async () => {
     await open(`/projects/${project}/billing`);
-    await expect.poll(() => textOf(firefox, "summary.bill-line"), { timeout: 15_000 }).toMatch(/neighbor\D+[1-9][\d,]* sat/);
+    await expect.poll(() => textOf(firefox, 'summary.bill-line'), { timeout: 15_000 }).toMatch(/neighbor\D+[1-9][\d,]* sat/);
   }).toPass({ timeout: 240_000 });
 
   await open('/account');

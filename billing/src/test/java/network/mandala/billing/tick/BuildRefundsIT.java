@@ -6,24 +6,11 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Random;
-import java.util.concurrent.Callable;
-import java.util.concurrent.Executors;
-import network.mandala.accounting.money.Satoshis;
-import network.mandala.accounting.receipt.Receipt;
 import network.mandala.accounting.receipt.ReceiptChain;
-import network.mandala.accounting.usage.Meter;
 import network.mandala.identity.PrivateKey;
 import network.mandala.ledger.Ledger;
-import network.mandala.ledger.debit.DebitWindow;
-import network.mandala.ledger.debit.Debits;
-import network.mandala.ledger.debit.MissingTotals;
-import network.mandala.ledger.debit.MissingWindow;
-import network.mandala.ledger.project.Projects;
 import network.mandala.ledger.testing.MySqlServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -84,7 +71,14 @@ class BuildRefundsIT {
   private static void pass(int minutes, World world, Ledger ledger, List<BuildRefunds> refunds) {
     for (int minute = 0; minute < minutes; minute++) {
       world.pass(Duration.ofMinutes(1));
-      new MeteringRun(world.prometheus, ledger.projects(), ledger.debits(KEY), world.config, new BillingMetrics(new SimpleMeterRegistry()), world.clock).run();
+      new MeteringRun(
+              world.prometheus,
+              ledger.projects(),
+              ledger.debits(KEY),
+              world.config,
+              new BillingMetrics(new SimpleMeterRegistry()),
+              world.clock)
+          .run();
       refunds.forEach(BuildRefunds::run);
     }
   }

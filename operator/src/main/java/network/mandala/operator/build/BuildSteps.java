@@ -8,7 +8,6 @@ import java.util.List;
 /** The steps of builds: their container names, exit codes and scripts. */
 final class BuildSteps {
 
-  static final String NETWORK = "network";
   static final String FETCH = "fetch";
   static final String SITE = "site";
   static final String DEPENDENCIES = "dependencies";

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import network.mandala.operator.reconcile.Eviction;
 import network.mandala.operator.reconcile.Jobs;
+import network.mandala.operator.reconcile.NetworkWait;
 
 /**
  * Decides whether a build attempt failed through the provider's fault, which makes it free. Pure.
@@ -79,7 +80,7 @@ public final class ProviderFault {
   }
 
   private static boolean isInStep(Pod pod, ContainerStatus step, ContainerStateTerminated end) {
-    if (BuildSteps.NETWORK.equals(step.getName())
+    if (NetworkWait.CONTAINER.equals(step.getName())
         || LOST.contains(String.valueOf(end.getReason()))) {
       return true;
     }

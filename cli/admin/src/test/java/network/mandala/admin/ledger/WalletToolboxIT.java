@@ -73,7 +73,9 @@ class WalletToolboxIT {
     pay(wallet, 900_000).ok();
     chain.mine(6);
 
-    var awaited = provider.asKey(OWNER, "project topup %s --timeout 3m -o json --txid %s".formatted(project, first));
+    var awaited =
+        provider.asKey(
+            OWNER, "project topup %s --timeout 3m -o json --txid %s".formatted(project, first));
     assertThat(json(awaited).path("creditedSatoshis").asLong()).isEqualTo(4000);
     await()
         .atMost(PATIENCE)

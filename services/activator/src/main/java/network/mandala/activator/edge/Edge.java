@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
 import network.mandala.proxy.ConnectionShares;
 import network.mandala.proxy.Endpoint;

@@ -49,8 +49,8 @@ class CarsIT {
   private static final WalletKey FRIEND = WalletKey.parse("33".repeat(32));
 
   /** A name server that refuses at once. */
-
   @RegisterExtension static final ApiServer api = ApiServer.shared();
+
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
 
   @TempDir static Path files;
