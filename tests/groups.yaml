@@ -21,17 +21,18 @@ prepare:
 # Every group but core, stock-kernel and first-cluster is in one shard. A shard takes 20 to 35 minutes, unless it is one longer group.
 # Groups without a script share one run of Maven.
 shards:
-  - [data, gpu, contract, day-two]
+  - [data, contract, day-two]
   - [examples, builds, applications]
   - [workloads, tenants, strangers, assistants]
-  - [access, disruption, doctor]
+  - [access, doctor]
   - [nodes, clone, lifecycle]
   - [frameworks, n8n]
   - [openclaw, languages, stand-ins]
   - [operator]
   - [ledger, access-model, payments, bridge]
   - [models, lightning, soak, inference, mesh, images]
-  - [fuzz, lint, helm]
+  - [fuzz, helm]
+  - [disruption, gpu, lint]
   - [restore]
   - [upgrade]
   - [upgrade-third]

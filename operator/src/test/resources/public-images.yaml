@@ -163,7 +163,7 @@
   entrypoint: false
   unlike: It is Debian, and has the SDK also where programs run. The public SDK has no C compiler.
 
-- images: ["registry:3", "quay.io/prometheus/prometheus:v3.5.1"]
+- images: ["registry:3.1", "quay.io/prometheus/prometheus:v3.5.1"]
   unlike: The local cluster has these programs alone, each in an image without other programs, which knows our user.
 
 - images: ["docker.io/vllm/vllm-openai:v0.36.0"]

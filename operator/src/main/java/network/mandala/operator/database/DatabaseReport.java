@@ -5,12 +5,12 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.DatabaseCopy;
+import network.mandala.operator.reconcile.Jobs;
 
 /**
  * The termination message of a backup or restore Job.
@@ -99,13 +99,6 @@ record DatabaseReport(String name, List<DatabaseCopy> copies, String notes, bool
 
   /** How the containers of a pod ended. */
   static Stream<ContainerStateTerminated> ends(Pod pod) {
-    return pod.getStatus() == null
-        ? Stream.empty()
-        : Stream.concat(
-                pod.getStatus().getInitContainerStatuses().stream(),
-                pod.getStatus().getContainerStatuses().stream())
-            .filter(status -> status.getState() != null)
-            .map(status -> status.getState().getTerminated())
-            .filter(Objects::nonNull);
+    return Jobs.containers(pod).flatMap(container -> Jobs.terminated(container).stream());
   }
 }

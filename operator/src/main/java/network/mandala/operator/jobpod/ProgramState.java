@@ -31,7 +31,11 @@ public sealed interface ProgramState {
     if (hasFailed(job)) {
       return new Failed(
           InferenceJobReason.RUNNER_FAILED,
-          "The job's pod was lost repeatedly. Check the nodes and create a new job.");
+          pods.stream()
+              .flatMap(pod -> PodProblem.findNetworkError(pod).stream())
+              .map(error -> "The node could not run the program: " + error.message())
+              .findFirst()
+              .orElse("The job's pod was lost repeatedly. Check the nodes and create a new job."));
     }
     if (Boolean.TRUE.equals(job.getSpec().getSuspend())) {
       return new Starting(

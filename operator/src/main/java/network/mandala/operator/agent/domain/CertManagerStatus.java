@@ -30,7 +30,10 @@ public final class CertManagerStatus {
             status.path("renewalTime").textValue(),
             hasFailed ? failure(issuing) : isReady ? null : waiting);
     boolean waits =
-        !isReady && !hasFailed && AgentCertificates.WHILE_WAITING.compareTo(decision.recheck()) < 0;
+        !isReady
+            && !hasFailed
+            && !decision.isImplied()
+            && AgentCertificates.WHILE_WAITING.compareTo(decision.recheck()) < 0;
     return new DomainDecision(
         decision.status().with(described),
         decision.routing(),

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import network.mandala.http.Json;
 import network.mandala.operator.reconcile.Jobs;
+import network.mandala.operator.reconcile.PodProblem;
 
 /** Reads what the pods of a fetch have left in their termination messages. Pure. */
 final class FetchResult {
@@ -38,6 +39,13 @@ final class FetchResult {
     return ends.stream()
         .flatMap(end -> parse(end.getMessage()).stream())
         .findFirst()
+        .or(
+            () ->
+                all.stream()
+                    .flatMap(pod -> PodProblem.findNetworkError(pod).stream())
+                    .map(error -> "The provider could not start the fetch: " + error.message())
+                    .<JsonNode>map(message -> Json.object().put("message", message))
+                    .findFirst())
         .or(
             () ->
                 Optional.of(
