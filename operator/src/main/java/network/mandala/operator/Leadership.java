@@ -141,7 +141,8 @@ final class Leadership {
 
   private LeaseDecision decide(Lease lease, Instant now) {
     if (lease == null) {
-      return LeaseDecision.HOLD;
+      // Behind a closed fence, the request that creates it would not pass.
+      return fence.isOpen() ? LeaseDecision.HOLD : LeaseDecision.RESIGN;
     }
     return leading
         ? LeaseDecision.ofLeader(lease.getSpec(), identity)

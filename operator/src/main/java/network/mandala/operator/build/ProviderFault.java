@@ -52,9 +52,10 @@ public final class ProviderFault {
       return !eviction.get().isOverDiskLimit() && !mayHaveRunTenantCode(pod);
     }
     if ("DeadlineExceeded".equals(pod.getStatus().getReason())) {
-      return Jobs.containers(pod)
-          .filter(ProviderFault::hasStarted)
-          .allMatch(step -> !isOfTenant(step) && hasSucceeded(step));
+      return !mayHaveTriedTenantImage(pod)
+          && Jobs.containers(pod)
+              .filter(step -> hasStarted(step) && !NetworkWait.CONTAINER.equals(step.getName()))
+              .allMatch(step -> !isOfTenant(step) && hasSucceeded(step));
     }
     return Jobs.containers(pod)
         .filter(step -> Jobs.terminated(step).isPresent() && !hasSucceeded(step))
@@ -85,7 +86,7 @@ public final class ProviderFault {
       return true;
     }
     if ("StartError".equals(end.getReason())) {
-      return isOfTenant(step) || !mayHaveRunTenantCode(pod);
+      return (isOfTenant(step) && !mayHaveTriedTenantImage(pod)) || !mayHaveRunTenantCode(pod);
     }
     return !isOfTenant(step)
         && BuildResult.parse(end.getMessage()).orElse(null) instanceof BuildResult.Failure failure
@@ -101,6 +102,12 @@ public final class ProviderFault {
                 isOfTenant(step)
                     ? hasStarted(step)
                     : BuildSteps.FETCH.equals(step.getName()) && hasSucceeded(step));
+  }
+
+  /** The tenant names the image of the buildpacks, so it may be missing or unable to start. */
+  private static boolean mayHaveTriedTenantImage(Pod pod) {
+    return mayHaveRunTenantCode(pod)
+        && Jobs.containers(pod).anyMatch(step -> BuildSteps.BUILDPACKS.equals(step.getName()));
   }
 
   private static boolean isOfTenant(ContainerStatus step) {

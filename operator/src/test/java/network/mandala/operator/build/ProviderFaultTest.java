@@ -53,6 +53,9 @@ class ProviderFaultTest {
           true  | Evicted:pressure  | fetch:137
           true  | DeadlineExceeded  | fetch:137:ContainerStatusUnknown
           true  | DeadlineExceeded  | fetch dependencies:137:ContainerStatusUnknown
+          true  | DeadlineExceeded  | network:75
+          false | DeadlineExceeded  | fetch buildpacks:137:ContainerStatusUnknown
+          false |                   | fetch buildpacks:128:StartError
           false |                   | fetch:2
           false |                   | fetch:75:refused
           false |                   | fetch:70:bug
