@@ -231,7 +231,7 @@ groups:
 
   - name: helm
     about: A release from a registry, installed by Helm alone
-    minutes: 16
+    minutes: 22
     sources: [charts, dev/package, tests/release, operator/src/main/java/network/mandala/operator/image]
     prepare: [mandala package]
     script: tests/release/test-helm.sh

@@ -37,9 +37,10 @@ default_image() { sed -n "s/^ *$1: \(\(docker\|quay\)\.io.*\)/\1/p" package/char
 # The local cluster's images, under the names that the chart's defaults have.
 mirror_images() {
   local name
-  "$HERE/programs.sh" prometheus && "$HERE/addon-images.sh" prometheus registry && "$HERE/service-images.sh" redis buildah &&
+  "$HERE/programs.sh" prometheus && "$HERE/addon-images.sh" prometheus registry && "$HERE/service-images.sh" postgres mongo redis buildah &&
     "$HERE/language-images.sh" node-22-build || return 1
   for name in addon-{prometheus,registry} service-{mysql,redis,buildah}; do mirror "$name" "$(default_image "${name#*-}")" || return 1; done
+  mirror service-postgres "$(default_image '"18"')" && mirror service-mongo docker.io/library/mongo:8.0.30 || return 1
   for name in $(default_image node) docker.io/library/node:22-slim; do mirror language-node-22 "$name" || return 1; done
   mirror language-node-22-build docker.io/library/node:22
 }

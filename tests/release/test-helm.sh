@@ -73,7 +73,7 @@ keeps_only_what_is_asked_for() {
 scrapes_every_target() { prometheus 'query?query=up' | jq -e '[.data.result[].value[1]] | unique == ["1"]'; }
 
 passes_helm_test() {
-  helm test mandala --namespace "$NAMESPACE" --timeout 10m ||
+  helm test mandala --namespace "$NAMESPACE" --timeout 20m ||
     { kubectl -n "$NAMESPACE" get jobs -o name | xargs -rn1 "$BIN/kubectl" -n "$NAMESPACE" logs; return 1; }
 }
 

@@ -82,7 +82,7 @@ class DoctorIT {
                   "test",
                   "mandala",
                   "--namespace=" + TestCluster.SYSTEM,
-                  "--timeout=12m")
+                  "--timeout=20m")
               .redirectErrorStream(true)
               .start();
       var said = new String(helm.getInputStream().readAllBytes(), UTF_8);
