@@ -244,7 +244,8 @@ class AgentsOnTheApiServerIT {
     deployment.patch(
         PatchContext.of(PatchType.JSON),
         "[{\"op\": \"replace\", \"path\": \"/spec/template/spec/initContainers/0/image\", \"value\": \"builder:earlier\"}]");
-    tenant.awaitSettled("kept", operator);
+    await().until(() -> tenant.kubelet().pods("kept", Labels.COMPONENT_AGENT).size() == 2);
+    operator.awaitIdle("Agent");
     assertThat(image.get()).isEqualTo("builder:earlier");
 
     tenant.apply("kept", "{source: {image: a}, restartedAt: '2026-03-01T12:00:00Z'}");
