@@ -1,6 +1,7 @@
 package network.mandala.tests.e2e;
 
 import static network.mandala.tests.e2e.CommandLine.mandala;
+import static network.mandala.tests.e2e.CommandLine.mandalaProcess;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -60,9 +61,9 @@ class GvisorIT {
   @Test
   void theAgentSeesTheKernelOfGvisor() {
     var kernel =
-        mandala("agent", "exec", "shop", "-p", PROJECT.name(), "--", "cat", "/proc/version").ok();
+        mandalaProcess("agent", "exec", "shop", "-p", PROJECT.name(), "--", "cat", "/proc/version");
 
-    assertThat(kernel).contains("gvisor");
+    assertThat(kernel.ok()).contains("gvisor");
     assertThat(PROJECT.pods("shop"))
         .extracting(pod -> pod.getSpec().getRuntimeClassName())
         .containsOnly(GVISOR.getMetadata().getName());
