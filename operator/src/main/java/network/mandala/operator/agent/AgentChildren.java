@@ -65,6 +65,7 @@ import network.mandala.operator.build.BuildSandbox;
 import network.mandala.operator.funding.ProjectFunds;
 import network.mandala.operator.project.ProjectGate;
 import network.mandala.operator.reconcile.Labels;
+import network.mandala.operator.reconcile.NetworkWait;
 
 /** The child objects that a plan needs, in the order in which they are applied. */
 public final class AgentChildren {
@@ -299,7 +300,11 @@ public final class AgentChildren {
     var jobs = new ArrayList<Job>();
     for (var request : OneOff.active(observed.agent(), now)) {
       if (request.target().equals(OneOff.RELEASE) && target != null) {
-        jobs.add(OneOffJob.ofRelease(pod(observed, project, target), request));
+        var job = OneOffJob.ofRelease(pod(observed, project, target), request);
+        if (plan instanceof AgentPlan.Suspend) {
+          NetworkWait.skipDatabases(job.getSpec().getTemplate().getSpec());
+        }
+        jobs.add(job);
       }
       for (var database : plan.databases(observed)) {
         if (request.target().equals(database.engine().word())) {

@@ -60,6 +60,11 @@ public record NetworkWait(String image, boolean awaitsPolicies) {
                 .build());
   }
 
+  /** Undoes {@link #forDatabases}, for a pod whose databases are stopped. */
+  public static void skipDatabases(PodSpec pod) {
+    pod.getInitContainers().removeIf(container -> CONTAINER.equals(container.getName()));
+  }
+
   /** Changes the child if it makes pods in a namespace of a project. */
   void prepend(HasMetadata child) {
     PodTemplates.find(child)

@@ -1,7 +1,17 @@
 package network.mandala.operator.agent;
 
+import static network.mandala.operator.agent.AnAgent.NOW;
+import static network.mandala.operator.agent.AnAgent.PROJECT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.type;
 
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import java.util.List;
+import network.mandala.crds.agent.AgentReason;
+import network.mandala.kubernetes.tenant.OneOff;
+import network.mandala.operator.agent.plan.AgentPlan;
+import network.mandala.operator.agent.plan.BuildStep;
+import network.mandala.operator.reconcile.Problem;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,5 +37,27 @@ class AwaitedDatabasesTest {
             deployment.getSpec().getTemplate().getSpec().getInitContainers().stream()
                 .flatMap(container -> container.getArgs().stream()))
         .containsExactly(addresses.isEmpty() ? new String[0] : addresses.split(" ", -1));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 1", "true, 0"})
+  void aOneOffPodWaitsOnlyForDatabasesThatRun(boolean suspended, int waits) {
+    var request = new OneOff("0123abcd", OneOff.RELEASE, NOW.plusSeconds(60));
+    var agent =
+        AnAgent.asking("{source: {image: a}, databases: {redis: {}}}")
+            .annotated(OneOff.annotation(request.id()), request.value());
+    var target = agent.target("a");
+    var plan =
+        suspended
+            ? new AgentPlan.Suspend(PROJECT, target, new Problem(AgentReason.SUSPENDED, ""))
+            : new AgentPlan.Run(PROJECT, target, List.of(), new BuildStep.None(), null);
+
+    var desired = new AgentChildren(agent.observed(), _ -> null, NOW).desired(plan).desired();
+
+    assertThat(desired)
+        .filteredOn(child -> child.getMetadata().getName().equals("hello-run-0123abcd"))
+        .singleElement(type(Job.class))
+        .extracting(job -> job.getSpec().getTemplate().getSpec().getInitContainers().size())
+        .isEqualTo(waits);
   }
 }
