@@ -50,9 +50,15 @@ create_spore() {
 
 has_receipts() { mandala ledger export kept | grep -c signature; }
 
+# Releases up to 0.1.0 start a program before its database admits it. If it exits once for that, their push fails.
+push_guestbook() { # folder with the examples
+  mandala agent push "$1/guestbook" --project kept --name guestbook -e REMOVED=later ||
+    { [ "${release:-}" = earlier ] && eventually answers guestbook.kept.localhost/health well; }
+}
+
 create_tenant() { # folder with the examples
   mandala project create kept && mandala ledger credit kept 4242 --reason "before the backup" &&
-    mandala agent push "$1/guestbook" --project kept --name guestbook -e REMOVED=later &&
+    push_guestbook "$1" &&
     curl -sS --fail --data "written before the backup" "http://guestbook.kept.localhost:$HTTP_PORT/entries" &&
     mandala key create --project kept --name laptop | grep -oE 'mk_[A-Za-z0-9_-]+' >api.key &&
     mandala job submit --project kept --model tiny --max-tokens 4 --wait hello && create_spore &&
