@@ -73,7 +73,7 @@ groups:
     about: Source, Dockerfiles, buildpacks and frontends on the cluster
     minutes: 13
     sources: [cli/tenant/src/main/java/network/mandala/cli/image, cluster/public-images.sh, cluster/public-names.sh, cluster/public-paths.sh, services/builder, lib/deploy/source, lib/deploy/plan, lib/deploy/registry, operator/src/main/java/network/mandala/operator/build]
-    classes: ["tests.e2e.{Builds,ChangedLine,Dockerfile,FirstPush,Frontend,BadInput,Images}IT"]
+    classes: ["tests.e2e.{Builds,ChangedLine,Dockerfile,FirstPush,FreeBuild,Frontend,BadInput,Images}IT"]
     cluster: installed
     images: ["node:22-build", "python:3.12-build", "nginx:1", "buildah:1", "buildpacks:1"]
 
