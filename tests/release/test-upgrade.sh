@@ -127,8 +127,14 @@ has_the_invitation() { kubectl get project models --output 'jsonpath={.spec.admi
 
 withdraw_invitation() { kubectl patch project models --type merge --patch-file admins.json; }
 
+has_waited_for_the_network() {
+  kubectl -n mandala-project-kept get pods --field-selector status.phase=Running --output json |
+    jq -e '.items | length > 0 and all(.spec.initContainers[0].name == "network")'
+}
+
 check_release() { # when, satoshis
   check_upgraded_tenant "$1"
+  [ "$release" = earlier ] || check "$1, every running pod of the tenant has waited for its network" eventually has_waited_for_the_network
   check "$1, the tenant with a key pays again" pays_again "$2"
   [ "$TENANT" = full ] || return 0
   check "$1, PostgreSQL has every row and takes another" keeps_its_rows
