@@ -21,9 +21,10 @@ prepare:
 # Every group but core, stock-kernel and first-cluster is in one shard. A shard takes 20 to 35 minutes, unless it is one longer group.
 # Groups without a script share one run of Maven.
 shards:
-  - [data, contract, day-two]
-  - [examples, builds, applications]
-  - [workloads, tenants, strangers, assistants]
+  - [data, day-two]
+  - [builds, applications]
+  - [workloads, tenants]
+  - [examples, contract, strangers, assistants]
   - [access, doctor]
   - [nodes, clone, lifecycle]
   - [frameworks, n8n]
@@ -71,7 +72,7 @@ groups:
 
   - name: builds
     about: Source, Dockerfiles, buildpacks and frontends on the cluster
-    minutes: 13
+    minutes: 18
     sources: [cli/tenant/src/main/java/network/mandala/cli/image, cluster/public-images.sh, cluster/public-names.sh, cluster/public-paths.sh, services/builder, lib/deploy/source, lib/deploy/plan, lib/deploy/registry, operator/src/main/java/network/mandala/operator/build]
     classes: ["tests.e2e.{Builds,ChangedLine,Dockerfile,FirstPush,FreeBuild,Frontend,BadInput,Images}IT"]
     cluster: installed
@@ -79,7 +80,7 @@ groups:
 
   - name: applications
     about: Compose, PostgreSQL, release commands and Git with previews on the cluster
-    minutes: 11
+    minutes: 16
     sources: [services/builder, lib/deploy/source, lib/deploy/plan, lib/tenant/service, operator]
     classes: ["tests.e2e.{Compose,Postgres,Git,ReleaseCommand}IT"]
     cluster: installed
@@ -239,7 +240,7 @@ groups:
 
   - name: arm64
     about: The command line's archive and installer for arm64 Linux, under QEMU
-    minutes: 16
+    minutes: 20
     sources: [dev/package, tests/release/arm64.sh, tests/release/try-command-line.sh]
     script: tests/release/test-arm64.sh
 
