@@ -59,6 +59,12 @@ final class BuildFailure {
             "The build pod did not start before its deadline. Ask the provider to check it with kubectl describe pod. Dockerfiles and buildpacks need a node with user namespaces for pods.",
             true);
       }
+      if (ProviderFault.hasAwaitedTenantImage(pod)) {
+        return new BuildState.Failed(
+            AgentReason.BUILD_FAILED,
+            "The builder's image was not pulled before the deadline. Name one with --builder that is public or in your project's registry.",
+            false);
+      }
       return new BuildState.Failed(
           AgentReason.BUILD_TIMED_OUT,
           "The build exceeded its time limit. Make it smaller, or ask the provider to raise build.timeout.",
@@ -98,6 +104,13 @@ final class BuildFailure {
           AgentReason.BUILD_FAILED,
           "The node could not run the step %s: %s".formatted(container.getName(), message),
           true);
+    }
+    if (BuildSteps.BUILDPACKS.equals(container.getName()) && "StartError".equals(end.getReason())) {
+      return new BuildState.Failed(
+          AgentReason.BUILD_FAILED,
+          "The builder's image cannot start, so name another with --builder. The node said:\n"
+              + lastLines(end.getMessage()),
+          false);
     }
     boolean retryable = end.getExitCode() != BuildSteps.SOURCE_ERROR;
     var result =

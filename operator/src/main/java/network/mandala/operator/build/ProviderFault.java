@@ -110,6 +110,14 @@ public final class ProviderFault {
         && Jobs.containers(pod).anyMatch(step -> BuildSteps.BUILDPACKS.equals(step.getName()));
   }
 
+  /** Whether the source was fetched, but the step in the tenant's image never began. */
+  static boolean hasAwaitedTenantImage(Pod pod) {
+    return mayHaveTriedTenantImage(pod)
+        && Jobs.containers(pod)
+            .filter(ProviderFault::isOfTenant)
+            .noneMatch(ProviderFault::hasStarted);
+  }
+
   private static boolean isOfTenant(ContainerStatus step) {
     return BuildSteps.OF_TENANT.contains(step.getName());
   }

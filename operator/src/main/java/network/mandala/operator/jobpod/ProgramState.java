@@ -33,7 +33,10 @@ public sealed interface ProgramState {
           InferenceJobReason.RUNNER_FAILED,
           pods.stream()
               .flatMap(pod -> PodProblem.findNetworkError(pod).stream())
-              .map(error -> "The node could not run the program: " + error.message())
+              .map(
+                  error ->
+                      "The node could not run the program: %s Create a new job."
+                          .formatted(error.message()))
               .findFirst()
               .orElse("The job's pod was lost repeatedly. Check the nodes and create a new job."));
     }

@@ -106,6 +106,18 @@ class ProviderFaultTest {
     assertThat(ProviderFault.hasEnded(pod)).isEqualTo(free);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "DeadlineExceeded, fetch buildpacks:137:ContainerStatusUnknown",
+    ", fetch buildpacks:128:StartError"
+  })
+  void aBuilderThatCannotStartIsNamedAndNotTriedAgain(String ofPod, String steps) {
+    var failure = BuildFailure.of(failed(ofPod, steps));
+
+    assertThat(failure.message()).contains("--builder");
+    assertThat(failure.retryable()).isFalse();
+  }
+
   @Test
   void aTenantsStepCannotSpeakForTheBuilder() {
     var failure = BuildFailure.of(failed(null, "fetch dependencies:2:outage"));

@@ -34,7 +34,10 @@ class FreeBuildIT {
             () -> mandala("agent", "push", folder.toString(), "-p", PROJECT.name()),
             Thread::startVirtualThread);
     var attempt =
-        TestCluster.await().until(FreeBuildIT::measuredBuilds, pods -> !pods.isEmpty()).getFirst();
+        TestCluster.await()
+            .failFast(() -> assertThat(push).isNotDone())
+            .until(FreeBuildIT::measuredBuilds, pods -> !pods.isEmpty())
+            .getFirst();
 
     assertThat(TestCluster.client().pods().resource(attempt).evict()).isTrue();
 
