@@ -166,7 +166,8 @@ spec:
             {{- end }}
           terminationMessagePolicy: FallbackToLogsOnError
           resources:
-            requests: {cpu: 50m, memory: 192Mi}
+            # With less CPU, its own checks' pods make its requests time out.
+            requests: {cpu: 200m, memory: 192Mi}
             limits: {memory: 512Mi}
           securityContext: {{- include "mandala.containerSecurityContext" . | nindent 12 }}
           volumeMounts:

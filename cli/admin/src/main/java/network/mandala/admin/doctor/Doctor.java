@@ -131,13 +131,18 @@ final class Doctor {
   private CompletableFuture<Finding> start(Check check, Instant deadline) {
     var name = check.toString();
     return CompletableFuture.supplyAsync(
-            () -> attempt(name, deadline, waiter -> run(check, waiter)),
+            () -> attempt(name, deadline, waiter -> runUntilAnswered(check, waiter)),
             task -> Thread.ofVirtual().name(name).start(task))
         .completeOnTimeout(
             new Finding(
                 name, Result.FAILED, "Timed out in an upload or a request.", Remedies.MORE_TIME),
             Duration.between(clock.instant(), deadline).plus(LAST_LOOK).toMillis(),
             TimeUnit.MILLISECONDS);
+  }
+
+  /** The checks keep a small machine busy, so a check begins again if a request times out. */
+  private String runUntilAnswered(Check check, Waiter waiter) {
+    return waiter.await(() -> new Verdict.Passed(run(check, waiter)));
   }
 
   private String run(Check check, Waiter waiter) {

@@ -124,6 +124,6 @@ record IsolationCheck(KubernetesClient client, String namespace, Tenant neighbor
                 .withEgress(rule)
                 .endSpec()
                 .build())
-        .create();
+        .createOr(_ -> null); // It exists if the check has begun again.
   }
 }

@@ -1,5 +1,6 @@
 package network.mandala.admin.doctor;
 
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -7,6 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import network.mandala.admin.doctor.Verdict.Passed;
 import network.mandala.admin.doctor.Verdict.Pending;
+import network.mandala.cli.console.FailureReport;
 import network.mandala.ledger.database.LedgerUnavailable;
 import network.mandala.runtime.Pause;
 import network.mandala.tenant.api.error.ErrorCode;
@@ -50,6 +52,11 @@ record Waiter(InstantSource clock, Instant deadline, Duration pause, Consumer<St
       return look.get();
     } catch (LedgerUnavailable e) {
       return new Pending(e.getMessage(), Remedies.LEDGER, Verdict.BRIEFLY);
+    } catch (KubernetesClientException e) {
+      if (e.getCode() > 0) {
+        throw e;
+      }
+      return new Pending(FailureReport.explain(e), Remedies.API_SERVER, Verdict.BRIEFLY);
     } catch (TenantError e) {
       if (e.code() != ErrorCode.UNAVAILABLE && e.code() != ErrorCode.RATE_LIMITED) {
         throw e;

@@ -3,9 +3,11 @@ package network.mandala.admin.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.TimeoutException;
 import network.mandala.admin.doctor.Verdict.Passed;
 import network.mandala.admin.doctor.Verdict.Pending;
 import org.junit.jupiter.api.Test;
@@ -31,6 +33,24 @@ class WaiterTest {
   void theDeadlineNamesWhatWasAwaited() {
     assertThatThrownBy(() -> await(SLOW, SLOW, SLOW, SLOW, SLOW, SLOW, PASSED))
         .hasMessage("Timed out. starting");
+  }
+
+  @Test
+  void aRequestWithoutAnAnswerIsRepeatedAndARefusedOneIsNot() {
+    var errors =
+        List.of(
+                new KubernetesClientException("get", new TimeoutException()),
+                new KubernetesClientException("forbidden", 403, null))
+            .iterator();
+    var waiter = new Waiter(() -> now, now.plusSeconds(120), Duration.ZERO, _ -> {});
+
+    assertThatThrownBy(
+            () ->
+                waiter.await(
+                    () -> {
+                      throw errors.next();
+                    }))
+        .hasMessage("forbidden");
   }
 
   /** Each look takes 20 seconds, of 120. */
