@@ -2,7 +2,7 @@
 # shellcheck shell=bash
 CHECKOUT=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 HERE=$CHECKOUT/cluster
-for part in lib conda go ../tests/cluster/checks; do
+for part in lib conda go java ../tests/cluster/checks; do
   # shellcheck source=/dev/null
   . "$HERE/$part.sh"
 done

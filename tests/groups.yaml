@@ -1,24 +1,38 @@
-# The groups of ./mandala test. The first runs without options, with the unit tests and linters.
+# The groups of ./mandala test. The first runs without options, with the unit tests.
 #
 #   minutes   what it takes on two cores with full caches, and with packaging if it needs that; --within starts a group only if that much time is left
 #   sources   the folders that it tests; --changed also counts its own classes and script
-#   classes   patterns of *IT classes, after "network.mandala."; a class belongs to the first group that matches
+#   classes   patterns of *IT classes, or of unit tests if they end in Test, after "network.mandala."; a class belongs to the first group that matches
 #   script    prints one line per check
 #   prepare   scripts that run first
 #   cluster   installed: needs Mandala on a cluster; replaced: deletes the local cluster
 #   images    what the local cluster gets first
+#   reads     patterns of files that count for its pass, although they are in onlyIfRead or are the classes of other groups
 
 # In CI any other skipped test fails. One of these two needs a Docker daemon, and the other its absence.
 maySkip: [K3sInDockerIT]
 
-# These run before every group but the core, which must work without root.
+# .ci/run runs these before its shard.
+everyCommit: [core, linters, basics]
+
+# These run before every other group. Those of every commit must work without root.
 prepare:
   - cluster/packages.sh jq
   - cluster/programs.sh kubernetes mysql registry prometheus-3 pebble seaweedfs compose gateway-api
   - services/p2p/build.sh
   - cluster/service-images.sh mysql llama
 
-# Every group but core, stock-kernel and first-cluster is in one shard. A shard takes 20 to 35 minutes, unless it is one longer group.
+# A change to any other file discards the passes of all groups that can reach it.
+onlyIfRead:
+  - "*.md"
+  - "**/README.md"
+  - "docs/**.{md,png,svg}"
+  - .github/**
+  - services/console/tests/**
+  - tests/{assistants,lint,release,stock-kernel}/**
+  - tests/groups.yaml
+
+# Every group but those of every commit, stock-kernel and first-cluster is in one shard. A shard takes 20 to 35 minutes, unless it is one longer group.
 # Groups without a script share one run of Maven.
 shards:
   - [data, day-two]
@@ -48,8 +62,30 @@ shards:
 
 groups:
   - name: core
-    about: Linters, unit tests, the ledger, each controller, one journey
-    minutes: 32
+    about: The unit tests, and one journey on the cluster
+    minutes: 16
+    sources: [crds, lib/money, operator]
+    prepare: [cluster/programs.sh kubernetes mysql registry]
+    classes: [tests.e2e.JourneyIT]
+    cluster: installed
+    reads: ["docs/reference/{api,compatibility,compose,conditions,languages,metrics,mvp-node,resources}.md"]
+
+  - name: linters
+    about: The linters, and the unit tests that read the whole checkout, such as those of the manual
+    minutes: 7
+    sources: [.ci]
+    prepare: [cluster/programs.sh kubernetes]
+    classes:
+      - tests.docs.*Test
+      - tests.docs.YamlIT
+      - tests.compatibility.CompatibilityTest
+      - suite.{Benchmarks,DocumentedCommands,GroupInputs,Structure,TestGroups,TestNames}Test
+    script: .ci/lint
+    reads: ["**"]
+
+  - name: basics
+    about: The ledger, each controller and the simulation's known sequences, with their servers
+    minutes: 10
     sources: [crds, lib/money, operator]
     prepare: [cluster/programs.sh kubernetes mysql registry]
     classes:
@@ -59,8 +95,6 @@ groups:
       - ledger.*.{Migration,Journal,Debits,Holds,Accounts,Projects,ApiKeys,CallPayments}IT
       - operator.*.{Projects,Agents,Spores,Runners,Jobs}OnTheApiServerIT
       - operator.agent.AgentCostsIT
-      - tests.e2e.JourneyIT
-    cluster: installed
 
   - name: examples
     about: Every example, the demo, and images on demand
@@ -109,6 +143,7 @@ groups:
     classes: ["tests.e2e.{Bridge,BridgeOperations,CarsCli,RemoteCli,Exec,Charges,Bill,Money,AgentModels,Infer,Jobs,Programs,OpenNetwork,Tutorial}IT"]
     cluster: installed
     images: ["node:22-build", "nginx:1", "postgres:18", "mongo:8", "redis:8"]
+    reads: [docs/tutorial.md]
 
   - name: strangers
     about: A new key pays an address, runs dry and pays again; a withdrawal; a block
@@ -126,6 +161,7 @@ groups:
     script: services/console/test.sh
     cluster: installed
     images: ["redis:8"]
+    reads: [services/console/tests/**, docs/README.md, "docs/concepts.*", docs/tenants/console.md, docs/reference/credentials.md]
 
   - name: assistants
     about: The published MCP clients sign in through Chromium; MCP's conformance suite
@@ -135,6 +171,7 @@ groups:
     script: tests/assistants/test.sh
     cluster: installed
     images: ["node:22-build", "python:3.12-build"]
+    reads: [tests/assistants/**, services/console/tests/**]
 
   - name: gpu
     about: Quota, placement, queueing, release and charges of GPUs that the node only advertises
@@ -229,6 +266,7 @@ groups:
     prepare: [mandala package]
     script: tests/release/test-restore.sh
     cluster: replaced
+    reads: [tests/release/**]
 
   - name: helm
     about: A release from a registry, installed by Helm alone
@@ -237,12 +275,14 @@ groups:
     prepare: [mandala package]
     script: tests/release/test-helm.sh
     cluster: replaced
+    reads: [tests/release/**]
 
   - name: arm64
     about: The command line's archive and installer for arm64 Linux, under QEMU
     minutes: 20
     sources: [dev/package, tests/release/arm64.sh, tests/release/try-command-line.sh]
     script: tests/release/test-arm64.sh
+    reads: [tests/release/**]
 
   - name: clone
     about: The README's first commands in a fresh clone
@@ -250,6 +290,7 @@ groups:
     sources: [cluster, dev/images, cli/admin]
     script: tests/release/test-clone.sh
     cluster: replaced
+    reads: [tests/release/**]
 
   - name: upgrade
     about: Upgrade from d252304c, rollback and restore
@@ -258,6 +299,7 @@ groups:
     prepare: [cluster/programs.sh metrics-server, mandala package]
     script: tests/release/test-upgrade.sh d252304c
     cluster: replaced
+    reads: [tests/release/**]
 
   - name: upgrade-third
     about: Upgrade from aafff766, rollback and restore
@@ -266,6 +308,7 @@ groups:
     prepare: [cluster/programs.sh metrics-server, mandala package]
     script: tests/release/test-upgrade.sh aafff766
     cluster: replaced
+    reads: [tests/release/**]
 
   - name: upgrade-second
     about: Upgrade from 4ab611b0, rollback and restore
@@ -274,6 +317,7 @@ groups:
     prepare: [cluster/programs.sh metrics-server, mandala package]
     script: tests/release/test-upgrade.sh 4ab611b0
     cluster: replaced
+    reads: [tests/release/**]
 
   - name: upgrade-first
     about: Upgrade from 45642b3, rollback and restore
@@ -282,6 +326,7 @@ groups:
     prepare: [cluster/programs.sh metrics-server, mandala package]
     script: tests/release/test-upgrade.sh 45642b3
     cluster: replaced
+    reads: [tests/release/**]
 
   - name: lifecycle
     about: Start, recovery and removal of the local cluster
@@ -296,6 +341,7 @@ groups:
     sources: [cluster, cli/admin, dev/package, tests/release]
     prepare: [tests/cluster/fill-cache.sh, mandala package]
     script: tests/release/test-server.sh
+    reads: [tests/release/**]
 
   - name: simulation
     about: Random steps of tenants, and faults, against the operator's invariants; takes SEED and STEPS
@@ -322,6 +368,7 @@ groups:
     sources: [operator, webhook, services/activator, crds, charts, lib/base/kubernetes]
     prepare: [cluster/programs.sh registry-3 cert-manager]
     classes: ["{operator,activator,crds}.*"]
+    reads: [docs/reference/metrics.md]
 
   - name: ledger
     about: The ledger's other cases, such as crashes, outages, audits, archives and backups
@@ -340,6 +387,7 @@ groups:
     minutes: 7
     sources: [services/bridge, billing, lib/money, lib/base/prometheus, cli/tenant/src/main/java/network/mandala/cli/payment]
     classes: ["bridge.{deposit,payment,wallet}.*", "billing.*", admin.ledger.WalletToolboxIT]
+    reads: [docs/reference/metrics.md]
 
   - name: bridge
     about: The signed API and the console's sessions with their servers
@@ -382,11 +430,11 @@ groups:
     classes: ["mesh.*"]
 
   - name: commands
-    about: The command line, the builder and the manual with their servers
+    about: The command line and the builder with their servers
     minutes: 16
-    sources: [cli/tenant, cli/admin, cluster, services/builder, docs, lib/base/terminal, lib/base/text, lib/tenant/kubeconfig, lib/base/bucket, lib/base/legacy-settings, lib/deploy/registry, lib/deploy/source, lib/deploy/plan, lib/models/model-files]
+    sources: [cli/tenant, cli/admin, cluster, services/builder, lib/base/terminal, lib/base/text, lib/tenant/kubeconfig, lib/base/bucket, lib/base/legacy-settings, lib/deploy/registry, lib/deploy/source, lib/deploy/plan, lib/models/model-files]
     prepare: [cluster/programs.sh registry-3]
-    classes: ["{cli,admin,cluster,bucket,builder,registry,source,tests.docs}.*"]
+    classes: ["{cli,admin,cluster,bucket,builder,registry,source}.*"]
 
   - name: images
     about: The Java runtime and the class cache of Mandala's own images
@@ -399,12 +447,14 @@ groups:
     minutes: 10
     sources: [cluster/programs, dev/benchmarks/scale, .ci]
     script: tests/lint/test.sh
+    reads: [tests/lint/**]
 
   - name: fuzz
     about: Every fuzz target, guided by coverage
     minutes: 13
     sources: [tests/fuzz]
     script: tests/fuzz/test.sh
+    reads: ["{billing,cli,crds,lib,operator,runner-image,services,standalone,webhook}/**Test.java"]
 
   - name: benchmarks
     about: The output of the benchmarks that need no cluster, at their smallest sizes
@@ -412,6 +462,7 @@ groups:
     sources: [dev/benchmarks, services/console/tests/benchmark]
     prepare: [cluster/packages.sh chromium]
     script: dev/benchmarks/test.sh alone
+    reads: [services/console/tests/**]
 
   # Its minutes include compiling etcd and the Go operator.
   - name: benchmarks-scale
@@ -428,6 +479,7 @@ groups:
     script: dev/benchmarks/test.sh cluster
     cluster: installed
     images: ["node:22", "node:22-build", "python:3.12-build", "buildah:1"]
+    reads: [services/console/tests/**]
 
   - name: languages
     about: The local cluster's images of each language
@@ -443,6 +495,7 @@ groups:
     script: tests/stock-kernel/test.sh
     cluster: installed
     images: ["buildah:1"]
+    reads: [tests/stock-kernel/**]
 
   # Its minutes include the first run, in which that commit compiles Kubernetes.
   - name: first-cluster
@@ -451,3 +504,4 @@ groups:
     sources: [cluster]
     script: tests/release/test-first-cluster.sh
     cluster: replaced
+    reads: [tests/release/**]

@@ -25,7 +25,7 @@ jobs:
         with:
           persist-credentials: false
       - name: Run the core
-        run: sudo env CI=true PATH="$PATH" ./mandala test
+        run: sudo env CI=true PATH="$PATH" ./mandala test --group core,linters,basics
       - name: Show what failed
         if: failure()
         run: sudo find target/test-logs -type f -exec tail --lines 100 {} +

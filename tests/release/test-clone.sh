@@ -27,6 +27,7 @@ applies_a_value_meanwhile() {
     kubectl --kubeconfig "$KUBECONFIG_FILE" -n "$NAMESPACE" get configmap mandala-bridge -o 'jsonpath={.data.bridge\.yaml}' | grep -F 'name: "meanwhile"'
 }
 
+require "everything is committed, because the clone has only the last commit" test -z "$(git -C "$CHECKOUT" status --porcelain)"
 require "the repository is cloned from its URL" git clone --quiet --depth 1 "file://$CHECKOUT" clone
 check "a user without root gets the reason, and nothing is downloaded" refuses_a_user_without_root
 require "the clone starts Mandala" mandala up

@@ -14,13 +14,9 @@ import network.mandala.terminal.Failure;
 record MavenSteps(Path checkout, StepRunner steps) {
   private static final Duration TIMEOUT = Duration.ofMinutes(90);
 
-  /**
-   * Surefire's tests, of every module: they start no server.
-   *
-   * @param more goals and options of Maven
-   */
-  List<StepResult> unitTests(String... more) {
-    return run("unit tests", maven("testing the modules", "test").withArguments(more), Map.of());
+  /** Surefire's tests, of every module: they start no server. */
+  List<StepResult> unitTests() {
+    return run("unit tests", maven("testing the modules", "test"), Map.of());
   }
 
   /** One class that starts no server. The method is empty or begins with "#". */

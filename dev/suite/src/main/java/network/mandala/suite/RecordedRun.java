@@ -1,6 +1,8 @@
 package network.mandala.suite;
 
+import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Collectors;
 import network.mandala.terminal.file.Checkout;
 
 /** Ties the results of one command to the files that the checkout had when it began. */
@@ -8,38 +10,39 @@ final class RecordedRun {
   private final Checkout checkout;
   private final TestGroups groups;
   private final ResultFile results;
-  private final Revision revision;
-  private Revision lastSeen;
+
+  /** Each group's key at the start. A group leaves once its files were seen changed. */
+  private final Map<String, String> keys;
 
   RecordedRun(Checkout checkout, TestGroups groups) {
     this.checkout = checkout;
     this.groups = groups;
     this.results = ResultFile.in(checkout.cache());
-    this.revision = Revision.load(checkout.root());
-    this.lastSeen = revision;
+    this.keys = new HashMap<>(loadKeys());
   }
 
-  Revision revision() {
-    return revision;
-  }
-
-  /** Once the files have changed, no later result counts, even if the change is taken back. */
   void append(GroupResult result) {
-    if (lastSeen.tree().equals(revision.tree())) {
-      lastSeen = Revision.load(checkout.root());
-    }
+    keys.entrySet().retainAll(loadKeys().entrySet());
     if (result.verdict() != GroupResult.Verdict.NOT_RUN && !isStopping()) {
-      results.append(revision, lastSeen, result);
+      results.append(keys.getOrDefault(result.group(), ResultFile.NO_KEY), result);
     }
   }
 
   SuiteStatus loadStatus() {
-    var now = Revision.load(checkout.root());
-    return SuiteStatus.of(now, groups.groups(), results.loadAt(now));
+    return SuiteStatus.of(Revision.load(checkout.root()), groups.groups(), results.loadAt(keys));
   }
 
   Map<String, GroupResult> loadLatest() {
     return results.loadLatest();
+  }
+
+  private Map<String, String> loadKeys() {
+    return CheckoutFiles.load(checkout.root())
+        .map(files -> new GroupInputs(groups, files))
+        .map(
+            inputs ->
+                groups.groups().stream().collect(Collectors.toMap(TestGroup::name, inputs::key)))
+        .orElse(Map.of());
   }
 
   /** Ctrl-C ends the tests before it ends this process, and that is no failure of theirs. */

@@ -9,17 +9,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import network.mandala.suite.GroupResult.Verdict;
 import network.mandala.terminal.Failure;
 
 /**
- * The results of all checkouts that share a cache. Each line is {@code TREE GROUP SECONDS VERDICT},
- * with "-" for the tree of uncommitted files. Lines are only appended, and a damaged one is
- * ignored.
+ * The results of all checkouts that share a cache. Each line is {@code KEY GROUP SECONDS VERDICT}.
+ * Lines are only appended, and a damaged one is ignored.
  */
 record ResultFile(Path file) {
+  /** For a run during which the group's files changed. */
+  static final String NO_KEY = "-";
+
   private static final Pattern LINE =
       Pattern.compile("(?m)^(\\S+) (\\S+) (\\d{1,9}) (PASSED|FAILED|INCOMPLETE)$");
 
@@ -27,11 +29,9 @@ record ResultFile(Path file) {
     return new ResultFile(cache.resolve("tests/results.txt"));
   }
 
-  /** The result counts for a tree only if the checkout had that tree before and after the run. */
-  void append(Revision before, Revision after, GroupResult result) {
-    var tree = before.isClean() && before.tree().equals(after.tree()) ? before.tree() : "-";
+  void append(String key, GroupResult result) {
     // The line break comes first, so that a line that was cut off does not damage this one.
-    var line = "\n%s %s %s %s".formatted(tree, result.group(), result.seconds(), result.verdict());
+    var line = "\n%s %s %s %s".formatted(key, result.group(), result.seconds(), result.verdict());
     try {
       Files.createDirectories(file.getParent());
       Files.writeString(file, line, CREATE, APPEND);
@@ -40,22 +40,22 @@ record ResultFile(Path file) {
     }
   }
 
-  /** Returns each group's last result with these very files. */
-  Map<String, GroupResult> loadAt(Revision revision) {
-    return load(revision.tree()::equals);
+  /** Returns each group's last result under its key. */
+  Map<String, GroupResult> loadAt(Map<String, String> keys) {
+    return load((key, group) -> key.equals(keys.get(group)));
   }
 
   /** Returns each group's last result with any files. */
   Map<String, GroupResult> loadLatest() {
-    return load(_ -> true);
+    return load((_, _) -> true);
   }
 
-  private Map<String, GroupResult> load(Predicate<String> tree) {
+  private Map<String, GroupResult> load(BiPredicate<String, String> isWanted) {
     var results = new HashMap<String, GroupResult>();
     try {
       LINE.matcher(Files.exists(file) ? Files.readString(file, ISO_8859_1) : "")
           .results()
-          .filter(line -> tree.test(line.group(1)))
+          .filter(line -> isWanted.test(line.group(1), line.group(2)))
           .map(
               line ->
                   new GroupResult(

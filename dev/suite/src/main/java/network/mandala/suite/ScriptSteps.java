@@ -57,10 +57,6 @@ record ScriptSteps(Path checkout, StepRunner steps) {
     return steps.run("deleting the cluster", () -> steps.programs().run(down));
   }
 
-  StepResult linters() {
-    return checks("linters", script("linting", ".ci/lint", CHECKS));
-  }
-
   /** Gives the local cluster what only its tests need. */
   void prepareCluster(Cluster cluster, Batch batch) {
     var programs = steps.programs();

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -20,20 +21,14 @@ record TestClass(String module, String name) {
   static List<TestClass> loadAll(Path checkout) {
     var classes = new ArrayList<TestClass>();
     try {
-      for (var module :
-          MODULE.matcher(Files.readString(checkout.resolve("pom.xml"))).results().toList()) {
-        var root = checkout.resolve(module.group(1) + SOURCES);
+      for (var module : modulesIn(Files.readString(checkout.resolve("pom.xml")))) {
+        var root = checkout.resolve(module + SOURCES);
         if (Files.isDirectory(root)) {
           try (var files = Files.walk(root)) {
             files
-                .map(file -> root.relativize(file).toString())
-                .filter(file -> file.endsWith(".java"))
+                .map(file -> checkout.relativize(file).toString())
                 .sorted()
-                .forEach(
-                    file ->
-                        classes.add(
-                            new TestClass(
-                                module.group(1), file.replace(".java", "").replace('/', '.'))));
+                .forEach(file -> of(file).ifPresent(classes::add));
           }
         }
       }
@@ -43,12 +38,31 @@ record TestClass(String module, String name) {
     return classes;
   }
 
+  static List<String> modulesIn(String pom) {
+    return MODULE.matcher(pom).results().map(module -> module.group(1)).toList();
+  }
+
+  /** Returns nothing for another file, such as a Java program among a test's resources. */
+  static Optional<TestClass> of(String file) {
+    int end = file.indexOf("/src/");
+    return file.startsWith(SOURCES, end) && file.endsWith(".java")
+        ? Optional.of(
+            new TestClass(
+                file.substring(0, end),
+                file.substring(end + SOURCES.length(), file.lastIndexOf('.')).replace('/', '.')))
+        : Optional.empty();
+  }
+
   String file() {
     return module + SOURCES + name.replace('.', '/') + ".java";
   }
 
   String simpleName() {
     return name.substring(name.lastIndexOf('.') + 1);
+  }
+
+  boolean isUnitTest() {
+    return name.endsWith("Test");
   }
 
   boolean needsServers() {

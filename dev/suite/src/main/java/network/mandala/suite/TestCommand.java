@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "test",
     description =
-        "Runs the core tests, or groups of the others. The core is linters, unit tests, the ledger, each controller and one journey on the cluster.",
+        "Runs the core tests, or groups of the others. The core is the unit tests and one journey on the cluster.",
     footer = {
       "The last line is the count. The logs are kept in target/test-logs.",
       "The local cluster keeps running. With CI=true, a skipped test fails."
@@ -52,7 +52,7 @@ final class TestCommand implements Callable<Integer> {
     @Option(names = "--list", description = "List the groups.")
     private boolean list;
 
-    @Option(names = "--status", description = "Show which groups pass with this commit's files.")
+    @Option(names = "--status", description = "Show which groups pass with this checkout's files.")
     private boolean status;
 
     @Option(
@@ -82,7 +82,7 @@ final class TestCommand implements Callable<Integer> {
         names = "--all",
         required = true,
         description =
-            "All groups that lack a pass with this commit's files, failures first. Some delete the local cluster.")
+            "All groups that lack a pass with this checkout's files, failures first. Some delete the local cluster.")
     private boolean all;
 
     @Option(names = "--from", paramLabel = "NAME", description = "Resume --all at this group.")
@@ -127,11 +127,8 @@ final class TestCommand implements Callable<Integer> {
     var recorded = new RecordedRun(checkout, groups);
     var stages =
         choice.minutes == null
-            ? stages(groups, recorded, console)
+            ? stages(groups, recorded, Revision.load(checkout.root()), console)
             : List.of(run.groupsByLastChange());
-    if (!recorded.revision().isClean()) {
-      console.progress("this run will not count for --status, which needs committed files");
-    }
     var summary =
         new GroupSchedule(console, InstantSource.system(), groups.maySkip(), recorded::append)
             .run(stages, Duration.ofMinutes(minutes), run::batch);
@@ -139,13 +136,14 @@ final class TestCommand implements Callable<Integer> {
     return summary;
   }
 
-  private List<List<TestGroup>> stages(TestGroups groups, RecordedRun recorded, Console console) {
+  private List<List<TestGroup>> stages(
+      TestGroups groups, RecordedRun recorded, Revision revision, Console console) {
     if (choice.all != null) {
       var wanted = choice.all.from == null ? groups.groups() : groups.from(choice.all.from);
       return GroupSchedule.stages(recorded.loadStatus().withoutPass(wanted), recorded.loadLatest());
     }
     if (choice.shards != null) {
-      return GroupSchedule.stages(inShards(groups, recorded.revision(), console), Map.of());
+      return GroupSchedule.stages(inShards(groups, revision, console), Map.of());
     }
     return choice.groups == null
         ? List.of(List.of(groups.core()))

@@ -1,7 +1,5 @@
 package network.mandala.suite;
 
-import java.nio.file.FileSystems;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -16,7 +14,8 @@ record TestGroup(
     String script,
     List<String> prepare,
     ClusterUse cluster,
-    List<String> images) {
+    List<String> images,
+    List<String> reads) {
 
   /** What a group does with the cluster. */
   enum ClusterUse {
@@ -32,12 +31,14 @@ record TestGroup(
     prepare = Objects.requireNonNullElse(prepare, List.of());
     cluster = Objects.requireNonNullElse(cluster, ClusterUse.NONE);
     images = Objects.requireNonNullElse(images, List.of());
+    reads = Objects.requireNonNullElse(reads, List.of());
   }
 
+  /** A unit test matches only a pattern that ends as its name does. */
   boolean matches(TestClass test) {
     return classes.stream()
-        .map(pattern -> FileSystems.getDefault().getPathMatcher("glob:network.mandala." + pattern))
-        .anyMatch(pattern -> pattern.matches(Path.of(test.name())));
+        .filter(pattern -> test.needsServers() || (test.isUnitTest() && pattern.endsWith("Test")))
+        .anyMatch(pattern -> Globs.matches("network.mandala." + pattern, test.name()));
   }
 
   /** Its script without the arguments. */
@@ -49,7 +50,7 @@ record TestGroup(
     return name.equals("core");
   }
 
-  /** The core also has unit tests and linters. */
+  /** The core also has the unit tests. */
   boolean hasOnlyClasses() {
     return script.isEmpty() && !isCore();
   }

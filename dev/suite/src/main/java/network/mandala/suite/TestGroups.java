@@ -21,11 +21,18 @@ import network.mandala.terminal.Failure;
  * The content of {@code tests/groups.yaml}.
  *
  * @param maySkip the classes whose tests may be skipped in CI
- * @param prepare the scripts that run before every group but the core
+ * @param everyCommit the names of the groups that CI runs before a shard
+ * @param prepare the scripts that run before all other groups
+ * @param onlyIfRead patterns of files that count only for the passes of groups that read them
  * @param shards the names of the groups in each shard; the first shard has the number 1
  */
 record TestGroups(
-    List<String> maySkip, List<String> prepare, List<List<String>> shards, List<TestGroup> groups) {
+    List<String> maySkip,
+    List<String> everyCommit,
+    List<String> prepare,
+    List<String> onlyIfRead,
+    List<List<String>> shards,
+    List<TestGroup> groups) {
   static final String FILE = "tests/groups.yaml";
 
   static TestGroups load(Path checkout) {
@@ -77,7 +84,9 @@ record TestGroups(
 
   List<String> preparationOf(Batch batch) {
     var own = batch.all(TestGroup::prepare);
-    return batch.first().isCore() ? own : Stream.concat(prepare.stream(), own.stream()).toList();
+    return everyCommit.containsAll(batch.names())
+        ? own
+        : Stream.concat(prepare.stream(), own.stream()).toList();
   }
 
   /** That group and all after it. */
@@ -85,13 +94,16 @@ record TestGroups(
     return groups.subList(groups.indexOf(get(name)), groups.size());
   }
 
-  /** Empty for a unit test, and for a class that no group names. */
+  /** Empty for a class that no group names, as most unit tests are. */
   Optional<TestGroup> find(TestClass test) {
-    return groups.stream().filter(group -> test.needsServers() && group.matches(test)).findFirst();
+    return groups.stream().filter(group -> group.matches(test)).findFirst();
   }
 
   List<TestClass> classesOf(TestGroup group, List<TestClass> all) {
-    return all.stream().filter(test -> find(test).equals(Optional.of(group))).toList();
+    return all.stream()
+        .filter(group::matches)
+        .filter(test -> find(test).equals(Optional.of(group)))
+        .toList();
   }
 
   /** The files and folders whose change concerns a group. */

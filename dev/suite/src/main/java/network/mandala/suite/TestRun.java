@@ -78,8 +78,7 @@ final class TestRun {
     var maven = new MavenSteps(checkout.root(), steps);
     var results = new ArrayList<StepResult>();
     if (group.isCore()) {
-      results.addAll(maven.unitTests("spotless:check"));
-      results.add(scripts.linters());
+      results.addAll(maven.unitTests());
     }
     results.add(programs.join());
     if (!results.getLast().ok()) {

@@ -96,10 +96,11 @@ class GroupScheduleTest {
   }
 
   private static TestGroup script(String name, int minutes) {
-    return new TestGroup(name, "", minutes, List.of(), null, "test.sh", null, null, null);
+    return new TestGroup(name, "", minutes, List.of(), null, "test.sh", null, null, null, null);
   }
 
   private static TestGroup classes(String name, int minutes, ClusterUse cluster) {
-    return new TestGroup(name, "", minutes, List.of(), List.of("*"), null, null, cluster, null);
+    return new TestGroup(
+        name, "", minutes, List.of(), List.of("*"), null, null, cluster, null, null);
   }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RecordedRunTest {
   private static final List<TestGroup> GROUPS =
       Stream.of("core", "mesh")
-          .map(name -> new TestGroup(name, "", 1, List.of(), null, null, null, null, null))
+          .map(name -> new TestGroup(name, "", 1, List.of(), null, null, null, null, null, null))
           .toList();
   private static final GroupResult PASS = new GroupResult("mesh", Verdict.PASSED, 90);
   private static final GroupResult FAILURE = new GroupResult("mesh", Verdict.FAILED, 9);
@@ -63,6 +63,28 @@ class RecordedRunTest {
     assertThat(lacking()).containsExactly("core", "mesh");
     git("revert", "--no-edit", "HEAD");
     assertThat(lacking()).containsExactly("core");
+  }
+
+  @Test
+  void aPassOutlastsTheCommitOfItsFilesAndAChangedGuide() throws Exception {
+    Files.writeString(checkout.resolve("Main.java"), "second");
+    start().append(PASS);
+
+    Files.writeString(checkout.resolve("guide.md"), "Read this.");
+    commit();
+
+    assertThat(lacking()).containsExactly("core");
+  }
+
+  @Test
+  void aScriptThatIsNoLongerExecutableDiscardsAPass() {
+    var script = checkout.resolve("Main.java").toFile();
+    assertThat(script.setExecutable(true)).isTrue();
+    start().append(PASS);
+
+    assertThat(script.setExecutable(false)).isTrue();
+
+    assertThat(lacking()).contains("mesh");
   }
 
   @Test
@@ -122,7 +144,8 @@ class RecordedRunTest {
 
   private RecordedRun start() {
     return new RecordedRun(
-        new Checkout(checkout, cache), new TestGroups(List.of(), List.of(), List.of(), GROUPS));
+        new Checkout(checkout, cache),
+        new TestGroups(List.of(), List.of(), List.of(), List.of("*.md"), List.of(), GROUPS));
   }
 
   private Stream<String> lacking() {

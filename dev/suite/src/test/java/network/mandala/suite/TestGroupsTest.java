@@ -38,7 +38,7 @@ class TestGroupsTest {
       assertThat(
               files
                   .map(file -> CHECKOUT.relativize(file).toString())
-                  .filter(file -> file.matches(".*/test[^/]*\\.sh")))
+                  .filter(file -> file.matches(".*/test[^/]*\\.sh|\\.ci/lint")))
           .hasSameElementsAs(
               GROUPS.groups().stream().flatMap(group -> group.scriptFile().stream()).toList());
     }
@@ -79,13 +79,14 @@ class TestGroupsTest {
   }
 
   @Test
-  void everyGroupButTheCoreTheStockKernelAndTheFirstClusterIsInOneShard() {
+  void everyGroupButThoseOfEveryCommitTheStockKernelAndTheFirstClusterIsInOneShard() {
     assertThat(GROUPS.core().isCore()).isTrue();
     assertThat(GROUPS.shards().stream().flatMap(List::stream))
         .containsExactlyInAnyOrderElementsOf(
             GROUPS.groups().stream()
                 .map(TestGroup::name)
-                .filter(name -> !name.matches("core|stock-kernel|first-cluster"))
+                .filter(name -> !GROUPS.everyCommit().contains(name))
+                .filter(name -> !name.matches("stock-kernel|first-cluster"))
                 .toList());
   }
 
@@ -117,6 +118,16 @@ class TestGroupsTest {
   }
 
   @Test
+  void ciRunsTheGroupsOfEveryCommit() {
+    var all = String.join(",", GROUPS.everyCommit());
+
+    assertThat(CHECKOUT.resolve(".github/workflows/tests.yaml")).content().contains(all);
+    assertThat(CHECKOUT.resolve(".ci/run"))
+        .content()
+        .contains("./mandala test |", all.replace("core,", "./mandala test --group "));
+  }
+
+  @Test
   void theWorkflowRunsEveryShard() {
     assertThat(CHECKOUT.resolve(".github/workflows/tests.yaml"))
         .content()
@@ -133,7 +144,7 @@ class TestGroupsTest {
 
   /** The command {@code test --only} prepares for the group that has the class. */
   @Test
-  void aClassOfTheCoreGetsNoneOfThePreparationsThatNeedRoot() {
+  void aClassOfEveryCommitGetsNoneOfThePreparationsThatNeedRoot() {
     var test = new TestClass("lib/money/ledger", "network.mandala.ledger.ConcurrencyIT");
 
     var batch = new Batch(List.of(GROUPS.find(test).orElseThrow()));
@@ -176,10 +187,15 @@ class TestGroupsTest {
 
   private static TestGroups groups(String... names) {
     return new TestGroups(
-        List.of(), List.of(), List.of(), Stream.of(names).map(name -> group(name, 1)).toList());
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        Stream.of(names).map(name -> group(name, 1)).toList());
   }
 
   private static TestGroup group(String name, int minutes) {
-    return new TestGroup(name, "", minutes, List.of(name), null, null, null, null, null);
+    return new TestGroup(name, "", minutes, List.of(name), null, null, null, null, null, null);
   }
 }

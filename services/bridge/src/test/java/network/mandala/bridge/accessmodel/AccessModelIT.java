@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A few fixed sequences, for the core. {@link RandomAccessModelIT} draws new ones. */
+/** A few fixed sequences, for every commit. {@link RandomAccessModelIT} draws new ones. */
 class AccessModelIT {
   @RegisterExtension static final ApiServer api = ApiServer.shared();
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
