@@ -6,6 +6,8 @@ import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
@@ -36,6 +38,14 @@ final class Leadership {
 
   /** A standby that was stalled for this long gives the leader as long again to renew. */
   private static final Duration STALL = Duration.ofSeconds(15);
+
+  /** It names no version, because an interrupted renewal may still reach the API server. */
+  private static final String RELEASE =
+      """
+      [{"op": "test", "path": "/spec/holderIdentity", "value": "%s"},
+       {"op": "replace", "path": "/spec/holderIdentity", "value": ""},
+       {"op": "replace", "path": "/spec/leaseDurationSeconds", "value": 1}]
+      """;
 
   private final OperatorConfig.LeaderElection config;
   private final KubernetesClient client;
@@ -200,26 +210,17 @@ final class Leadership {
   /** Releases the Lease after the last write, so the next leader need not wait for it to expire. */
   void release() {
     released.countDown();
-    if (!thread.isAlive()) {
-      return;
-    }
     try {
       thread.interrupt();
       thread.join();
-      lease().edit(this::withoutThisHolder);
+      if (config.enabled() && leading) {
+        lease().patch(PatchContext.of(PatchType.JSON), RELEASE.formatted(identity));
+      }
     } catch (KubernetesClientException e) {
       log.info("Cannot release the Lease, so it will expire: {}", e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-  }
-
-  private Lease withoutThisHolder(Lease lease) {
-    if (identity.equals(lease.getSpec().getHolderIdentity())) {
-      lease.getSpec().setHolderIdentity("");
-      lease.getSpec().setLeaseDurationSeconds(1);
-    }
-    return lease;
   }
 
   private Resource<Lease> lease() {
