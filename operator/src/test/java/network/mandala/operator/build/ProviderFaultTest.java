@@ -111,7 +111,7 @@ class ProviderFaultTest {
     "DeadlineExceeded, fetch buildpacks:137:ContainerStatusUnknown",
     ", fetch buildpacks:128:StartError"
   })
-  void aBuilderThatCannotStartIsNamedAndNotTriedAgain(String ofPod, String steps) {
+  void aBuilderThatCannotStartIsNamedAndGetsNoSecondJob(String ofPod, String steps) {
     var failure = BuildFailure.of(failed(ofPod, steps));
 
     assertThat(failure.message()).contains("--builder");

@@ -131,7 +131,7 @@ final class Doctor {
   private CompletableFuture<Finding> start(Check check, Instant deadline) {
     var name = check.toString();
     return CompletableFuture.supplyAsync(
-            () -> attempt(name, deadline, waiter -> runUntilAnswered(check, waiter)),
+            () -> attempt(name, deadline, waiter -> runWithRetry(check, waiter)),
             task -> Thread.ofVirtual().name(name).start(task))
         .completeOnTimeout(
             new Finding(
@@ -140,8 +140,8 @@ final class Doctor {
             TimeUnit.MILLISECONDS);
   }
 
-  /** The checks keep a small machine busy, so a check begins again if a request times out. */
-  private String runUntilAnswered(Check check, Waiter waiter) {
+  /** The checks keep a small machine busy, so a check begins once more if a request times out. */
+  private String runWithRetry(Check check, Waiter waiter) {
     return waiter.await(() -> new Verdict.Passed(run(check, waiter)));
   }
 

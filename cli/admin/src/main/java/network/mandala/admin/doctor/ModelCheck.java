@@ -42,11 +42,9 @@ record ModelCheck(Tenant tenant, Models models, Diagnosis diagnosis, Waiter wait
                 null,
                 null));
     waiter.await(this::runner);
-    project
-        .jobs()
-        .submit(
-            NAME, new RequestedJob(modelId, null, "An agent", false, MAX_TOKENS, null, null, null));
-    return waiter.await(this::job);
+    var request = new RequestedJob(modelId, null, "An agent", false, MAX_TOKENS, null, null, null);
+    var job = project.jobs().submit(null, request).getMetadata().getName();
+    return waiter.await(() -> job(job));
   }
 
   private Models.Pushed upload() {
@@ -65,9 +63,9 @@ record ModelCheck(Tenant tenant, Models models, Diagnosis diagnosis, Waiter wait
         NAME, RunnerReason.class, status.orElseGet(RunnerStatus::empty).conditions());
   }
 
-  private Verdict job() {
+  private Verdict job(String name) {
     var status =
-        Optional.ofNullable(tenant.project().jobs().get(NAME).getStatus())
+        Optional.ofNullable(tenant.project().jobs().get(name).getStatus())
             .orElseGet(InferenceJobStatus::empty);
     return status.phase() == JobPhase.COMPLETED
         ? new Verdict.Passed("a GGUF model was uploaded and served, and completed a job")
