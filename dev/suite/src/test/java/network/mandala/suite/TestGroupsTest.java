@@ -122,9 +122,11 @@ class TestGroupsTest {
     var all = String.join(",", GROUPS.everyCommit());
 
     assertThat(CHECKOUT.resolve(".github/workflows/tests.yaml")).content().contains(all);
-    assertThat(CHECKOUT.resolve(".ci/run"))
-        .content()
-        .contains("./mandala test |", all.replace("core,", "./mandala test --group "));
+    for (var name : GROUPS.everyCommit()) {
+      assertThat(CHECKOUT.resolve(".ci/run"))
+          .content()
+          .contains(name.equals("core") ? "./mandala test |" : "./mandala test --group " + name);
+    }
   }
 
   @Test
