@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.zip.GZIPInputStream;
 import network.mandala.tenant.kubeconfig.LedgerAccess;
 
 /**
@@ -25,6 +28,13 @@ public final class SavedVolume {
 
   public boolean isDump() {
     return volume.dump();
+  }
+
+  /** Returns the unpacked file, with one character for each byte. */
+  public String loadText() throws IOException {
+    try (var in = new GZIPInputStream(Files.newInputStream(copier.folder().file(volume.path())))) {
+      return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
+    }
   }
 
   public void restore() throws IOException, InterruptedException {

@@ -1,5 +1,6 @@
 package network.mandala.tests.e2e;
 
+import static java.lang.Integer.parseInt;
 import static network.mandala.tests.e2e.CommandLine.mandala;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +9,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import network.mandala.admin.backup.SavedVolume;
 import network.mandala.crds.project.Project;
 import network.mandala.kubernetes.FieldManager;
@@ -24,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Order(TestCluster.LONG_RUNNING)
 class VolumeBackupIT {
   @RegisterExtension static final TestProject PROJECT = new TestProject("dumps");
+  private static final Pattern ORDER = Pattern.compile("\\((\\d+),_binary '");
   private static String url;
   @TempDir private Path folder;
 
@@ -45,24 +50,22 @@ class VolumeBackupIT {
     Web.get(url + "orders/start");
     TestCluster.await().until(() -> acknowledged() > 500);
     var backups = new ArrayList<Backup>();
-    long began = System.nanoTime();
     for (int i = 0; i < 10; i++) {
       backups.add(new Backup(acknowledged(), save("shop-mysql"), acknowledged()));
     }
-    System.out.printf(
-        "%d writes in %d ms%n",
-        acknowledged() - backups.getFirst().rowsBefore(), (System.nanoTime() - began) / 1_000_000);
     Web.get(url + "orders/stop");
 
     for (var backup : backups) {
-      restore("mysql", backup.volume());
-
-      var counts =
-          Web.awaitWords(url + "orders/stored/" + backup.rowsBefore(), " of ").split(" of ", 2);
+      var ids = orderIds(backup.volume());
       assertThat(backup.rowsAfter()).isGreaterThan(backup.rowsBefore());
-      assertThat(Integer.parseInt(counts[0])).isEqualTo(backup.rowsBefore());
-      assertThat(Integer.parseInt(counts[1])).isLessThanOrEqualTo(backup.rowsAfter() + 1);
+      assertThat(ids.size()).isBetween(backup.rowsBefore(), backup.rowsAfter() + 1);
+      assertThat(ids).isEqualTo(IntStream.rangeClosed(1, ids.size()).boxed().toList());
     }
+    var first = backups.getFirst().volume();
+    int rows = orderIds(first).size();
+    restore("mysql", first);
+    assertThat(Web.awaitWords(url + "orders/stored/" + rows, " of "))
+        .isEqualTo(rows + " of " + rows);
   }
 
   @ParameterizedTest
@@ -94,6 +97,10 @@ class VolumeBackupIT {
         TestCluster.client(), PROJECT.namespace(), claim, Files.createTempDirectory(folder, claim));
   }
 
+  private static List<Integer> orderIds(SavedVolume saved) throws IOException {
+    return ORDER.matcher(saved.loadText()).results().map(row -> parseInt(row.group(1))).toList();
+  }
+
   /** The import replaces all data files when the server starts. */
   private static void restore(String engine, SavedVolume saved) throws Exception {
     assertThat(saved.isDump()).isTrue();
@@ -122,6 +129,6 @@ class VolumeBackupIT {
   }
 
   private static int acknowledged() {
-    return Integer.parseInt(Web.get(url + "orders/acknowledged").body());
+    return parseInt(Web.get(url + "orders/acknowledged").body());
   }
 }
