@@ -71,7 +71,6 @@
     <!-- The time stamp of every archive entry: the same sources give the same jars. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
-    <javac.lint>-Xlint:all,-processing,-serial,-classfile,-options</javac.lint>
     <!-- Tests run each line a few times: the optimizing compiler and the verification of classes cost more than they give. -->
     <test.jvm.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.options>
     <!-- Saved inputs are replayed without Jazzer's instrumentation, which takes 8 s in each module and slows all later tests. -->
@@ -883,35 +882,15 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.14.1</version>
         <configuration>
-          <!-- A Maven on JDK 25 compiles in its own JVM (.mvn/jvm.config); any other starts javac, with the -J options below. -->
+          <!-- Warnings and Error Prone are left to .ci/java/lint.sh, because they make a compilation four times as long. -->
           <parameters>true</parameters>
-          <showWarnings>true</showWarnings>
+          <proc>none</proc>
+          <showWarnings>false</showWarnings>
+          <!-- A Maven on an older JDK starts javac, which ends before the optimizing compiler would pay. -->
           <compilerArgs>
-            <arg>${javac.lint}</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:ReturnValueIgnored:ERROR -Xep:FutureReturnValueIgnored:ERROR</arg>
             <arg>-J-XX:+UseSerialGC</arg>
-            <!-- It ends before the optimising compiler would pay: half the time for all modules. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${error-prone.version}</version>
-            </path>
-          </annotationProcessorPaths>
         </configuration>
       </plugin>
       <plugin>
@@ -952,63 +931,10 @@
       </properties>
     </profile>
     <profile>
-      <!-- As a plugin of javac, Error Prone is loaded anew for each compilation. In Maven's own JVM, this compiler loads it once. -->
-      <id>error-prone-in-process</id>
-      <activation>
-        <jdk>[25,26)</jdk>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <compilerId>javac-with-errorprone</compilerId>
-              <compilerArgs combine.self="override">
-                <arg>${javac.lint}</arg>
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-XepDisableAllWarnings</arg>
-                <arg>-Xep:ReturnValueIgnored:ERROR</arg>
-                <arg>-Xep:FutureReturnValueIgnored:ERROR</arg>
-              </compilerArgs>
-              <annotationProcessorPaths combine.self="override"/>
-            </configuration>
-            <dependencies>
-              <dependency>
-                <groupId>org.codehaus.plexus</groupId>
-                <artifactId>plexus-compiler-javac-errorprone</artifactId>
-                <version>2.15.0</version>
-              </dependency>
-              <dependency>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${error-prone.version}</version>
-              </dependency>
-            </dependencies>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- dev/images/compile.sh: compiles only, in a folder of its own, and each module tells the class path that it runs with. -->
+      <!-- For dev/images/compile.sh: each module writes the class path that it runs with. -->
       <id>images</id>
       <build>
-        <directory>${project.basedir}/target/packaged</directory>
         <plugins>
-          <plugin>
-            <!-- Error Prone is for who changes the code: without it, and in Maven's own JVM, this takes a quarter of the time. -->
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <compilerId>javac</compilerId>
-              <fork>false</fork>
-              <proc>none</proc>
-              <showWarnings>false</showWarnings>
-              <compilerArgs combine.self="override"/>
-              <annotationProcessorPaths combine.self="override"/>
-            </configuration>
-          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-dependency-plugin</artifactId>

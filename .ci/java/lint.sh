@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Fails on any warning of javac or Error Prone. It reads the sources, so nothing needs to be compiled first.
-# Usage: .ci/java/lint.sh [FILE ...]      (paths from the checkout's root; default: every Java file that exempt.txt does not name)
+# In the classes that exempt.txt names, only Error Prone's errors and ignored results count.
+# Usage: .ci/java/lint.sh [FILE ...]      (paths from the checkout's root, which get every check; default: every Java file)
 # A file that passed is skipped until it, a library or the linter changes. With CI=true none is skipped, which also finds the warnings
 # that a change causes in other files.
 set -euo pipefail
@@ -19,22 +20,23 @@ ERROR_PRONE=(
   -Xep:AnnotateFormatMethod:OFF # It asks for Error Prone's annotations, on which the modules do not depend.
   -Xep:ArrayRecordComponent:OFF # Records carry bodies and signatures, and the JDK has no immutable type for bytes.
 )
+ALL_CHECKS=("-Xlint:all,-processing,-serial,-classfile,-options" "${ERROR_PRONE[*]}")
+CHECKS_OF_EXEMPT=(-Xlint:none -nowarn "-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:ReturnValueIgnored:ERROR -Xep:FutureReturnValueIgnored:ERROR")
 JAVAC_OPTIONS=(
-  "$(grep -om1 -- '-Xlint:[^<]*' pom.xml)" -Xmaxwarns 10000 -proc:none
-  "${ERROR_PRONE[*]}" -XDcompilePolicy=simple --should-stop=ifError=FLOW
+  -Xmaxwarns 10000 -proc:none -XDcompilePolicy=simple --should-stop=ifError=FLOW
   -XDignore.symbol.file                                          # The warning for sun.misc.Signal cannot be suppressed.
   --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED # Lint.java is linted too.
 )
 mapfile -t MODULES < <(sed -n 's|.*<module>\(.*\)</module>.*|\1|p' pom.xml)
 
-files_to_lint() {
+sort_files() { # folder for the lists strict and exempt
   [ "$(grep -vc '^#' $EXEMPT)" -le $MOST_EXEMPT ] || die "$EXEMPT has grown: mend the warnings of the new class instead"
   find . \( -name node_modules -o -name .git -o -path '*/src/*/resources' -o -name target ! -path '*/src/*' \) -prune -o -name '*.java' -printf '%P\n' | sort |
-    awk -v list=$EXEMPT '
+    awk -v list=$EXEMPT -v folder="$1" '
       FILENAME == list { if (!/^#/) exempt[$0]; next }
       { class = $0; sub(".*/java/network/mandala/", "", class); sub(/\.java$/, "", class); gsub("/", ".", class) }
-      class in exempt { delete exempt[class]; next }
-      { print }
+      class in exempt { delete exempt[class]; print >(folder "/exempt"); next }
+      { print >(folder "/strict") }
       END { for (class in exempt) { print list ": there is no class " class ": rename or remove its line" >"/dev/stderr"; stale = 1 } exit stale }
     ' $EXEMPT -
 }
@@ -55,9 +57,9 @@ resolve_jars() { # folder for the lists
 
 has_jars() { cat "$1"/{error-prone,libraries} | xargs -d '\n' ls; } &>/dev/null # folder of the lists
 
-analyze() { # folder of the lists of jars, file with the paths
+analyze() { # folder of the lists of jars, file with the paths, check...
   "$JDK/bin/java" @.mvn/jvm.config -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC -Xms1g \
-    .ci/java/Lint.java "$2" "${JAVAC_OPTIONS[@]}" \
+    .ci/java/Lint.java "${@:2}" "${JAVAC_OPTIONS[@]}" \
     --processor-path "$(paste -sd: "$1/error-prone")" --class-path "$(paste -sd: "$1/libraries")" \
     --source-path "$(printf '%s\n' "${MODULES[@]/%//src/main/java}" "${MODULES[@]/%//src/test/java}" | paste -sd:)"
 }
@@ -70,20 +72,31 @@ hashes_without_findings() { # output of analyze, file with the hashes
 
 hash_of() { cat "$@" | sha256sum | cut -c1-12; } # file...
 
+lint() { # file with the paths, check...
+  local passed skipped=/dev/null status=0
+  [ -s "$1" ] || return 0
+  passed=$CACHE/lint/passed-$(hash_of "$jars"/{error-prone,libraries} "$JDK/release" .ci/java/Lint.java - <<<"${JAVAC_OPTIONS[*]} ${*:2}")
+  [ "${CI:-}" = true ] || [ ! -f "$passed" ] || skipped=$passed
+  xargs -d '\n' sha256sum <"$1" | sort | comm -23 - <(sort "$skipped") >"$1.hashes"
+  [ -s "$1.hashes" ] || return 0
+  cut -d' ' -f3- "$1.hashes" | sort >"$1.files"
+  analyze "$jars" "$1.files" "${@:2}" | tee "$1.output" || status=$?
+  hashes_without_findings "$1.output" "$1.hashes" >>"$passed"
+  return $status
+}
+
 export LC_ALL=C.UTF-8 # The script reads javac's English messages.
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-if [ "$#" -gt 0 ]; then realpath --relative-to=. "$@"; else files_to_lint; fi | xargs -d '\n' sha256sum >"$work/all"
+if [ "$#" -gt 0 ]; then realpath --relative-to=. "$@" >"$work/strict"; else sort_files "$work"; fi
 find_jdk
 jars=$CACHE/lint/$(hash_of pom.xml .ci/java/pom.xml "${MODULES[@]/%//pom.xml}")
 has_jars "$jars" || resolve_jars "$jars"
 
-passed=$CACHE/lint/passed-$(hash_of "$jars"/{error-prone,libraries} "$JDK/release" .ci/java/Lint.java - <<<"${JAVAC_OPTIONS[*]}")
-if [ "${CI:-}" = true ] || [ ! -f "$passed" ]; then skipped=/dev/null; else skipped=$passed; fi
-comm -23 <(sort "$work/all") <(sort "$skipped") >"$work/hashes"
-[ -s "$work/hashes" ] || exit 0
-cut -d' ' -f3- "$work/hashes" | sort >"$work/files"
+# Both run in the background, where a failed command still ends them.
+lint "$work/strict" "${ALL_CHECKS[@]}" & strict=$!
+lint "$work/exempt" "${CHECKS_OF_EXEMPT[@]}" & exempt=$!
 status=0
-analyze "$jars" "$work/files" | tee "$work/output" || status=$?
-hashes_without_findings "$work/output" "$work/hashes" >>"$passed"
+wait "$strict" || status=$?
+wait "$exempt" || status=$?
 exit $status
