@@ -38,6 +38,7 @@ final class Invariants {
         "A rollback takes all services to the same version, and keeps commits from them until it ends."),
     WHOLE_DELETION("No service outlives its main agent."),
     NAMED_DATA("A named volume shows the data that it had, while that data's agent exists."),
+    BUILD_REPEATS("A build that a drain has ended is repeated, and nobody has to ask for that."),
     WAKES("An agent does not sleep within its idle time after a request."),
     RECOVERS(
         "From any state, a good push with money ends Ready, and its database takes a backup and a new password."),

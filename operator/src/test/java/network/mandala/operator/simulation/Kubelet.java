@@ -7,6 +7,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ final class Kubelet {
   /** The exit code after which a build's Job does not try again. */
   static final int BAD_SOURCE = 2;
 
+  private static final int KILLED = 137;
   private static final Pattern DATABASE = Pattern.compile(".*-(mysql|postgres|mongo|redis)");
   private static final Duration JOB_TIME = Duration.ofSeconds(6);
 
@@ -33,6 +35,8 @@ final class Kubelet {
   private final Clock clock;
   private final People people;
   private final Map<String, Container> running = new LinkedHashMap<>();
+  private final Map<Integer, Integer> evictionsOfVersions = new HashMap<>();
+  private Instant lastEviction = Instant.MIN;
   private EventChecks checks;
 
   Kubelet(Store store, Clock clock, People people) {
@@ -53,16 +57,20 @@ final class Kubelet {
     return pod.at("/status/containerStatuses/0/ready").asBoolean();
   }
 
-  /** Whether every pod is ready or has ended, or has been failing for longer than any deadline. */
+  /**
+   * Whether every pod is ready or has ended, or has been failing for longer than any deadline. An
+   * evicted one must be that long ago too.
+   */
   boolean isIdle() {
     var longAgo = clock.instant().minus(Duration.ofMinutes(50));
-    return store.list("pods").stream()
-        .allMatch(
-            pod ->
-                isReady(pod)
-                    || pod.at("/status/phase").asText().matches("Succeeded|Failed")
-                    || (!pod.path("spec").has("activeDeadlineSeconds")
-                        && Store.createdAt(pod).isBefore(longAgo)));
+    return lastEviction.isBefore(longAgo)
+        && store.list("pods").stream()
+            .allMatch(
+                pod ->
+                    isReady(pod)
+                        || pod.at("/status/phase").asText().matches("Succeeded|Failed")
+                        || (!pod.path("spec").has("activeDeadlineSeconds")
+                            && Store.createdAt(pod).isBefore(longAgo)));
   }
 
   void tick() {
@@ -116,12 +124,33 @@ final class Kubelet {
       } else if (fault != Step.Fault.POD_HANGS) {
         report(pod, "Running", true, runningSince(container.startedAt()));
       }
+    } else if (container.is(Container.Role.BUILD)
+        && fault == Step.Fault.BUILD_IS_EVICTED
+        && evictionsOfVersions.merge(container.version(), 1, Integer::sum)
+            <= people.stepOf(container.version()).evictions()) {
+      evict(pod);
     } else if (!hangs(container, fault)
         && !clock.instant().isBefore(container.startedAt().plus(JOB_TIME))) {
       finish(pod, container, fault);
     } else if (isOverdue(pod)) {
       end(pod, 1, "");
     }
+  }
+
+  /** As in a drain, the pod is deleted too. */
+  private void evict(ObjectNode pod) {
+    lastEviction = clock.instant();
+    end(pod, KILLED, "");
+    store.edit(
+        "pods",
+        pod,
+        copy ->
+            copy.withArray("/status/conditions")
+                .addObject()
+                .put("type", "DisruptionTarget")
+                .put("status", "True")
+                .put("reason", "EvictionByEvictionAPI"));
+    store.delete("pods", pod);
   }
 
   private static boolean hangs(Container container, Step.Fault fault) {

@@ -175,6 +175,15 @@ final class SettledChecks {
           "%s still reports work: %s",
           Store.name(agent),
           agent.get("status"));
+      int version = Registry.versionIn(agent.at("/spec/source").toString());
+      invariants.require(
+          people.faultOf(version) != Step.Fault.BUILD_IS_EVICTED
+              || agent.path("status").findValuesAsText("reason").stream()
+                  .noneMatch(reason -> reason.matches("BuildFailed|NodeError")),
+          Rule.BUILD_REPEATS,
+          "%s reports %s",
+          Store.name(agent),
+          agent.get("status"));
       var token =
           store
               .find("secrets", agent.at("/spec/secretEnv/TOKEN/name").asText())

@@ -39,6 +39,7 @@ class SimulationIT {
   private static final int WITH_VOLUME = 6;
 
   private static final int WITH_WORKER = 2;
+  private static final int SIX_EVICTIONS = 5;
   private static final int BREAKS_OFF = 12;
   private static final int RENAMED_SERVICE = 1;
   private static final int OTHER_FOLDER = 2;
@@ -88,6 +89,12 @@ class SimulationIT {
                 push(Fault.BUILD_FAILS),
                 step(Action.ROTATE),
                 step(Action.SET_SECRET))),
+        argumentSet(
+            "drains end a build more often than its Job tries",
+            List.of(
+                new Step(
+                    0, Action.PUSH_SOURCE, SIX_EVICTIONS, Fault.BUILD_IS_EVICTED, UNTIL_SETTLED),
+                step(Action.LEAVE_ALONE))),
         argumentSet(
             "a worker's database is deleted and made again",
             List.of(step(Action.PUSH_SERVICES), step(Action.DELETE), push)),

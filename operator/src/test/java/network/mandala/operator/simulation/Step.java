@@ -107,6 +107,7 @@ record Step(int serial, Action action, int variant, Fault fault, int rounds) {
     NONE,
     BUILD_FAILS,
     BUILD_HANGS,
+    BUILD_IS_EVICTED,
     IMAGE_IS_MISSING,
     MIGRATION_FAILS,
     MIGRATION_HANGS,
@@ -136,6 +137,11 @@ record Step(int serial, Action action, int variant, Fault fault, int rounds) {
 
   boolean hasVolume() {
     return action != Action.DROP_DATA && variant % 7 == 6;
+  }
+
+  /** How many pods of its builds a node's drain takes. */
+  int evictions() {
+    return fault == Fault.BUILD_IS_EVICTED ? 1 + variant % 6 : 0;
   }
 
   /** Whether the push ends after its first write. */

@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import network.mandala.http.Json;
 
@@ -19,6 +21,9 @@ final class Workloads {
   private final Store store;
   private final Clock clock;
   private final Map<String, Progress> progress = new HashMap<>();
+
+  /** By the UID of their Job. A pod counts against the limit also when it is gone. */
+  private final Map<String, Set<String>> failedPods = new HashMap<>();
 
   Workloads(Store store, Clock clock) {
     this.store = store;
@@ -149,12 +154,16 @@ final class Workloads {
     }
     var pods = store.ownedBy(job, "pods");
     var phases = pods.stream().map(pod -> pod.at("/status/phase").asText()).toList();
+    var failed = failedPods.computeIfAbsent(Store.uid(job), _ -> new HashSet<>());
+    pods.stream()
+        .filter(pod -> pod.at("/status/phase").asText().equals("Failed"))
+        .forEach(pod -> failed.add(Store.uid(pod)));
     if (spec.path("suspend").asBoolean()) {
       pods.forEach(pod -> store.delete("pods", pod));
     } else if (phases.contains("Succeeded")) {
       end(job, "Complete");
     } else if (phases.stream().allMatch("Failed"::equals)) {
-      if (phases.size() > spec.path("backoffLimit").asInt()
+      if (failed.size() > spec.path("backoffLimit").asInt()
           || pods.stream()
               .anyMatch(pod -> pod.findPath("exitCode").asInt() == Kubelet.BAD_SOURCE)) {
         end(job, "Failed");
