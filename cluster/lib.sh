@@ -17,13 +17,12 @@ need_free_space() { # folder, GiB, what for
   [ "$free" -ge $(($2 * 1024 * 1024)) ] || die "the disk under $1 is full: $2 GiB are needed $3, $((free / 1024 / 1024)) GiB are free"
 }
 
-# One line for all steps of the command. At most every half minute, and every two minutes while nothing changes.
+# One line for all steps of the command. It comes about twice a minute, however many steps ask for it.
 say_what_is_left() (
   exec 7>>"$PROGRESS_FILE"; flock 7
-  left=$(cat "$PROGRESS_FILE".* 2>/dev/null | sort | paste -sd';' | sed 's/;/; /g') || true
   age=$(($(date +%s) - $(stat -c %Y "$PROGRESS_FILE")))
-  if [ "$left" = "$(cat "$PROGRESS_FILE")" ]; then pause=119; else pause=29; fi
-  if [ -s "$PROGRESS_FILE" ] && [ "$age" -lt "$pause" ]; then return; fi
+  if [ -s "$PROGRESS_FILE" ] && [ "$age" -lt 24 ]; then return; fi
+  left=$(cat "$PROGRESS_FILE".* 2>/dev/null | sort | paste -sd';' | sed 's/;/; /g') || true
   echo "$left" >"$PROGRESS_FILE"
   say "... left: $left${MANDALA_LATER_STEPS:+; then $MANDALA_LATER_STEPS}"
 )
@@ -35,7 +34,7 @@ with_progress() { # title, command...
   mkdir -p "$CACHE/logs"; log=$(mktemp "$CACHE/logs/XXXXXX.log"); started=$SECONDS
   echo "${title%, once}" >"$step"
   # The last sleep outlives the command. It must hold no lock, and no pipe whose end somebody waits for.
-  (while sleep 30 >/dev/null 2>&1; do kill -0 "${step##*.}" 2>/dev/null || break; say_what_is_left; done) 8>&- 9>&- & ticker=$!
+  (sleep 20 >/dev/null 2>&1; while sleep 5 >/dev/null 2>&1; do kill -0 "${step##*.}" 2>/dev/null || break; say_what_is_left; done) 8>&- 9>&- & ticker=$!
   # Not "|| status": that would switch -e off inside. Steps within this one report to its log.
   set +e; (set -e; report_steps_as "$BASHPID"; "$@") >"$log" 2>&1; status=$?; set -e
   kill "$ticker" 2>/dev/null || true; wait "$ticker" 2>/dev/null || true

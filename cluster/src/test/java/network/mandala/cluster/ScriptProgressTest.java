@@ -35,7 +35,7 @@ class ScriptProgressTest {
   }
 
   @Test
-  void oneLineNamesAllStepsThatAreLeftAndIsNotRepeated(@TempDir Path folder) throws IOException {
+  void oneLineNamesAllStepsThatAreLeftAboutTwiceAMinute(@TempDir Path folder) throws IOException {
     var script =
         Files.writeString(
             folder.resolve("steps.sh"),
@@ -46,8 +46,9 @@ class ScriptProgressTest {
         with_progress first work a 2>/dev/null & first=$!
         with_progress second work b 2>/dev/null &
         until [ -e a.runs ] && [ -e b.runs ]; do sleep 0.01; done
-        say_what_is_left; touch -d '40 seconds ago' "$PROGRESS_FILE"; say_what_is_left
-        touch a.done; wait $first; say_what_is_left
+        later() { touch -d '25 seconds ago' "$PROGRESS_FILE"; say_what_is_left; }
+        say_what_is_left; say_what_is_left; later
+        touch a.done; wait $first; say_what_is_left; later
         touch b.done; wait
         """);
     var said = new ArrayList<String>();
@@ -56,6 +57,6 @@ class ScriptProgressTest {
 
     assertThat(said)
         .map(line -> line.replaceFirst(".*left: ", ""))
-        .containsExactly("first; second", "second");
+        .containsExactly("first; second", "first; second", "second");
   }
 }

@@ -4,6 +4,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -22,15 +25,28 @@ record StepRunner(
     List<String> groups,
     UnaryOperator<TestReport> skipRule) {
 
-  /** Runs a step that has no tests. */
+  private static final long TICK_SECONDS = 30;
+
+  /** Runs a step that has no tests. Its scripts may be silent, so it shows its time. */
   StepResult run(String name, Runnable step) {
-    return test(
-        name,
-        null,
-        () -> {
-          step.run();
-          return TestReport.EMPTY;
-        });
+    var seconds = new AtomicLong();
+    try (var timer = Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory())) {
+      var _ =
+          timer.scheduleAtFixedRate(
+              () ->
+                  console.progress(
+                      "  ... %s: %d s".formatted(name, seconds.addAndGet(TICK_SECONDS))),
+              TICK_SECONDS,
+              TICK_SECONDS,
+              TimeUnit.SECONDS);
+      return test(
+          name,
+          null,
+          () -> {
+            step.run();
+            return TestReport.EMPTY;
+          });
+    }
   }
 
   StepResult test(String name, Path log, Supplier<TestReport> step) {
