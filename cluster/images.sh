@@ -22,8 +22,8 @@ blob() { # layout, file: moves it in, prints its digest
 layout_layer() { # layout, folder
   local archive="$1/.layer.tar" id sum size
   tar --create --file "$archive" --directory "$2" --sort=name --mtime=@0 --numeric-owner --format=gnu .
-  # A better compression saves a tenth of the size and takes twice the time.
-  gzip -n -1 <"$archive" >"$archive.gz" & id=$(digest "$archive"); wait $!
+  # A better compression saves a tenth of the size and takes twice the time. Igzip takes a fifth of gzip's.
+  "$(command -v igzip || echo gzip)" -c -n -1 <"$archive" >"$archive.gz" & id=$(digest "$archive"); wait $!
   mv "$archive.gz" "$archive"
   size=$(stat -c %s "$archive"); sum=$(blob "$1" "$archive")
   echo "$id $sum $size application/vnd.oci.image.layer.v1.tar+gzip"

@@ -63,7 +63,9 @@ show_downloads() {
 
 # Begins in the background what is needed later. Whoever needs it runs the same command, which waits for the first one, and tells why it
 # failed if it did.
-begin() { "$@" 2> >(grep -v --line-buffered '^mandala: ' >&2) & }
+begin() { "$@" 2> >(without_failure) & }
+
+without_failure() { grep -v --line-buffered '^mandala: ' >&2; }
 
 # One start or stop at a time on this machine, whichever checkout it comes from. Whoever stops the cluster removes the lock's
 # file, so who waited for it looks whether the file is still the one that it has locked.

@@ -87,6 +87,11 @@ ensure_registry_image() {
   add_images registry
 }
 
+# Layers are packed and unpacked several times as fast with igzip, but everything works without it.
+install_packages() {
+  if is_server || [ -d "$STATE/etcd" ] || ! "$HERE/packages.sh" igzip=isal 2> >(without_failure); then "$HERE/packages.sh"; fi
+}
+
 # However this ends: what was not finished is taken back, and who could not even begin leaves nothing.
 at_exit() {
   local job
@@ -110,7 +115,7 @@ if runs; then
   say "the cluster runs already"; exit 0
 fi
 is_server || check_space # a server must start on a disk that has filled up
-"$HERE/packages.sh"
+install_packages
 something_is_left || check_network # before the large downloads
 [ -d "$STATE/etcd" ] || require_debian_keys /usr/share/keyrings/debian-archive-keyring.gpg
 if is_of_earlier_release; then check_earlier_programs; else

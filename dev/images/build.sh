@@ -101,7 +101,9 @@ share_blobs() { # folder of an image
 }
 
 find_jdk
-[[ " ${names[*]} " != *" bridge "* ]] || begin "$HERE/console.sh" >/dev/null # its downloads go on while Maven compiles
+# Their downloads go on while Maven compiles.
+for name in "${names[@]}"; do begin addition_of "$name" >/dev/null; done
+begin make_bases
 modules=(images)
 for name in "${names[@]}"; do modules+=("$(module_of "$name")"); done
 "$HERE/compile.sh" "${modules[@]}"
