@@ -22,7 +22,7 @@ import network.mandala.terminal.file.Checkout;
 
 /**
  * The process that adds what the first agent did not wait for: {@code mandala up --complete}, in
- * the background, after {@code mandala up} has ended.
+ * the background. It begins while the first agent is built.
  */
 final class BackgroundInstall {
   static final String OPTION = "--complete";
@@ -139,6 +139,11 @@ final class BackgroundInstall {
   /** Returns when it has ended, well or not. */
   void awaitEnd(Console console) {
     follow(console, "the rest of 'mandala up'", () -> false);
+  }
+
+  /** Returns when it has ended, or has begun the stage that leaves Mandala's release as it is. */
+  void awaitProcesses(Console console) {
+    follow(console, Stage.MODELS.parts, () -> stage() == Stage.AUTOSCALING);
   }
 
   /** If it runs, waits until it has finished a stage, and fails if it ends before that. */

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import network.mandala.admin.preflight.ChartValues;
 import network.mandala.cli.image.RegistryAdministrator;
@@ -64,6 +65,14 @@ public final class Installation {
     }
   }
 
+  /** As {@link #install}, but it neither adds nor waits for default base images and autoscaling. */
+  public void installWithoutExtras(Cluster cluster, List<Path> values) {
+    if (!cluster.isGiven()) {
+      new BackgroundInstall(checkout).awaitProcesses(console);
+    }
+    installProcesses(cluster, values);
+  }
+
   /** Adds what neither an agent nor a model waits for. */
   void finish(Cluster cluster) {
     try {
@@ -79,7 +88,8 @@ public final class Installation {
     try (var client = client(cluster)) {
       if (cluster.facts().importsImages()) {
         cluster.addPrometheus(console::progressOfScript);
-        installFromHere(cluster, client, InstallScope.ALL, values);
+        installFromHere(
+            cluster, client, InstallScope.ALL, buildImages(InstallScope.ALL, values), values);
       } else if (values.isEmpty() && HelmRelease.isDeployed(client)) {
         console.progress("Mandala is installed there; to change it, give its values: -f FILE");
       } else {
@@ -94,12 +104,26 @@ public final class Installation {
   }
 
   /** Puts into a new cluster a part of Mandala; {@link #install} adds the rest. */
-  void installPart(Cluster cluster, InstallScope scope, List<Path> values) {
+  void installPart(Cluster cluster, InstallScope scope, OwnImages own, List<Path> values) {
     try (var client = client(cluster)) {
-      installFromHere(cluster, client, scope, values);
+      installFromHere(cluster, client, scope, own, values);
     } catch (ClusterException e) {
       throw new Failure(e.getMessage(), e);
     }
+  }
+
+  OwnImages buildImages(InstallScope scope, List<Path> values) {
+    return OwnImages.build(checkout, runner, scope.images(ChartValues.load(values)));
+  }
+
+  /**
+   * Begins in the background what {@link #installProcesses} needs. That step waits for it, and
+   * tries again what has failed here.
+   */
+  void prepareProcesses(List<Path> values) {
+    var _ =
+        CompletableFuture.runAsync(
+            () -> buildImages(InstallScope.ALL, values), Thread::startVirtualThread);
   }
 
   /** Whether Mandala was put into the cluster before, as a whole or in part. */
@@ -110,8 +134,11 @@ public final class Installation {
   }
 
   private void installFromHere(
-      Cluster cluster, KubernetesClient client, InstallScope parts, List<Path> values) {
-    var own = OwnImages.build(checkout, runner, parts.images(ChartValues.load(values)));
+      Cluster cluster,
+      KubernetesClient client,
+      InstallScope parts,
+      OwnImages own,
+      List<Path> values) {
     var caller = Map.of(OwnKey.npub(console), Demo.PROJECT);
     var helm = new HelmRelease(checkout, runner);
     try (var release = helm.values(cluster, parts, List.of(own), caller, values)) {
@@ -198,8 +225,10 @@ public final class Installation {
     console.progress("filling the registry");
     var names = cluster.baseImages().isEmpty() ? List.<String>of() : parts.baseImages();
     var bases = names.stream().map(name -> cluster.facts().registry() + "/mandala/" + name);
+    // The local cluster pins what it imports. Models are added to a runner's image in the registry.
+    var ours = own.references(name -> !cluster.makesImages() || name.startsWith("runner"));
     cluster.pushImages(
-        Stream.concat(bases, own.references().stream()).toList(),
+        Stream.concat(bases, ours.stream()).toList(),
         RegistryAdministrator.login(client, HelmRelease.NAMESPACE, Instant.now()),
         console::progressOfScript);
   }

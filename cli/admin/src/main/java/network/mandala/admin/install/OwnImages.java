@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import network.mandala.cli.process.Program;
 import network.mandala.cli.process.ProgramRunner;
 import network.mandala.registry.Reference;
@@ -101,8 +102,8 @@ record OwnImages(List<Image> images) {
     return images.stream().map(Image::archive).distinct().toList();
   }
 
-  List<String> references() {
-    return images.stream().map(Image::reference).toList();
+  List<String> references(Predicate<String> name) {
+    return images.stream().filter(image -> name.test(image.name())).map(Image::reference).toList();
   }
 
   /** As the chart's values name them. */

@@ -84,7 +84,9 @@ public final class UpCommand implements Runnable {
     var cluster = installation.cluster(this.cluster.select(checkout));
     if (completes) {
       console.progress(BackgroundInstall.Stage.CONSOLE.line());
-      installation.installPart(cluster, InstallScope.CONSOLE, values);
+      var images = installation.buildImages(InstallScope.CONSOLE, values);
+      installation.prepareProcesses(values);
+      installation.installPart(cluster, InstallScope.CONSOLE, images, values);
       ConsoleRoutes.await(cluster.facts(), consoleUrl(cluster, values), console);
       console.progress(BackgroundInstall.Stage.MODELS.line());
       installation.installProcesses(cluster, values);
@@ -132,10 +134,10 @@ public final class UpCommand implements Runnable {
       }
       return new Result(demo.runAgent(cluster), completion);
     }
-    installation.installPart(cluster, InstallScope.FIRST_AGENT, values);
-    var url = demo.runAgent(cluster);
+    var images = installation.buildImages(InstallScope.FIRST_AGENT, values);
+    installation.installPart(cluster, InstallScope.FIRST_AGENT, images, values);
     completion.start(valueOptions());
-    return new Result(url, completion);
+    return new Result(demo.runAgent(cluster), completion);
   }
 
   private List<String> valueOptions() {

@@ -30,7 +30,7 @@ class OwnImagesTest {
                 "runner registry:5000/mandala/runner:abc /cache/runner.tar"),
             InstallScope.ALL.images());
 
-    assertThat(images.references())
+    assertThat(images.references(_ -> true))
         .containsExactly(
             "registry:5000/mandala/operator:abc",
             "registry:5000/mandala/builder:abc",
@@ -39,6 +39,8 @@ class OwnImagesTest {
             "registry:5000/mandala/bridge:abc",
             "registry:5000/mandala/gateway:abc",
             "registry:5000/mandala/runner:abc");
+    assertThat(images.references("runner"::equals))
+        .containsExactly("registry:5000/mandala/runner:abc");
     assertThat(images.archives())
         .containsExactly(
             Path.of("/cache/my images/operator.tar"),
