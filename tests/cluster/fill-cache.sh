@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Makes the programs and images that every installation for tests needs, without a cluster. Does nothing for what is in the cache.
 # It runs beside other tests and takes only the processor time that they leave.
+# Usage: fill-cache.sh [--core]      --core leaves out what the core's journey does not need
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../cluster" && pwd)
 for part in lib settings facts; do
@@ -15,5 +16,6 @@ renice --priority 19 --pid $$ >/dev/null
 "$HERE/programs.sh"
 make_node_image
 "$HERE/service-images.sh" mysql llama
+[ "${1:-}" != --core ] || exit 0
 "$HERE/programs.sh" metrics-server
 "$HERE/base-images.sh" node python

@@ -37,9 +37,9 @@ record ScriptSteps(Path checkout, StepRunner steps) {
   }
 
   /** A failure is left to the step that needs the missing file: that one tries again. */
-  void fillCache() {
-    var fill =
-        script("making the cluster's images meanwhile", "tests/cluster/fill-cache.sh", PROGRAMS);
+  void fillCache(TestGroup group) {
+    var command = "tests/cluster/fill-cache.sh" + (group.isCore() ? " --core" : "");
+    var fill = script("making the cluster's images meanwhile", command, PROGRAMS);
     try {
       steps.programs().run(fill);
     } catch (Failure failure) {

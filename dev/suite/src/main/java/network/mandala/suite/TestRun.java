@@ -3,7 +3,6 @@ package network.mandala.suite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +15,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import network.mandala.admin.install.Installation;
 import network.mandala.cli.connection.ClusterOption;
-import network.mandala.cli.process.Program;
 import network.mandala.cli.process.ProgramRunner;
 import network.mandala.cluster.Cluster;
 import network.mandala.cluster.ClusterSelection;
@@ -71,7 +69,7 @@ final class TestRun {
         programs.thenAcceptAsync(
             result -> {
               if (result.ok() && installs && selection.isLocal()) {
-                scripts.fillCache();
+                scripts.fillCache(group);
               }
             },
             Thread::startVirtualThread);
@@ -111,7 +109,7 @@ final class TestRun {
             "installation",
             () -> {
               var cluster = installation.cluster(selection);
-              install(cluster);
+              install(cluster, batch);
               scripts.prepareCluster(cluster, batch);
               before.set(ClusterInventory.load(cluster));
             });
@@ -137,9 +135,14 @@ final class TestRun {
     return results;
   }
 
-  private void install(Cluster cluster) {
+  /** The core's journey needs neither the market nor autoscaling, which take minutes to compile. */
+  private void install(Cluster cluster, Batch batch) {
     forgetLogins();
-    installation.install(cluster, testValues(cluster));
+    if (batch.first().isCore()) {
+      installation.installWithoutExtras(cluster, List.of());
+    } else {
+      installation.install(cluster, testValues(cluster));
+    }
     if (!cluster.isGiven()) {
       console.progress("the cluster has the tests' keys and values until your next ./mandala up");
     }
@@ -214,25 +217,23 @@ final class TestRun {
     var cluster = running(selection);
     // After "up", the installation knows the developer's keys and not those of the tests.
     if (selection.isLocal()) {
-      install(cluster);
+      install(cluster, batch);
     }
     scripts.prepareCluster(cluster, batch);
     return Summary.of(maven.endToEnd(cluster, tests, method));
   }
 
   List<TestGroup> groupsByLastChange() {
-    var git =
-        Program.of(
-            "reading what changed",
-            checkout.root(),
-            Duration.ofMinutes(1),
-            "git",
-            "log",
-            "--max-count=500",
-            "--name-only",
-            "--no-renames",
-            "--format=%x00");
-    var log = String.join("\n", new ProgramRunner(console, checkout.logs()).lines(git));
+    var log =
+        Git.ask(
+                checkout.root(),
+                "log",
+                "--max-count=500",
+                "--name-only",
+                "--no-renames",
+                "--format=%x00")
+            .orElseThrow(
+                () -> new Failure("Git knows no commits here: use --group instead of --changed"));
     return groups.byLastChange(
         Stream.of(log.split("\0")).map(commit -> commit.lines().toList()).toList(), classes);
   }
