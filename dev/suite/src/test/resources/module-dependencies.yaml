@@ -73,6 +73,7 @@ dev/suite:
   - cli/tenant
   - cluster
   - crds
+  - lib/base/identity
   - lib/base/terminal
   - lib/deploy/registry
   - standalone/mesh-host

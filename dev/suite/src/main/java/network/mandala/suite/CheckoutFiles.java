@@ -1,21 +1,18 @@
 package network.mandala.suite;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import network.mandala.identity.Sha256;
 import network.mandala.terminal.Failure;
 
 /** The files of a checkout that Git does not ignore, whether they are committed or not. */
@@ -68,17 +65,9 @@ final class CheckoutFiles {
   String hash(String heading, Collection<String> paths) {
     var lines = new StringBuilder(heading);
     for (var path : paths) {
-      var content = hashes.computeIfAbsent(path, _ -> sha256(text(path).getBytes(ISO_8859_1)));
+      var content = hashes.computeIfAbsent(path, _ -> Sha256.hex(text(path)));
       lines.append('\n').append(content).append(executables.contains(path)).append(path);
     }
-    return sha256(lines.toString().getBytes(UTF_8));
-  }
-
-  private static String sha256(byte[] bytes) {
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
+    return Sha256.hex(lines.toString());
   }
 }

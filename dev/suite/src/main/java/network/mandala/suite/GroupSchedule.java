@@ -15,10 +15,13 @@ import network.mandala.terminal.Console;
 /**
  * Runs groups in batches while their time fits, and says how each ended and which were left.
  *
- * @param recorder gets each group's result as soon as its batch has ended
+ * @param recorder gets the results of a batch's groups as soon as it has ended
  */
 record GroupSchedule(
-    Console console, InstantSource clock, List<String> maySkip, Consumer<GroupResult> recorder) {
+    Console console,
+    InstantSource clock,
+    List<String> maySkip,
+    Consumer<List<GroupResult>> recorder) {
 
   /**
    * Sorts groups into stages: those that failed last time, then the others. In both, those that
@@ -68,10 +71,12 @@ record GroupSchedule(
     var steps = runner.apply(batch);
     var time = begun.until(clock.instant());
     Summary.of(steps).report().failures().forEach(failure -> console.progress("FAILED " + failure));
-    for (var group : batch.names()) {
-      var result = GroupResult.of(group, steps, time, maySkip);
-      recorder.accept(result);
-      console.progress("group %s: %s in %d s".formatted(group, result.verdict(), result.seconds()));
+    var results =
+        batch.names().stream().map(group -> GroupResult.of(group, steps, time, maySkip)).toList();
+    recorder.accept(results);
+    for (var result : results) {
+      console.progress(
+          "group %s: %s in %d s".formatted(result.group(), result.verdict(), result.seconds()));
     }
     return steps;
   }

@@ -1,6 +1,7 @@
 package network.mandala.suite;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import network.mandala.terminal.file.Checkout;
@@ -21,10 +22,12 @@ final class RecordedRun {
     this.keys = new HashMap<>(loadKeys());
   }
 
-  void append(GroupResult result) {
+  void append(List<GroupResult> ofBatch) {
     keys.entrySet().retainAll(loadKeys().entrySet());
-    if (result.verdict() != GroupResult.Verdict.NOT_RUN && !isStopping()) {
-      results.append(keys.getOrDefault(result.group(), ResultFile.NO_KEY), result);
+    for (var result : ofBatch) {
+      if (result.verdict() != GroupResult.Verdict.NOT_RUN && !isStopping()) {
+        results.append(keys.getOrDefault(result.group(), ResultFile.NO_KEY), result);
+      }
     }
   }
 

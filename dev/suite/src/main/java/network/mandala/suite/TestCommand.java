@@ -127,7 +127,7 @@ final class TestCommand implements Callable<Integer> {
     var recorded = new RecordedRun(checkout, groups);
     var stages =
         choice.minutes == null
-            ? stages(groups, recorded, Revision.load(checkout.root()), console)
+            ? stages(groups, recorded, checkout, console)
             : List.of(run.groupsByLastChange());
     var summary =
         new GroupSchedule(console, InstantSource.system(), groups.maySkip(), recorded::append)
@@ -137,23 +137,24 @@ final class TestCommand implements Callable<Integer> {
   }
 
   private List<List<TestGroup>> stages(
-      TestGroups groups, RecordedRun recorded, Revision revision, Console console) {
+      TestGroups groups, RecordedRun recorded, Checkout checkout, Console console) {
     if (choice.all != null) {
       var wanted = choice.all.from == null ? groups.groups() : groups.from(choice.all.from);
       return GroupSchedule.stages(recorded.loadStatus().withoutPass(wanted), recorded.loadLatest());
     }
     if (choice.shards != null) {
-      return GroupSchedule.stages(inShards(groups, revision, console), Map.of());
+      return GroupSchedule.stages(inShards(groups, checkout, console), Map.of());
     }
     return choice.groups == null
         ? List.of(List.of(groups.core()))
         : GroupSchedule.stages(choice.groups.stream().map(groups::get).toList(), Map.of());
   }
 
-  private List<TestGroup> inShards(TestGroups groups, Revision revision, Console console) {
+  private List<TestGroup> inShards(TestGroups groups, Checkout checkout, Console console) {
     if (!choice.shards.isEmpty()) {
       return choice.shards.stream().map(groups::shard).flatMap(List::stream).toList();
     }
+    var revision = Revision.load(checkout.root());
     if (revision.commit().isEmpty()) {
       throw new Failure("Git knows no commit here that could select a shard: use --shard N");
     }

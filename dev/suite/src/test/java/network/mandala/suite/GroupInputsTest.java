@@ -2,16 +2,21 @@ package network.mandala.suite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which passes a change to a file of this checkout discards. */
+@EnabledIf(
+    value = "network.mandala.suite.GroupInputsTest$Source#hasGit",
+    disabledReason = "an unpacked source archive has no passes")
 class GroupInputsTest {
   private static final Path CHECKOUT = Path.of("../..");
   private static final TestGroups GROUPS = TestGroups.load(CHECKOUT);
@@ -88,6 +93,15 @@ class GroupInputsTest {
                 .as("add the page to the reads of " + group)
                 .allMatch(
                     page -> inputs.stream().anyMatch(it -> it.endsWith("/" + page.group(1)))));
+  }
+
+  /** It is a class of its own, because the test's constants need Git. */
+  static final class Source {
+    private Source() {}
+
+    static boolean hasGit() {
+      return Files.exists(Path.of("../../.git"));
+    }
   }
 
   private static List<String> discardedBy(String glob) {

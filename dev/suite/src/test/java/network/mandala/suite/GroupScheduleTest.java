@@ -79,7 +79,11 @@ class GroupScheduleTest {
             console,
             () -> now,
             List.of(),
-            result -> events.add(result.group() + " " + result.verdict() + " " + result.seconds()))
+            results ->
+                results.forEach(
+                    result ->
+                        events.add(
+                            result.group() + " " + result.verdict() + " " + result.seconds())))
         .run(
             GroupSchedule.stages(List.of(groups), latest),
             Duration.ofMinutes(minutes),

@@ -39,10 +39,10 @@ class RecordedRunTest {
 
   @Test
   void passesOfSeveralRunsAddUp() throws Exception {
-    start().append(PASS);
+    start().append(List.of(PASS));
     assertThat(lacking()).containsExactly("core");
 
-    start().append(new GroupResult("core", Verdict.PASSED, 600));
+    start().append(List.of(new GroupResult("core", Verdict.PASSED, 600)));
 
     assertThat(lacking()).isEmpty();
     assertThat(start().loadStatus().text())
@@ -53,7 +53,7 @@ class RecordedRunTest {
   @ParameterizedTest
   @ValueSource(strings = {"Main.java", "New.java"})
   void aPassCountsOnlyForItsFiles(String file) throws Exception {
-    start().append(PASS);
+    start().append(List.of(PASS));
 
     Files.writeString(checkout.resolve(file), "second");
     assertThat(start().loadStatus().sentence())
@@ -68,7 +68,7 @@ class RecordedRunTest {
   @Test
   void aPassOutlastsTheCommitOfItsFilesAndAChangedGuide() throws Exception {
     Files.writeString(checkout.resolve("Main.java"), "second");
-    start().append(PASS);
+    start().append(List.of(PASS));
 
     Files.writeString(checkout.resolve("guide.md"), "Read this.");
     commit();
@@ -80,7 +80,7 @@ class RecordedRunTest {
   void aScriptThatIsNoLongerExecutableDiscardsAPass() {
     var script = checkout.resolve("Main.java").toFile();
     assertThat(script.setExecutable(true)).isTrue();
-    start().append(PASS);
+    start().append(List.of(PASS));
 
     assertThat(script.setExecutable(false)).isTrue();
 
@@ -92,20 +92,20 @@ class RecordedRunTest {
     var startedClean = start();
     Files.writeString(checkout.resolve("Main.java"), "second");
     var startedChanged = start();
-    startedClean.append(PASS);
+    startedClean.append(List.of(PASS));
     assertThat(lacking()).contains("mesh");
 
     git("restore", ".");
-    startedClean.append(PASS);
-    startedChanged.append(PASS);
+    startedClean.append(List.of(PASS));
+    startedChanged.append(List.of(PASS));
 
     assertThat(lacking()).contains("mesh");
   }
 
   @Test
   void aLaterFailureReplacesAPassAndIsRememberedAfterTheNextCommit() throws Exception {
-    start().append(PASS);
-    start().append(FAILURE);
+    start().append(List.of(PASS));
+    start().append(List.of(FAILURE));
     assertThat(lacking()).contains("mesh");
 
     Files.writeString(checkout.resolve("Main.java"), "second");
@@ -116,9 +116,9 @@ class RecordedRunTest {
 
   @Test
   void aLineThatWasCutOffLosesNoOtherResult() throws IOException {
-    start().append(new GroupResult("core", Verdict.PASSED, 600));
+    start().append(List.of(new GroupResult("core", Verdict.PASSED, 600)));
     Files.write(ResultFile.in(cache).file(), new byte[] {'\n', 'a', ' ', -1}, APPEND);
-    start().append(PASS);
+    start().append(List.of(PASS));
 
     assertThat(lacking()).isEmpty();
   }
@@ -126,9 +126,9 @@ class RecordedRunTest {
   @Test
   void aGroupThatCouldNotStartKeepsItsPass() {
     var refused = StepResult.notRun(List.of("mesh"), "it needs --cluster local");
-    start().append(PASS);
+    start().append(List.of(PASS));
 
-    start().append(GroupResult.of("mesh", List.of(refused), Duration.ZERO, List.of()));
+    start().append(List.of(GroupResult.of("mesh", List.of(refused), Duration.ZERO, List.of())));
 
     assertThat(lacking()).containsExactly("core");
   }
@@ -137,7 +137,7 @@ class RecordedRunTest {
   void withoutGitNoPassCounts() throws IOException {
     Files.move(checkout.resolve(".git"), cache.resolve("git"));
 
-    start().append(PASS);
+    start().append(List.of(PASS));
 
     assertThat(start().loadStatus().sentence()).startsWith("0 of 2 groups pass at no commit");
   }
