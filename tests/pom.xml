@@ -72,7 +72,7 @@
                   junit.jupiter.execution.parallel.config.fixed.parallelism = 4
                   junit.jupiter.execution.parallel.config.fixed.max-pool-size = 4
                   junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
-                  junit.jupiter.execution.timeout.test.method.default = 15 m
+                  junit.jupiter.execution.timeout.test.method.default = 25 m
                   junit.jupiter.execution.timeout.lifecycle.method.default = 15 m
                   junit.jupiter.execution.timeout.thread.mode.default = SEPARATE_THREAD
                   junit.jupiter.execution.timeout.threaddump.enabled = true

@@ -33,8 +33,8 @@ jars_of() { # module: its own jar, then those that it needs
   local module version
   version=$(sed -n 's|^  <version>\(.*\)</version>|\1|p' "$REPOSITORY/pom.xml") # The folder may still hold the jar of another version.
   for module in "$REPOSITORY"/{services/,dev/,}"$1"; do [ ! -f "$module/pom.xml" ] || break; done
-  echo "$module/target/mandala-$1-$version.jar"
-  tr ':' '\n' <"$module/target/class-path.txt"; echo
+  echo "$module/target/packaged/mandala-$1-$version.jar"
+  tr ':' '\n' <"$module/target/packaged/class-path.txt"; echo
 }
 
 # Ours are copied, since the next run of Maven writes them again; a link to another one takes no room.

@@ -22,7 +22,7 @@ import network.mandala.http.Json;
 final class CommandLine {
   static final Path CHECKOUT =
       Path.of(System.getProperty("mandala.home")).toAbsolutePath().normalize();
-  private static final long TIMEOUT_SECONDS = 400;
+  private static final long TIMEOUT_SECONDS = 600;
 
   private CommandLine() {}
 

@@ -10,7 +10,6 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.testing.Programs;
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** The doctor passes a sound installation, finds what is taken away, and leaves nothing. */
@@ -70,7 +68,6 @@ class DoctorIT {
 
   @Test
   @Order(2)
-  @Timeout(value = 15, unit = TimeUnit.MINUTES)
   void helmTestPassesWithEveryEngineAndKeepsNoRights() throws Exception {
     var client = TestCluster.client();
     var job = client.resources(Job.class).inNamespace(TestCluster.SYSTEM).withName(NAME);

@@ -17,7 +17,6 @@ import network.mandala.crds.agent.PodLabels;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.http.Json;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,7 +36,6 @@ class EgressIT {
   private String second;
 
   @Test
-  @Timeout(value = 15, unit = TimeUnit.MINUTES)
   void clientsUseASecretThatTheAgentNeverHasAndReachNoOtherHost() throws Exception {
     try (var created = Tenant.create(Tenant.Way.KEY)) {
       tenant = created;

@@ -35,7 +35,7 @@ class ScalingIT {
             .createServer((request, response) => response.end(process.env.WORDS))
             .listen(process.env.PORT);
       healthCheck: {path: /, startupSeconds: 60}
-      resources: {cpu: 20m, memory: 64Mi%s}
+      resources: {cpu: 100m, memory: 64Mi%s}
       env: {WORDS: %s}
       scaling: {%s}
       """;

@@ -76,14 +76,6 @@ enum InstallScope {
     return needed;
   }
 
-  /**
-   * Whether the registry gets this image of ours, which the nodes have already. Models are added to
-   * a runner's image there, and a server's disk outlives the pins of earlier releases.
-   */
-  boolean pushes(String image) {
-    return this == SERVER || image.startsWith("runner");
-  }
-
   /** The images of the cluster's start that the registry gets too. */
   List<String> baseImages() {
     return baseImages;
