@@ -931,9 +931,11 @@
       </properties>
     </profile>
     <profile>
-      <!-- For dev/images/compile.sh: each module writes the class path that it runs with. -->
+      <!-- For dev/images/compile.sh: each module writes the class path that it runs with. The folder is not that of the tests, because
+           Maven misses a dependency that another run has compiled, and "mandala up" may still be compiling. -->
       <id>images</id>
       <build>
+        <directory>${project.basedir}/target/packaged</directory>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
