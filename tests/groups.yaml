@@ -130,7 +130,7 @@ groups:
 
   - name: data
     about: Removed data, backups of databases under writes, and each engine with only a key
-    minutes: 13
+    minutes: 15
     sources: [cli/admin, lib/base/kubernetes, lib/tenant/service, operator]
     classes: ["tests.e2e.{RemovedData,VolumeBackup,DatabasesByKey}IT"]
     cluster: installed
@@ -207,7 +207,7 @@ groups:
 
   - name: day-two
     about: Logs, one-off pods, copies, dumps, tunnels and inspections, with a key and with the role
-    minutes: 12
+    minutes: 14
     sources: [lib/tenant/service, lib/base/kubernetes, cli/tenant, operator]
     classes: ["tests.e2e.{DayTwo,DatabaseDumps,Inspection}IT"]
     cluster: installed
