@@ -188,6 +188,26 @@
     </profile>
   </profiles>
   <build>
+    <plugins>
+      <plugin>
+        <!-- An operator for the tests of what earlier releases stored. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>network/mandala/operator/testing/**</include>
+                <include>network/mandala/operator/chart/Helm*</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
     <pluginManagement>
       <plugins>
         <plugin>

@@ -127,6 +127,46 @@
           </exclusions>
         </dependency>
         <dependency>
+          <groupId>network.mandala</groupId>
+          <artifactId>mandala-ledger</artifactId>
+          <type>test-jar</type>
+        </dependency>
+        <dependency>
+          <groupId>network.mandala</groupId>
+          <artifactId>mandala-gateway</artifactId>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>ch.qos.logback</groupId>
+              <artifactId>logback-classic</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>network.mandala</groupId>
+          <artifactId>mandala-operator</artifactId>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>ch.qos.logback</groupId>
+              <artifactId>logback-classic</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>network.mandala</groupId>
+          <artifactId>mandala-operator</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
           <!-- A caller with a key, and the published clients; nothing of the bridge itself. -->
           <groupId>network.mandala</groupId>
           <artifactId>mandala-bridge</artifactId>

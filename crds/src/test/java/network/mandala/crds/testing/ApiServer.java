@@ -29,7 +29,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * <p>The shared ones are started once in a JVM, so their tests make namespaces of their own. One
  * that is {@linkplain #alone() alone} belongs to one test class, which may stop and start it.
  */
-public final class ApiServer implements BeforeAllCallback, AfterAllCallback {
+public final class ApiServer implements BeforeAllCallback, AfterAllCallback, AutoCloseable {
   private static final Duration START = Duration.ofSeconds(90);
 
   private final String key;
@@ -61,6 +61,13 @@ public final class ApiServer implements BeforeAllCallback, AfterAllCallback {
     return new ApiServer(null, true);
   }
 
+  /** One that runs already, and that the caller closes. */
+  public static ApiServer started() {
+    var server = alone();
+    server.running = Running.start(false);
+    return server;
+  }
+
   /** A client with all rights. It is closed with the server. */
   public KubernetesClient client() {
     return running.client;
@@ -82,6 +89,12 @@ public final class ApiServer implements BeforeAllCallback, AfterAllCallback {
   /** For kubectl and other programs. */
   public Path kubeconfig() {
     return running.plane.kubeconfig();
+  }
+
+  /** Writes a value straight into etcd, past every check. Only for one that is alone. */
+  public void store(String etcdKey, String value) throws IOException, InterruptedException {
+    requireAlone();
+    running.plane.put(etcdKey, value);
   }
 
   /** Takes the API server away, as a crash would. Only for one that is alone. */
@@ -112,6 +125,11 @@ public final class ApiServer implements BeforeAllCallback, AfterAllCallback {
 
   @Override
   public void afterAll(ExtensionContext context) {
+    close();
+  }
+
+  @Override
+  public void close() {
     if (key == null && running != null) {
       running.close();
     }

@@ -4,6 +4,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,6 +111,28 @@ final class ControlPlane implements AutoCloseable {
       arguments.add("--disable-admission-plugins=ServiceAccount");
     }
     apiServer = RunningProgram.start(folder, "kube-apiserver", arguments);
+  }
+
+  void put(String key, String value) throws IOException, InterruptedException {
+    var base64 = Base64.getEncoder();
+    String body =
+        "{\"key\": \"%s\", \"value\": \"%s\"}"
+            .formatted(
+                base64.encodeToString(key.getBytes(StandardCharsets.UTF_8)),
+                base64.encodeToString(value.getBytes(StandardCharsets.UTF_8)));
+    var request =
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + etcdPort + "/v3/kv/put"))
+            .POST(HttpRequest.BodyPublishers.ofString(body));
+    var answer = Etcd.CLIENT.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    if (answer.statusCode() != 200) {
+      throw new IOException("etcd refuses " + key + ": " + answer.body());
+    }
+  }
+
+  /** Most tests never need this client. */
+  private static final class Etcd {
+    static final HttpClient CLIENT =
+        HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   }
 
   void stopApiServer() {

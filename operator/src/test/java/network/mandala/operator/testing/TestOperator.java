@@ -71,32 +71,37 @@ public final class TestOperator implements AutoCloseable {
   public static TestOperator start(
       ApiServer api, Path folder, Map<String, String> overrides, Writes writes, Clock clock) {
     try {
-      var config = config(folder, overrides);
-      var fence = new LeaseFence(config.leaderElection(), clock);
-      var client =
-          new KubernetesClientBuilder()
-              .withKubernetesSerialization(SERIALIZATION)
-              .withConfig(OperatorRole.configOf(api))
-              .withHttpClientBuilderConsumer(
-                  http ->
-                      http.addOrReplaceInterceptor("writes", writes)
-                          .addOrReplaceInterceptor("fence", fence))
-              .build();
-      var exited = new AtomicBoolean();
-      var inputs =
-          new OperatorProcess.Inputs(
-              client,
-              fence,
-              "test-" + UUID.randomUUID(),
-              clock,
-              clock.instant(),
-              () -> exited.set(true));
-      var process = OperatorProcess.create(config, inputs);
-      startUnlessDead(process, writes);
-      return new TestOperator(client, process, exited);
+      return start(api, config(folder, overrides), writes, clock);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** As above, with a whole configuration. */
+  public static TestOperator start(ApiServer api, OperatorConfig config, Writes writes, Clock clock)
+      throws IOException {
+    var fence = new LeaseFence(config.leaderElection(), clock);
+    var client =
+        new KubernetesClientBuilder()
+            .withKubernetesSerialization(SERIALIZATION)
+            .withConfig(OperatorRole.configOf(api))
+            .withHttpClientBuilderConsumer(
+                http ->
+                    http.addOrReplaceInterceptor("writes", writes)
+                        .addOrReplaceInterceptor("fence", fence))
+            .build();
+    var exited = new AtomicBoolean();
+    var inputs =
+        new OperatorProcess.Inputs(
+            client,
+            fence,
+            "test-" + UUID.randomUUID(),
+            clock,
+            clock.instant(),
+            () -> exited.set(true));
+    var process = OperatorProcess.create(config, inputs);
+    startUnlessDead(process, writes);
+    return new TestOperator(client, process, exited);
   }
 
   /** A process may die before it has started: its watches are opened while it writes already. */

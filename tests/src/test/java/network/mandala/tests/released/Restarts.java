@@ -1,0 +1,25 @@
+package network.mandala.tests.released;
+
+import java.util.List;
+import java.util.Map;
+
+/** The changes to the pod templates of agents and their databases for which an upgrade restarts. */
+final class Restarts {
+  /** By the last release that lacks them. Each is the start of a path in {@link Fields}. */
+  private static final Map<String, List<String>> SINCE =
+      Map.of(
+          "d252304c",
+          List.of(
+              // Pods wait for their network policies.
+              ".spec.initContainers[network]",
+              // The scripts work in the public images.
+              ".spec.containers[database].command"));
+
+  private Restarts() {}
+
+  static boolean isNeeded(String release, String path) {
+    return Fixture.releasesSince(release).stream()
+        .flatMap(later -> SINCE.getOrDefault(later, List.of()).stream())
+        .anyMatch(path::startsWith);
+  }
+}
