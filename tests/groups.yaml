@@ -32,7 +32,7 @@ onlyIfRead:
   - tests/{assistants,lint,release,stock-kernel}/**
   - tests/groups.yaml
 
-# Every group but those of every commit, stock-kernel and first-cluster is in one shard. A shard takes 20 to 35 minutes, unless it is one longer group.
+# A group that is neither of every commit nor in a shard is for releases. A shard takes 20 to 35 minutes, unless it is one longer group.
 # Groups without a script share one run of Maven.
 shards:
   - [data, day-two]
@@ -41,8 +41,7 @@ shards:
   - [examples, contract, strangers, assistants]
   - [access, doctor]
   - [nodes, clone, lifecycle]
-  - [frameworks, n8n]
-  - [openclaw, languages, stand-ins]
+  - [frameworks, openclaw, stand-ins]
   - [operator]
   - [ledger, access-model, payments, bridge]
   - [models, lightning, soak, inference, mesh, images]
@@ -50,15 +49,10 @@ shards:
   - [disruption, gpu, lint]
   - [restore]
   - [upgrade]
-  - [upgrade-third]
-  - [upgrade-second]
-  - [upgrade-first]
   - [server]
   - [commands, simulation, databases]
   - [console]
   - [gvisor, arm64]
-  - [benchmarks, benchmarks-scale]
-  - [benchmarks-cluster]
 
 groups:
   - name: core
@@ -84,7 +78,7 @@ groups:
     reads: ["**"]
 
   - name: basics
-    about: The ledger, each controller and the simulation's known sequences, with their servers
+    about: The ledger, each controller, the simulation's known sequences and each release's data, with their servers
     minutes: 10
     sources: [crds, lib/money, operator]
     prepare: [cluster/programs.sh kubernetes mysql registry]
@@ -95,6 +89,7 @@ groups:
       - ledger.*.{Migration,Journal,Debits,Holds,Accounts,Projects,ApiKeys,CallPayments}IT
       - operator.*.{Projects,Agents,Spores,Runners,Jobs}OnTheApiServerIT
       - operator.agent.AgentCostsIT
+      - tests.released.*IT
 
   - name: examples
     about: Every example, the demo, and images on demand
@@ -302,7 +297,7 @@ groups:
     reads: [tests/release/**]
 
   - name: upgrade-third
-    about: Upgrade from aafff766, rollback and restore
+    about: Upgrade from aafff766 and rollback
     minutes: 47
     sources: [cli/admin, charts, crds, lib/money, tests/release]
     prepare: [cluster/programs.sh metrics-server, mandala package]
@@ -311,7 +306,7 @@ groups:
     reads: [tests/release/**]
 
   - name: upgrade-second
-    about: Upgrade from 4ab611b0, rollback and restore
+    about: Upgrade from 4ab611b0 and rollback
     minutes: 42
     sources: [cli/admin, charts, crds, lib/money, tests/release]
     prepare: [cluster/programs.sh metrics-server, mandala package]
@@ -320,7 +315,7 @@ groups:
     reads: [tests/release/**]
 
   - name: upgrade-first
-    about: Upgrade from 45642b3, rollback and restore
+    about: Upgrade from 45642b3 and rollback
     minutes: 41
     sources: [cli/admin, charts, crds, lib/money, tests/release]
     prepare: [cluster/programs.sh metrics-server, mandala package]

@@ -87,6 +87,11 @@ final class TestCommand implements Callable<Integer> {
 
     @Option(names = "--from", paramLabel = "NAME", description = "Resume --all at this group.")
     private String from;
+
+    @Option(
+        names = "--regular",
+        description = "With --all: leave out the groups that only a release needs.")
+    private boolean regular;
   }
 
   @Override
@@ -139,7 +144,11 @@ final class TestCommand implements Callable<Integer> {
   private List<List<TestGroup>> stages(
       TestGroups groups, RecordedRun recorded, Checkout checkout, Console console) {
     if (choice.all != null) {
-      var wanted = choice.all.from == null ? groups.groups() : groups.from(choice.all.from);
+      var wanted =
+          (choice.all.from == null ? groups.groups() : groups.from(choice.all.from))
+              .stream()
+                  .filter(group -> !(choice.all.regular && groups.isForReleases(group)))
+                  .toList();
       return GroupSchedule.stages(recorded.loadStatus().withoutPass(wanted), recorded.loadLatest());
     }
     if (choice.shards != null) {

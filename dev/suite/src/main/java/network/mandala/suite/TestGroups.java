@@ -69,6 +69,12 @@ record TestGroups(
     return shards.get(number - 1).stream().map(this::get).toList();
   }
 
+  /** Whether only a release needs the group: CI runs it neither for every commit nor in a shard. */
+  boolean isForReleases(TestGroup group) {
+    return !everyCommit.contains(group.name())
+        && shards.stream().noneMatch(names -> names.contains(group.name()));
+  }
+
   int minutesOfShard(int number) {
     return shard(number).stream().mapToInt(TestGroup::minutes).sum();
   }

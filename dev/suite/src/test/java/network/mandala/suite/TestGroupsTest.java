@@ -79,15 +79,20 @@ class TestGroupsTest {
   }
 
   @Test
-  void everyGroupButThoseOfEveryCommitTheStockKernelAndTheFirstClusterIsInOneShard() {
+  void noGroupIsInTwoShardsOrAlsoOfEveryCommit() {
     assertThat(GROUPS.core().isCore()).isTrue();
     assertThat(GROUPS.shards().stream().flatMap(List::stream))
-        .containsExactlyInAnyOrderElementsOf(
-            GROUPS.groups().stream()
-                .map(TestGroup::name)
-                .filter(name -> !GROUPS.everyCommit().contains(name))
-                .filter(name -> !name.matches("stock-kernel|first-cluster"))
-                .toList());
+        .doesNotHaveDuplicates()
+        .doesNotContainAnyElementsOf(GROUPS.everyCommit());
+  }
+
+  @Test
+  void theWorkflowRunsEveryOtherGroupForARelease() {
+    var others = GROUPS.groups().stream().filter(GROUPS::isForReleases).map(TestGroup::name);
+
+    assertThat(CHECKOUT.resolve(".github/workflows/tests.yaml"))
+        .content()
+        .contains("group: " + others.toList());
   }
 
   @Test
@@ -100,11 +105,11 @@ class TestGroupsTest {
   }
 
   @Test
-  void hashesSelectEveryShardButThoseOfTheRestoreAndTheUpgrades() {
+  void hashesSelectEveryShardButThoseOfTheRestoreAndTheUpgrade() {
     var random = new Random(1);
     var others =
         shardNumbers().stream()
-            .filter(number -> !GROUPS.shard(number).getFirst().name().matches("restore|upgrade.*"))
+            .filter(number -> !GROUPS.shard(number).getFirst().name().matches("restore|upgrade"))
             .toList();
 
     assertThat(
