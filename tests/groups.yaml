@@ -292,7 +292,7 @@ groups:
     minutes: 50
     sources: [cli/admin, charts, crds, lib/money, tests/release]
     prepare: [cluster/programs.sh metrics-server, mandala package]
-    script: tests/release/test-upgrade.sh d252304c
+    script: tests/release/test-upgrade.sh d252304c --restore
     cluster: replaced
     reads: [tests/release/**]
 

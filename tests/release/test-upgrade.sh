@@ -1,10 +1,9 @@
 #!/usr/bin/env bash
-# Proves that tenants of an earlier release survive an upgrade and the way back. Those of the newest are then upgraded again, and restored.
-# It replaces the local cluster.
-# Usage: tests/release/test-upgrade.sh [COMMIT]      prints one line per check; exit code 0 when all hold.
+# Proves that tenants of an earlier release survive an upgrade and the way back. It replaces the local cluster.
+# Usage: tests/release/test-upgrade.sh [COMMIT [--restore]]      prints one line per check; exit code 0 when all hold.
+#   --restore   then upgrades again, and restores a backup into an empty cluster; for aafff766 and later
 set -euo pipefail
-NEWEST_RELEASE=d252304c
-EARLIER=${1:-$NEWEST_RELEASE}
+EARLIER=${1:-45642b3}
 # shellcheck source=/dev/null
 . "$(dirname "${BASH_SOURCE[0]}")/earlier.sh"
 
@@ -89,7 +88,7 @@ else
   check "after the rollback, an invitation is refused" refuses "invitedBy is not available" invite
 fi
 check_release "after the rollback" 2002
-if [ "$EARLIER" = "$NEWEST_RELEASE" ]; then
+if [ "${2:-}" = --restore ]; then
   require "it is upgraded again" upgrade
   check_release "after the second upgrade" 2003
   require "its backup is restored into an empty cluster" restore_into_an_empty_cluster

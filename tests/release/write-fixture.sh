@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs a released commit, and keeps what it stored and printed for ReleasedDataIT. It replaces the local cluster.
+# Runs a released commit, and keeps what it stored and printed for the package tests.released. It replaces the local cluster.
 # Usage: tests/release/write-fixture.sh COMMIT      writes tests/src/test/resources/released/COMMIT.tar.gz
 set -euo pipefail
 EARLIER=${1:?usage: tests/release/write-fixture.sh COMMIT}
@@ -9,8 +9,6 @@ EARLIER=${1:?usage: tests/release/write-fixture.sh COMMIT}
 . "$CHECKOUT/tests/release/standalone.sh"
 FIXTURE=$WORK/fixture
 REMOTE=(--remote "http://localhost:$BRIDGE_PORT")
-PROJECT_KINDS=agents,spores,runners,inferencejobs,secrets,configmaps,persistentvolumeclaims,deployments,replicasets,statefulsets,cronjobs,jobs,pods,services
-PROJECT_KINDS+=,ingresses,networkpolicies,poddisruptionbudgets,resourcequotas,limitranges,serviceaccounts,rolebindings
 
 # The files of this user's command line go into the fixture.
 as_user() { XDG_CONFIG_HOME=$FIXTURE/config "$@"; }
@@ -40,8 +38,9 @@ record_commands() {
     record agent releases guestbook --project kept &&
     record login "${REMOTE[@]}" && record ledger entries own "${REMOTE[@]}" || return 1
   is_at_least 4ab611b0 || return 0
-  record agent env list guestbook --project kept && record agent env list own --project own "${REMOTE[@]}" || return 1
-  [ "$TENANT" = basic ] || { record token list --project kept && record call list --project kept --side earned; }
+  record agent env list guestbook --project kept || return 1
+  is_at_least aafff766 || return 0
+  record agent env list own --project own "${REMOTE[@]}" && record token list --project kept && record call list --project kept --side earned
 }
 
 dump_ledger() {
@@ -49,11 +48,13 @@ dump_ledger() {
     --single-transaction --no-tablespaces --hex-blob --skip-comments --skip-add-locks --set-gtid-purged=OFF ledger >"$FIXTURE/ledger.sql"
 }
 
+stored_kinds() { kubectl api-resources --namespaced --verbs list,update --output name | grep -vE '^(events|endpoints$)' | paste -sd,; }
+
 # The certificates and mirrors of this machine stay out, and so do Helm's records, which hold them.
 dump_objects() {
   helm get values mandala --output json | jq 'del(.trust, .build.environment)' >"$FIXTURE/values.json" &&
     { kubectl get projects,namespaces,storageclasses --show-managed-fields --output json &&
-      kubectl get "$PROJECT_KINDS" --all-namespaces --show-managed-fields --output json; } | jq -c --arg system "$NAMESPACE" '.items[] |
+      kubectl get "$(stored_kinds)" --all-namespaces --show-managed-fields --output json; } | jq -c --arg system "$NAMESPACE" '.items[] |
       (if .kind == "Namespace" then .metadata.name else .metadata.namespace end) as $namespace |
       select($namespace == null or ($namespace | startswith("mandala-project-")) or
         ($namespace == $system and (.kind | IN("Namespace", "Secret", "ConfigMap")))) |

@@ -2,8 +2,10 @@ package network.mandala.tests.released;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -14,14 +16,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import network.mandala.bridge.BridgeProcess;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.apikey.ApiKey;
 import network.mandala.ledger.apikey.ApiKeySecret;
 import network.mandala.ledger.testing.MySqlServer;
+import network.mandala.operator.testing.TestOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,11 +45,15 @@ class ReleasedInstallationIT {
   private static final Pattern DEPENDS_ON_TODAY =
       Pattern.compile("ledger\\S*\\.(burnSatoshisPerHour|runwaySeconds)=|token\\S*\\.state=");
 
+  /** The operator reads no message, and replaces this one when it has handled the resource. */
+  private static final String NOT_RECONCILED = "not reconciled yet";
+
   @TempDir private static Path folder;
 
   private static final List<AutoCloseable> RUNNING = new ArrayList<>();
   private static Fixture fixture;
   private static ApiServer api;
+  private static TestOperator operator;
   private static Ledger ledger;
   private static String bridgeUrl;
   private static Commands mandala;
@@ -64,16 +71,33 @@ class ReleasedInstallationIT {
     stored = fixture.documents("objects.jsonl");
     migrateLedger();
     api = running(ApiServer.started());
+    var resources = ofKind("Project", "Agent", "Spore", "Runner");
+    resources.forEach(resource -> readyCondition(resource).put("message", NOT_RECONCILED));
     StoredObjects.store(api, stored);
     var upgrade = Upgrade.apply(api, fixture);
-    var operator = running(upgrade.startOperator(clock));
-    BridgeProcess bridge = upgrade.startBridge(clock);
-    RUNNING.add(bridge::close);
+    operator = running(upgrade.startOperator(clock));
+    var bridge = running(upgrade.startBridge(clock));
     bridgeUrl = "http://localhost:" + bridge.port();
     fixture.replace("http://localhost:7777", bridgeUrl);
     mandala = running(new Commands(fixture));
     mandala.useCluster(api.kubeconfig());
-    operator.awaitIdle("Project", "Agent");
+    for (var resource : resources) {
+      await(StoredObjects.name(resource))
+          .until(
+              () -> readyCondition(StoredObjects.current(api, resource)).path("message").asText(),
+              message -> !message.equals(NOT_RECONCILED));
+    }
+    operator.awaitIdle("Project", "Agent", "Spore", "Runner", "InferenceJob");
+  }
+
+  private static ObjectNode readyCondition(JsonNode resource) {
+    return (ObjectNode)
+        resource
+            .at("/status/conditions")
+            .valueStream()
+            .filter(it -> it.path("type").asText().equals("Ready"))
+            .findFirst()
+            .orElseThrow();
   }
 
   /** The ledger's user keeps its password, and only the address in its Secret changes. */
@@ -166,6 +190,26 @@ class ReleasedInstallationIT {
     }
   }
 
+  /** No pod starts here, and a spore's bundle cannot be pulled. */
+  @Test
+  void theOperatorFindsNoFault() throws IOException {
+    var well = Set.of("Ready", "Running", "Serving", "Completed");
+    var waiting = Set.of("DatabasePreparing", "Loading", "Launching", "RegistryUnavailable");
+    var faults = new ArrayList<String>();
+    for (var resource : ofKind("Project", "Agent", "Spore", "Runner", "InferenceJob")) {
+      var ready = readyCondition(StoredObjects.current(api, resource));
+      var reason = ready.path("reason").asText();
+      if (!well.contains(reason) && !waiting.contains(reason)) {
+        faults.add(StoredObjects.name(resource) + ": " + ready);
+      }
+    }
+
+    assertThat(faults).isEmpty();
+    assertThat(operator.get("/metrics").body().lines())
+        .noneMatch(
+            line -> line.matches("mandala_reconcile_seconds_count.*result=\"(bug|user)\".*"));
+  }
+
   @Test
   void resourcesKeepTheirSpecs() throws IOException {
     assertKept("/spec", "Project", "Agent", "Spore", "Runner", "InferenceJob");
@@ -190,6 +234,7 @@ class ReleasedInstallationIT {
       assertKept("/status/" + field, "Agent");
     }
     assertKept("/status/projectId", "Project");
+    assertKept("/data", "ControllerRevision");
   }
 
   @Test

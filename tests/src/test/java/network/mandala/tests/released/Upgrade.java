@@ -39,7 +39,7 @@ final class Upgrade {
     this.chart = chart;
   }
 
-  /** Applies the roles and ConfigMaps, and the Secrets that the release did not have. */
+  /** Applies the roles, the ConfigMaps, the activator's Service, and the Secrets that are new. */
   static Upgrade apply(ApiServer api, Fixture fixture) throws IOException, InterruptedException {
     var certificate = Path.of(api.config().getCaCertFile());
     var chart =
@@ -55,7 +55,9 @@ final class Upgrade {
     for (var object : chart) {
       var resource = Fixture.JSON.convertValue(object, GenericKubernetesResource.class);
       var kind = resource.getKind();
-      if (kind.matches("(Cluster)?Role(Binding)?|ConfigMap|Secret")) {
+      if (kind.matches("(Cluster)?Role(Binding)?|ConfigMap|Secret")
+          || (kind.equals("Service")
+              && resource.getMetadata().getName().equals("mandala-activator"))) {
         if (!kind.startsWith("Cluster") && resource.getMetadata().getNamespace() == null) {
           resource.getMetadata().setNamespace(NAMESPACE);
         }
