@@ -33,6 +33,8 @@ final class Lint {
     var findings =
         diagnostics.getDiagnostics().stream()
             .filter(one -> one.getKind() != Diagnostic.Kind.NOTE)
+            // The warning for sun.misc.Signal cannot be suppressed.
+            .filter(one -> !"compiler.warn.sun.proprietary".equals(one.getCode()))
             .filter(
                 one -> one.getKind() == Diagnostic.Kind.ERROR || listed.contains(one.getSource()))
             .toList();

@@ -24,7 +24,6 @@ ALL_CHECKS=("-Xlint:all,-processing,-serial,-classfile,-options" "${ERROR_PRONE[
 CHECKS_OF_EXEMPT=(-Xlint:none -nowarn "-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:ReturnValueIgnored:ERROR -Xep:FutureReturnValueIgnored:ERROR")
 JAVAC_OPTIONS=(
   -Xmaxwarns 10000 -proc:none -XDcompilePolicy=simple --should-stop=ifError=FLOW
-  -XDignore.symbol.file                                          # The warning for sun.misc.Signal cannot be suppressed.
   --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED # Lint.java is linted too.
 )
 mapfile -t MODULES < <(sed -n 's|.*<module>\(.*\)</module>.*|\1|p' pom.xml)
