@@ -67,15 +67,11 @@ public sealed interface BuildState {
     }
     if (Jobs.hasCondition(job, "Complete")) {
       // The image was pushed, but its digest is lost with the pod: the same build finds it again.
-      return new Failed(
-          AgentReason.BUILD_FAILED, "The build result was lost. The build will be retried.", true);
+      return retried("The build result was lost.");
     }
     if (Jobs.hasCondition(job, "Failed")) {
       return ours.isEmpty()
-          ? new Failed(
-              AgentReason.BUILD_FAILED,
-              "The build pods were deleted before they finished. The build will be retried.",
-              true)
+          ? retried("The build pods were deleted before they finished.")
           : BuildFailure.of(ours.getLast());
     }
     if (BuildQueue.isWaiting(job)) {
@@ -84,6 +80,11 @@ public sealed interface BuildState {
           "The build is queued: this installation limits concurrent Dockerfile and buildpack builds.");
     }
     return ours.isEmpty() ? new Waiting(AgentReason.BUILD_QUEUED, "") : progress(ours);
+  }
+
+  /** Once the Job has expired, only the reason tells that the source is not at fault. */
+  private static Failed retried(String cause) {
+    return new Failed(AgentReason.NODE_ERROR, cause + " The build will be retried.", true);
   }
 
   /** A new attempt does not hide that the provider has a problem. */

@@ -243,7 +243,7 @@ class BuildStateTest {
   }
 
   @Test
-  void aResultThatIsLostIsBuiltAgain() {
+  void aJobThatEndedAndLostItsPodsIsBuiltAgain() {
     var complete = job();
     complete.setStatus(
         new io.fabric8.kubernetes.api.model.batch.v1.JobStatusBuilder()
@@ -253,9 +253,15 @@ class BuildStateTest {
             .endCondition()
             .build());
 
-    assertThat(BuildState.of(complete, List.of()))
-        .isInstanceOfSatisfying(
-            BuildState.Failed.class, failed -> assertThat(failed.retryable()).isTrue());
+    for (var job : List.of(complete, failed())) {
+      assertThat(BuildState.of(job, List.of()))
+          .isInstanceOfSatisfying(
+              BuildState.Failed.class,
+              failed -> {
+                assertThat(failed.reason()).isEqualTo(AgentReason.NODE_ERROR);
+                assertThat(failed.retryable()).isTrue();
+              });
+    }
   }
 
   @Test
