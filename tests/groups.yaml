@@ -79,7 +79,7 @@ groups:
 
   - name: basics
     about: The ledger, each controller, the simulation's known sequences and each release's data, with their servers
-    minutes: 10
+    minutes: 15
     sources: [crds, lib/money, operator]
     prepare: [cluster/programs.sh kubernetes mysql registry]
     classes:

@@ -6,6 +6,7 @@ set -euo pipefail
 EARLIER=${1:-45642b3}
 # shellcheck source=/dev/null
 . "$(dirname "${BASH_SOURCE[0]}")/earlier.sh"
+[ "$#" -lt 2 ] || [ "${*:2} $TENANT" = "--restore full" ] || die "the only option is --restore, for aafff766 and later"
 
 # Another payment adds to the first, which is booked once.
 pays_again() { # satoshis

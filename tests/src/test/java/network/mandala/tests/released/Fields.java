@@ -1,10 +1,10 @@
 package network.mandala.tests.released;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Compares JSON documents by the paths of their values, such as {@code .volumes[data].name}. */
@@ -20,18 +20,26 @@ final class Fields {
         .toList();
   }
 
-  /** Returns the paths whose values were added, changed or removed. */
+  /** Returns the paths whose values were added, changed or removed, or have another order. */
   static List<String> changed(JsonNode before, JsonNode after) {
     var was = of(before);
     var now = of(after);
+    var wasNamed =
+        was.keySet().stream()
+            .filter(path -> path.endsWith("].name") && now.containsKey(path))
+            .toList();
+    var nowNamed = now.keySet().stream().filter(wasNamed::contains).toList();
     return Stream.concat(was.keySet().stream(), now.keySet().stream())
         .distinct()
-        .filter(path -> !Objects.equals(was.get(path), now.get(path)))
+        .filter(
+            path ->
+                !Objects.equals(was.get(path), now.get(path))
+                    || wasNamed.indexOf(path) != nowNamed.indexOf(path))
         .toList();
   }
 
-  static Map<String, String> of(JsonNode document) {
-    var fields = new TreeMap<String, String>();
+  private static Map<String, String> of(JsonNode document) {
+    var fields = new LinkedHashMap<String, String>();
     collect("", document, fields);
     return fields;
   }
@@ -39,7 +47,9 @@ final class Fields {
   /** The elements of a list go by their names if those differ, so a new one moves no other. */
   private static void collect(String path, JsonNode node, Map<String, String> fields) {
     if (node.isObject()) {
-      node.forEachEntry((name, value) -> collect(path + "." + name, value, fields));
+      node.propertyStream()
+          .sorted(Map.Entry.comparingByKey())
+          .forEach(field -> collect(path + "." + field.getKey(), field.getValue(), fields));
     } else if (node.isArray()) {
       var names = node.valueStream().map(element -> element.path("name").asText()).toList();
       boolean named = !names.contains("") && names.stream().distinct().count() == names.size();

@@ -194,12 +194,14 @@ class ReleasedInstallationIT {
   @Test
   void theOperatorFindsNoFault() throws IOException {
     var well = Set.of("Ready", "Running", "Serving", "Completed");
-    var waiting = Set.of("DatabasePreparing", "Loading", "Launching", "RegistryUnavailable");
+    var waiting = Set.of("DatabasePreparing", "Loading", "Launching");
     var faults = new ArrayList<String>();
     for (var resource : ofKind("Project", "Agent", "Spore", "Runner", "InferenceJob")) {
       var ready = readyCondition(StoredObjects.current(api, resource));
       var reason = ready.path("reason").asText();
-      if (!well.contains(reason) && !waiting.contains(reason)) {
+      boolean lacksBundle =
+          resource.path("kind").asText().equals("Spore") && reason.equals("RegistryUnavailable");
+      if (!well.contains(reason) && !waiting.contains(reason) && !lacksBundle) {
         faults.add(StoredObjects.name(resource) + ": " + ready);
       }
     }
@@ -255,6 +257,9 @@ class ReleasedInstallationIT {
     for (var workload : workloads) {
       var now = StoredObjects.current(api, workload);
       assertThat(now.at("/spec/replicas")).isEqualTo(workload.at("/spec/replicas"));
+      Fields.lost(workload.at("/spec/template"), now.at("/spec/template")).stream()
+          .filter(field -> field.contains(".env["))
+          .forEach(field -> needless.add(StoredObjects.name(workload) + " " + field));
       Fields.changed(workload.at("/spec/template"), now.at("/spec/template")).stream()
           .filter(path -> !Restarts.isNeeded(release, path))
           .forEach(path -> needless.add(StoredObjects.name(workload) + " " + path));
