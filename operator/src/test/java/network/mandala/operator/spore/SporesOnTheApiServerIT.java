@@ -52,7 +52,7 @@ class SporesOnTheApiServerIT {
   static void start() {
     TestKeys.write(folder);
     registry = TestRegistry.start(folder, Ports.free());
-    var measured = Map.of("cpu_usage", "1.5", "memory", "6291456", "answer", "0.25");
+    var measured = Map.of("cpu_usage", "1.5", "sum_over_time", "6291456", "answer", "0.25");
     prometheus = StandInPrometheus.start("mandala-project-spores", "billing", measured);
     writes = Writes.unlimited();
     operator =

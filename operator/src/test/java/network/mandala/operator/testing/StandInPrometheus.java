@@ -18,7 +18,7 @@ public final class StandInPrometheus implements AutoCloseable {
   }
 
   /**
-   * @param values by a part of the query
+   * @param values by a part of the query; each query must contain exactly one of these parts
    */
   public static StandInPrometheus start(String namespace, String app, Map<String, String> values) {
     var server = StubServer.start();
@@ -26,18 +26,16 @@ public final class StandInPrometheus implements AutoCloseable {
         "/api/v1/query",
         exchange -> {
           var query = URLDecoder.decode(requestText(exchange), StandardCharsets.UTF_8);
-          var value =
-              values.entrySet().stream()
-                  .filter(entry -> query.contains(entry.getKey()))
-                  .findFirst()
-                  .orElseThrow()
-                  .getValue();
+          var parts = values.keySet().stream().filter(query::contains).toList();
+          if (parts.size() != 1) {
+            throw new IllegalArgumentException("%s contains %s".formatted(query, parts));
+          }
           var answer =
               """
                   {"status": "success", "data": {"resultType": "vector", "result": [
                     {"metric": {"namespace": "%s", "app": "%s"}, "value": [1, "%s"]}]}}\
                   """
-                  .formatted(namespace, app, value)
+                  .formatted(namespace, app, values.get(parts.getFirst()))
                   .getBytes(StandardCharsets.UTF_8);
           exchange.getResponseHeaders().set("Content-Type", "application/json");
           respond(exchange, 200, answer);
