@@ -17,6 +17,7 @@ import network.mandala.operator.build.BuildInput;
 import network.mandala.operator.build.BuildState;
 import network.mandala.operator.build.ExceededLimits;
 import network.mandala.operator.reconcile.Conditions;
+import network.mandala.operator.reconcile.Jobs;
 import network.mandala.operator.reconcile.Problem;
 
 /** Decides about one build from its Job, its pods and the agent's status. */
@@ -25,8 +26,12 @@ public final class Builds {
   /** The delay before a transient failure is retried. */
   static final Duration RETRY = Duration.ofMinutes(5);
 
+  /** The reasons that are retried although only the status is left of the build. */
   private static final Set<AgentReason> TRANSIENT =
-      Set.of(AgentReason.REGISTRY_UNAVAILABLE, AgentReason.NODE_ERROR);
+      Set.of(
+          AgentReason.REGISTRY_UNAVAILABLE,
+          AgentReason.NODE_ERROR,
+          AgentReason.RUNTIME_UNSUPPORTED);
 
   private Builds() {}
 
@@ -40,6 +45,12 @@ public final class Builds {
                   .formatted(input.namespace())));
     }
     var job = job(observed, input);
+    var recorded = recorded(observed, input);
+    if (recorded != null
+        && recorded.finishedAt() != null
+        && job.filter(live -> isReadable(live, observed)).isEmpty()) {
+      return afterRecordedFailure(observed, input, now);
+    }
     return switch (BuildState.of(job.orElse(null), observed.pods())) {
       case BuildState.Succeeded success ->
           new BuildStep.Done(
@@ -59,8 +70,17 @@ public final class Builds {
               waiting.why().isEmpty()
                   ? QuotaDiagnosis.ofBuild(observed, input)
                   : new Problem(waiting.reason(), waiting.why()));
-      case BuildState.Absent absent -> start(observed, input, now);
+      case BuildState.Absent absent ->
+          new BuildStep.Underway(
+              input, new Problem(AgentReason.BUILDING, "Building: the build is being started."));
     };
+  }
+
+  /** Only its pods say why a finished Job has failed. */
+  private static boolean isReadable(Job job, Observed observed) {
+    return !job.isMarkedForDeletion()
+        && (!Jobs.isFinished(job)
+            || observed.pods().stream().anyMatch(pod -> Jobs.belongsTo(pod, job)));
   }
 
   public static Optional<Job> job(Observed observed, BuildInput input) {
@@ -87,13 +107,7 @@ public final class Builds {
     return build != null && input.key().equals(build.key()) ? build : null;
   }
 
-  private static BuildStep start(Observed observed, BuildInput input, Instant now) {
-    var recorded = recorded(observed, input);
-    if (recorded == null || recorded.finishedAt() == null) {
-      return new BuildStep.Underway(
-          input, new Problem(AgentReason.BUILDING, "Building: the build is being started."));
-    }
-    // It failed, and its Job has expired: the status is all that is left.
+  private static BuildStep afterRecordedFailure(Observed observed, BuildInput input, Instant now) {
     var built =
         StatusConditions.find(observed.status().conditions(), AgentCondition.BUILT.word())
             .filter(condition -> Conditions.FALSE.equals(condition.getStatus()));
