@@ -931,6 +931,18 @@
       </properties>
     </profile>
     <profile>
+      <!-- Thousands of random steps repay the optimizing compiler. -->
+      <id>long-runs</id>
+      <activation>
+        <property>
+          <name>env.STEPS</name>
+        </property>
+      </activation>
+      <properties>
+        <test.jvm.options>-XX:+UseParallelGC -Xmn512m</test.jvm.options>
+      </properties>
+    </profile>
+    <profile>
       <!-- For dev/images/compile.sh: each module writes the class path that it runs with. The folder is not that of the tests, because
            Maven misses a dependency that another run has compiled, and "mandala up" may still be compiling. -->
       <id>images</id>

@@ -3,47 +3,43 @@ package network.mandala.operator.simulation;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.EnumMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import network.mandala.operator.simulation.Invariants.Rule;
 import network.mandala.operator.simulation.Invariants.Violation;
 
-/** Runs sequences, shortens one that fails, and counts which steps have met. */
+/** Runs sequences, and shortens one that fails. */
 final class Exploration {
   private final Servers servers;
   private final Set<Rule> checked;
-
-  /** An action, and one that came next or before the first had settled. */
-  private final Set<List<Step.Action>> met = new HashSet<>();
+  private final Coverage coverage;
 
   /** Of the last sequence. */
   private final List<String> refused = new ArrayList<>();
 
-  private final Map<Step.Action, List<Boolean>> outcomes = new EnumMap<>(Step.Action.class);
-
   private record Failure(Sequence taken, boolean isInEnding, Violation violation) {}
 
-  Exploration(Servers servers, Set<Rule> checked) {
+  Exploration(Servers servers, Set<Rule> checked, Coverage coverage) {
     this.servers = servers;
     this.checked = checked;
+    this.coverage = coverage;
   }
 
-  /** Runs the sequences of consecutive seeds, and reports the first that fails. */
-  Optional<String> firstFailure(long firstSeed, long steps) {
-    for (long seed = firstSeed; (seed - firstSeed) * Sequence.LENGTH < steps; seed++) {
+  /** Takes seeds until none is left or a sequence fails. Then it leaves none for other threads. */
+  Optional<String> firstFailure(Queue<Long> seeds) {
+    for (var seed = seeds.poll(); seed != null; seed = seeds.poll()) {
       var repeat =
           "Repeat it with: SEED=%d STEPS=1 ./mandala test --group simulation".formatted(seed);
       try {
-        var report = run(Sequence.draw(seed)).map(failure -> describe(shrink(failure)) + repeat);
-        if (report.isPresent()) {
-          return report;
+        var failure = run(Sequence.draw(seed));
+        if (failure.isPresent()) {
+          seeds.clear();
+          return Optional.of(describe(shrink(failure.get())) + repeat);
         }
       } catch (RuntimeException e) {
+        seeds.clear();
         throw new AssertionError("A step failed. " + repeat, e);
       }
     }
@@ -53,31 +49,6 @@ final class Exploration {
   /** The report, if this sequence fails or one of its steps is refused. */
   Optional<String> failureOf(Sequence sequence) {
     return run(sequence).map(Exploration::describe).or(() -> refused.stream().findFirst());
-  }
-
-  List<String> pairsThatNeverMet() {
-    var actions = List.of(Step.Action.values());
-    return actions.stream()
-        .flatMap(first -> actions.stream().map(second -> List.of(first, second)))
-        .filter(pair -> pair.getFirst().compareTo(pair.getLast()) <= 0)
-        .filter(pair -> !met.contains(pair) && !met.contains(pair.reversed()))
-        .map(pair -> pair.getFirst() + "+" + pair.getLast())
-        .toList();
-  }
-
-  /** An action that is nearly always refused tests little. */
-  List<String> mostlyRefused() {
-    return outcomes.entrySet().stream()
-        .filter(
-            entry -> 2 * Collections.frequency(entry.getValue(), true) < entry.getValue().size())
-        .map(
-            entry ->
-                "%s (%d of %d taken)"
-                    .formatted(
-                        entry.getKey(),
-                        Collections.frequency(entry.getValue(), true),
-                        entry.getValue().size()))
-        .toList();
   }
 
   private Optional<Failure> run(Sequence sequence) {
@@ -91,10 +62,7 @@ final class Exploration {
         var refusal = simulation.take(step);
         refusal.ifPresent(why -> refused.add(step + " is refused: " + why));
         boolean happened = refusal.isEmpty();
-        outcomes.computeIfAbsent(step.action(), _ -> new ArrayList<>()).add(happened);
-        if (happened) {
-          recent.forEach(earlier -> met.add(List.of(earlier, step.action())));
-        }
+        coverage.record(recent, step.action(), happened);
         if (step.rounds() == Step.UNTIL_SETTLED) {
           recent.clear();
         }

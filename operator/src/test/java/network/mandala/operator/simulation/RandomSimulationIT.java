@@ -2,11 +2,12 @@ package network.mandala.operator.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,15 +20,17 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The variables SEED and STEPS choose the first sequence, and how long it goes on. RULES limits the
- * invariants to those that it names, to look for one fault behind another.
+ * invariants to those that it names, to look for one fault behind another. Two threads share the
+ * sequences, each with an API server and a ledger of its own.
  */
 class RandomSimulationIT {
   @RegisterExtension static final ApiServer api = ApiServer.shared();
+  @RegisterExtension static final ApiServer otherApi = ApiServer.alone();
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
 
   @Test
   @Timeout(value = 4, unit = TimeUnit.HOURS)
-  void theInvariantsHold(@TempDir Path folder) throws IOException {
+  void theInvariantsHold(@TempDir Path folder, @TempDir Path otherFolder) throws Exception {
     long seed = variable("SEED").map(Long::parseLong).orElse(new Random().nextLong(1_000_000_000));
     long steps = variable("STEPS").map(Long::parseLong).orElse(2000L);
     var rules =
@@ -39,17 +42,31 @@ class RandomSimulationIT {
                         .collect(Collectors.toSet()))
             .orElse(EnumSet.allOf(Invariants.Rule.class));
     System.out.printf("SEED=%d STEPS=%d%n", seed, steps);
-    try (var servers = Servers.start(api.client(), mysql.settings(), folder)) {
-      var exploration = new Exploration(servers, rules);
+    var seeds = Sequence.seeds(seed, steps);
+    var coverage = new Coverage();
+    try (var servers = Servers.start(api.client(), mysql.settings(), folder);
+        var otherServers = Servers.start(otherApi.client(), mysql.another(), otherFolder);
+        var threads =
+            Executors.newThreadPerTaskExecutor(
+                Thread.ofPlatform().name(Servers.THREAD, 1).factory())) {
       long start = System.nanoTime();
+      var reports =
+          Stream.of(servers, otherServers)
+              .map(own -> new Exploration(own, rules, coverage))
+              .map(exploration -> threads.submit(() -> exploration.firstFailure(seeds)))
+              .toList();
 
-      assertThat(exploration.firstFailure(seed, steps)).isEmpty();
+      var failures = new ArrayList<String>();
+      for (var report : reports) {
+        report.get().ifPresent(failures::add);
+      }
 
+      assertThat(failures).isEmpty();
       System.out.printf(
           "%.1f steps a second. These never met: %s%nThese were mostly refused: %s%n",
           steps * 1e9 / (System.nanoTime() - start),
-          exploration.pairsThatNeverMet(),
-          exploration.mostlyRefused());
+          coverage.pairsThatNeverMet(),
+          coverage.mostlyRefused());
     }
   }
 

@@ -6,11 +6,14 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import network.mandala.tenant.api.request.Engine;
 
@@ -21,7 +24,7 @@ import network.mandala.tenant.api.request.Engine;
  *     still under way
  */
 record Sequence(Engine engine, List<Step> steps, boolean restsBeforeEnding) {
-  static final int LENGTH = 50;
+  private static final int LENGTH = 50;
 
   /** The variant with a release command, a database, a volume and one replica. */
   private static final int WITH_ALL_DATA = 6;
@@ -49,6 +52,13 @@ record Sequence(Engine engine, List<Step> steps, boolean restsBeforeEnding) {
               Step.Action.REQUEST, Step.Action.SLEEP,
               Step.Action.BRING_BACK_DATA, Step.Action.DROP_DATA,
               Step.Action.PURGE_DATA, Step.Action.DROP_DATA));
+
+  /** Enough consecutive seeds for this many steps. Several threads may take them. */
+  static Queue<Long> seeds(long first, long steps) {
+    return LongStream.range(first, first + Math.ceilDiv(steps, LENGTH))
+        .boxed()
+        .collect(Collectors.toCollection(ConcurrentLinkedQueue::new));
+  }
 
   /** Each sequence has only some of the actions, so that those meet often. */
   static Sequence draw(long seed) {

@@ -31,6 +31,9 @@ record Servers(
     Path source,
     ListAppender<ILoggingEvent> errors)
     implements AutoCloseable {
+  /** How the names of threads begin that simulate side by side. */
+  static final String THREAD = "simulation-";
+
   private static final Logger LOG = (Logger) LoggerFactory.getLogger("network.mandala");
   private static final Level USUAL_LEVEL = LOG.getLevel();
 
@@ -74,10 +77,21 @@ record Servers(
         errors);
   }
 
-  /** What was logged as an error since the last call. Background work reports its bugs only so. */
+  /**
+   * What was logged as an error since the last call, except by the other simulations. Background
+   * work reports its bugs only so.
+   */
   List<String> takeLoggedErrors() {
     synchronized (errors) {
-      var logged = errors.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
+      var own = Thread.currentThread().getName();
+      var logged =
+          errors.list.stream()
+              .filter(
+                  event ->
+                      event.getThreadName().equals(own)
+                          || !event.getThreadName().startsWith(THREAD))
+              .map(ILoggingEvent::getFormattedMessage)
+              .toList();
       errors.list.clear();
       return logged;
     }

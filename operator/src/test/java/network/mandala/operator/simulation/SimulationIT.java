@@ -370,11 +370,11 @@ class SimulationIT {
 
   @Test
   void theInvariantsHoldForFixedSeeds() {
-    assertThat(explore().firstFailure(1, 400)).isEmpty();
+    assertThat(explore().firstFailure(Sequence.seeds(1, 400))).isEmpty();
   }
 
   private static Exploration explore() {
-    return new Exploration(servers, EnumSet.allOf(Invariants.Rule.class));
+    return new Exploration(servers, EnumSet.allOf(Invariants.Rule.class), new Coverage());
   }
 
   private static Step step(Action action) {
