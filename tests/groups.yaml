@@ -47,7 +47,7 @@ shards:
   - [models, lightning, soak, inference, mesh, images]
   - [fuzz, helm]
   - [disruption, gpu, lint]
-  - [restore]
+  - [package]
   - [upgrade]
   - [server]
   - [commands, simulation, databases]
@@ -254,12 +254,12 @@ groups:
     script: tests/agents/test.sh n8n
     cluster: installed
 
-  - name: restore
-    about: The package, a backup, and its restore into an empty cluster
-    minutes: 53
+  - name: package
+    about: The signed package, and the local cluster that it starts
+    minutes: 20
     sources: [cli/admin, dev/package, charts, tests/release]
     prepare: [mandala package]
-    script: tests/release/test-restore.sh
+    script: tests/release/test-package.sh
     cluster: replaced
     reads: [tests/release/**]
 
@@ -288,8 +288,8 @@ groups:
     reads: [tests/release/**]
 
   - name: upgrade
-    about: Upgrade from d252304c, rollback and restore
-    minutes: 50
+    about: Upgrade from d252304c, rollback, backups in a bucket, and a restore onto three nodes
+    minutes: 60
     sources: [cli/admin, charts, crds, lib/money, tests/release]
     prepare: [cluster/programs.sh metrics-server, mandala package]
     script: tests/release/test-upgrade.sh d252304c --restore

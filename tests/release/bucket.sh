@@ -47,7 +47,7 @@ restores_a_database_from_the_bucket() {
 
 back_up_to_the_bucket() {
   echo 'backup: {schedule: "0 0 29 2 *", ledger: {schedule: "0 0 29 2 *"}, s3Secret: bucket}' >backup.yaml &&
-    add_bucket_secret mandala-system && mandala up -f backup.yaml && mandala backup run --timeout 10m &&
+    add_bucket_secret mandala-system && install -f backup.yaml && mandala backup run --timeout 10m &&
     mandala project create later && mandala ledger credit later 777 --reason "after the full backup" && mandala backup run --ledger --timeout 10m
 }
 

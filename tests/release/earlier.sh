@@ -7,13 +7,15 @@ for part in access application git-source oauth postgres; do
   . "$CHECKOUT/tests/release/$part.sh"
 done
 trap 'stop_git_server; rm -rf "$WORK"' EXIT
-# The first two releases lay out their caches in other ways, and their tenants have no PostgreSQL, Git, tokens, passkeys or prices.
+# The first two releases lay out their caches in other ways.
 case $EARLIER in
-  "$FIRST_RELEASE"*) EARLIER_CACHE=$CACHE/releases/$EARLIER EARLIER_TOOLS=earlier EARLIER_CLUSTER=earlier/local-cluster TENANT=basic ;;
-  4ab611b*) EARLIER_CACHE=$CACHE/releases/$EARLIER EARLIER_TOOLS=earlier/dev EARLIER_CLUSTER=earlier/dev/local-cluster TENANT=basic ;;
-  *) EARLIER_CACHE=$CACHE EARLIER_TOOLS=earlier/dev EARLIER_CLUSTER=earlier/cluster TENANT=full ;;
+  "$FIRST_RELEASE"*) EARLIER_CACHE=$CACHE/releases/$EARLIER EARLIER_TOOLS=earlier EARLIER_CLUSTER=earlier/local-cluster ;;
+  4ab611b*) EARLIER_CACHE=$CACHE/releases/$EARLIER EARLIER_TOOLS=earlier/dev EARLIER_CLUSTER=earlier/dev/local-cluster ;;
+  *) EARLIER_CACHE=$CACHE EARLIER_TOOLS=earlier/dev EARLIER_CLUSTER=earlier/cluster ;;
 esac
 is_at_least() { git -C "$CHECKOUT" merge-base --is-ancestor "$1" "$EARLIER"; } # commit
+# PostgreSQL, Git, tokens, passkeys and prices came with the third release.
+has_format_3() { is_at_least aafff766; }
 # Plan files, applications' versions, OAuth grants, reservations and invitations came with 0.1.0.
 has_format_4() { is_at_least d252304c; }
 
@@ -61,7 +63,7 @@ install_earlier_release() {
     "$HERE/import-images.sh" "$file" || return 1
     settings+=(--set "images.$name=$reference") references+=("$reference")
   done <earlier.images
-  [ "$TENANT" = basic ] || settings+=(-f git.yaml --set "images.postgres.18=$REGISTRY/mandala/postgres-with-user:18")
+  ! has_format_3 || settings+=(-f git.yaml --set "images.postgres.18=$REGISTRY/mandala/postgres-with-user:18")
   "$EARLIER_CLUSTER/host-settings.sh" >earlier-host.yaml &&
     helm install mandala earlier/charts/mandala --create-namespace --wait -f earlier/charts/mandala/values-local.yaml -f earlier-host.yaml "${settings[@]}" &&
     push_to_registry "${references[@]}"
@@ -98,7 +100,7 @@ run_earlier_release() {
   require "it serves a model" serve_model
   require "a tenant gets an agent with MySQL, a spore, a job and a key" create_tenant "$CHECKOUT/examples"
   require "a tenant with a key pays" create_payer
-  if [ "$TENANT" = full ]; then
+  if has_format_3; then
     require "the first tenant gets rows in PostgreSQL" create_postgres_agent earlier/tests/src/test/resources/e2e/shop
     require "a Git server starts" start_git_server
     require "the tenant gets an agent from it" create_git_agent

@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
 # Proves that tenants of an earlier release survive an upgrade and the way back. It replaces the local cluster.
 # Usage: tests/release/test-upgrade.sh [COMMIT [--restore]]      prints one line per check; exit code 0 when all hold.
-#   --restore   then upgrades again, and restores a backup into an empty cluster; for aafff766 and later
+#   --restore   then upgrades again, backs up to a bucket, and restores onto three nodes of an empty cluster; for aafff766 and later
 set -euo pipefail
 EARLIER=${1:-45642b3}
 # shellcheck source=/dev/null
 . "$(dirname "${BASH_SOURCE[0]}")/earlier.sh"
-[ "$#" -lt 2 ] || [ "${*:2} $TENANT" = "--restore full" ] || die "the only option is --restore, for aafff766 and later"
+[ "$#" -lt 2 ] || { [ "${*:2}" = --restore ] && has_format_3; } || die "the only option is --restore, for aafff766 and later"
 
 # Another payment adds to the first, which is booked once.
 pays_again() { # satoshis
@@ -54,7 +54,7 @@ check_release() { # when, satoshis
   check_upgraded_tenant "$1"
   [ "$release" = earlier ] || check "$1, every running pod of the tenant has waited for its network" eventually has_waited_for_the_network
   check "$1, the tenant with a key pays again" pays_again "$2"
-  [ "$TENANT" = full ] || return 0
+  has_format_3 || return 0
   check "$1, PostgreSQL has every row and takes another" keeps_its_rows
   check "$1, the agent from Git answers" eventually serves_the_last_commit
   check "$1, its webhook deploys a new commit" follows_a_commit "committed $1"
@@ -65,11 +65,6 @@ check_release() { # when, satoshis
   has_format_4 || return 0
   check "$1, the application has its versions and what its plan file states" keeps_its_application
   check "$1, the OAuth client refreshes its grant and calls the agent" grant_opens_the_agent
-}
-
-restore_into_an_empty_cluster() {
-  mandala backup create backup && rm mandala.yaml && stop_git_server && start_empty_cluster &&
-    start_git_server && install -f git.yaml && mandala backup restore backup
 }
 
 require "the package is built" build_package
@@ -92,7 +87,9 @@ check_release "after the rollback" 2002
 if [ "${2:-}" = --restore ]; then
   require "it is upgraded again" upgrade
   check_release "after the second upgrade" 2003
-  require "its backup is restored into an empty cluster" restore_into_an_empty_cluster
-  check_release "after the restore" 2004
+  # shellcheck source=/dev/null
+  . "$CHECKOUT/tests/release/restore.sh"
+  check_backups
+  check_restore
 fi
 end_checks

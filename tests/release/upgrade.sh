@@ -10,9 +10,9 @@ check_out() { mkdir earlier && git -C "$CHECKOUT" archive "$1" | tar --extract -
 # Managers of fields differ between releases.
 lasting_identity() { identity | grep -vE ' (Apply|Update)$'; }
 
-remember() { lasting_identity >identity.before && mandala ledger export kept >receipts; }
+remember() { lasting_identity >lasting-identity.before && mandala ledger export kept >receipts; }
 
-is_the_same_tenant() { lasting_identity | diff identity.before -; }
+is_the_same_tenant() { lasting_identity | diff lasting-identity.before -; }
 
 # Until then, the pods of the other release answer.
 is_rolled_out() {

@@ -39,7 +39,7 @@ record_commands() {
     record login "${REMOTE[@]}" && record ledger entries own "${REMOTE[@]}" || return 1
   is_at_least 4ab611b0 || return 0
   record agent env list guestbook --project kept || return 1
-  is_at_least aafff766 || return 0
+  has_format_3 || return 0
   record agent env list own --project own "${REMOTE[@]}" && record token list --project kept && record call list --project kept --side earned
 }
 

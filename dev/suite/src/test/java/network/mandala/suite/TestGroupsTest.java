@@ -105,11 +105,11 @@ class TestGroupsTest {
   }
 
   @Test
-  void hashesSelectEveryShardButThoseOfTheRestoreAndTheUpgrade() {
+  void hashesSelectEveryShardButThatOfTheUpgrade() {
     var random = new Random(1);
     var others =
         shardNumbers().stream()
-            .filter(number -> !GROUPS.shard(number).getFirst().name().matches("restore|upgrade"))
+            .filter(number -> !GROUPS.shard(number).getFirst().name().equals("upgrade"))
             .toList();
 
     assertThat(
