@@ -3,6 +3,7 @@ package network.mandala.operator.agent.plan;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import network.mandala.crds.agent.AgentCondition;
@@ -76,11 +77,12 @@ public final class Builds {
     };
   }
 
-  /** Only its pods say why a finished Job has failed. */
+  /** Only its pods say why a finished Job has failed, and the one that is gone may be the last. */
   private static boolean isReadable(Job job, Observed observed) {
+    long pods = observed.pods().stream().filter(pod -> Jobs.belongsTo(pod, job)).count();
     return !job.isMarkedForDeletion()
         && (!Jobs.isFinished(job)
-            || observed.pods().stream().anyMatch(pod -> Jobs.belongsTo(pod, job)));
+            || pods >= Objects.requireNonNullElse(job.getStatus().getFailed(), 1));
   }
 
   public static Optional<Job> job(Observed observed, BuildInput input) {

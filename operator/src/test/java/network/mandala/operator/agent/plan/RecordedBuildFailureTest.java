@@ -4,6 +4,7 @@ import static network.mandala.operator.agent.AnAgent.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobStatusBuilder;
 import java.time.Instant;
@@ -40,6 +41,16 @@ class RecordedBuildFailureTest {
             });
   }
 
+  @Test
+  void anEarlierAttemptDoesNotExplainABuildWhoseLastPodIsDeleted() {
+    var agent = AnAgent.asking(SPEC).with(failure(AgentReason.BUILD_FAILED));
+    job.getStatus().setFailed(2);
+
+    agent.with(job).with(failedPod(AgentReason.REGISTRY_UNAVAILABLE));
+
+    assertThat(step(agent, TIME_TO_RETRY)).isInstanceOf(BuildStep.Stopped.class);
+  }
+
   @ParameterizedTest
   @EnumSource(names = {"REGISTRY_UNAVAILABLE", "NODE_ERROR", "RUNTIME_UNSUPPORTED"})
   void aFailureOfTheProviderIsRetriedWithoutItsPodAndWithoutItsJob(AgentReason reason) {
@@ -52,13 +63,16 @@ class RecordedBuildFailureTest {
   }
 
   private AgentStatus failure(AgentReason reason) {
-    var agent = AnAgent.asking(SPEC);
+    var observed = AnAgent.asking(SPEC).with(job).with(failedPod(reason)).observed();
+    return AgentStatuses.of(observed, AgentPlan.decide(observed, NOW), null, NOW);
+  }
+
+  private static Pod failedPod(AgentReason reason) {
     var result = "{\"reason\": \"%s\", \"message\": \"It failed.\"}".formatted(reason.word());
-    var pod = ARun.pod(agent.target("a"), 2, result);
+    var pod = ARun.pod(AnAgent.asking(SPEC).target("a"), 2, result);
     pod.getMetadata()
         .setOwnerReferences(List.of(new OwnerReferenceBuilder().withUid("uid-of-job").build()));
-    var observed = agent.with(job).with(pod).observed();
-    return AgentStatuses.of(observed, AgentPlan.decide(observed, NOW), null, NOW);
+    return pod;
   }
 
   private static Job failedJob() {
