@@ -58,7 +58,8 @@ can_be_changed() {
     answers guestbook.kept.localhost/entries "written before the backup"
 }
 
-has_built_nothing() { local jobs; jobs=$(kubectl get jobs -A -o name) && ! grep -- -build- <<<"$jobs"; }
+# The backup holds the finished requests of a database's backup and restore.
+has_repeated_nothing() { local jobs; jobs=$(kubectl get jobs -A -o name) && ! grep -E -- '-(build|backup|restore)-' <<<"$jobs"; }
 
 check_backups() {
   require "an S3 server starts" create_bucket
@@ -88,7 +89,7 @@ check_restore() {
   check "the agent starts" eventually answers guestbook.kept.localhost/health well
   check "project ID, release, field managers, job receipt and keys are the same" has_the_same_identity
   check "the ledger is the later one" has_the_later_ledger
-  check "nothing was built again" has_built_nothing
+  check "no build, backup or restore was repeated" has_repeated_nothing
   check_release "after the restore" 2004
   check "the agent can be changed" can_be_changed
   check "it is upgraded with images from a registry" installs_again_from_a_registry

@@ -7,8 +7,6 @@ set -euo pipefail
 
 is_signed() (cd "$DIST" && sha256sum --check SHA256SUMS && openssl dgst -sha256 -verify "$WORK/release.pub" -signature SHA256SUMS.sig SHA256SUMS)
 
-push_example() { mandala project create kept && push_guestbook package/examples && eventually answers guestbook.kept.localhost/health well; }
-
 require "the package is built" build_package
 check "its checksums and signature hold" is_signed
 check "it lists its libraries" grep -q 'pkg:maven/io.fabric8/kubernetes-client@' "$DIST"/*.cdx.json
@@ -18,5 +16,5 @@ check "both Linux archives have p2p" test -x cli/tools/p2p -a -x package/tools/p
 check "its command line needs no JDK" env JAVA_HOME=/nonexistent cli/mandala agent plan package/examples/hello-python
 require "it starts the local cluster" mandala up --cluster local --no-demo
 require "it runs the sample agent and model" mandala up
-check "its example with MySQL is pushed" push_example
+check "a tenant gets an agent with MySQL, a spore, a job and a key" create_tenant package/examples
 end_checks
