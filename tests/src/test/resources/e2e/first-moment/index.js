@@ -5,7 +5,7 @@ const net = require('node:net');
 
 const SECONDS = 3;
 const targets = (process.env.TARGETS || '').split(',').filter(Boolean);
-const reached = new Set();
+const reached = new Set((process.env.REACHED || '').split('\n').filter(Boolean));
 const tries = new Map(targets.map(target => [target, 0]));
 let until = Infinity;
 
