@@ -77,9 +77,10 @@ serve_model() {
 # Prints the answer to a request signed by the published SDK, whose wallet pays what it is asked for.
 signed_post() { # path, JSON
   local answer
-  answer=$(grep -m1 '^{"id":1' < <({ jq -nc --arg path "$1" --arg body "$2" '{id: 1, method: "POST", $path, $body, headers: {"content-type": "application/json"}}'; sleep 30; } |
-    node clients/auth-fetch.mjs @bsv/sdk "http://localhost:$BRIDGE_PORT" "$PAYER_KEY" pays)) &&
-    jq -er 'if .status == 200 then .body else halt_error end' <<<"$answer"
+  # The client outlives its answer, so a caller that reads all errors would wait for it.
+  answer=$(grep -m1 '^{"id":1' < <(exec 2>client.log; { jq -nc --arg path "$1" --arg body "$2" '{id: 1, method: "POST", $path, $body, headers: {"content-type": "application/json"}}'; sleep 30; } |
+    node clients/auth-fetch.mjs @bsv/sdk "http://localhost:$BRIDGE_PORT" "$PAYER_KEY" pays)) || { cat client.log >&2; return 1; }
+  jq -er 'if .status == 200 then .body else halt_error end' <<<"$answer"
 }
 
 pay() { signed_post "/api/v1/project/$(cat payer.project)/pay" "{\"amount\": $1}"; }
