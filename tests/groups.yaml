@@ -289,7 +289,7 @@ groups:
 
   - name: upgrade
     about: Upgrade from d252304c, rollback, backups in a bucket, and a restore onto three nodes
-    minutes: 60
+    minutes: 80
     sources: [cli/admin, charts, crds, lib/money, tests/release]
     prepare: [cluster/programs.sh metrics-server, mandala package]
     script: tests/release/test-upgrade.sh d252304c --restore

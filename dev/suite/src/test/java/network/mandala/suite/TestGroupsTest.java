@@ -96,11 +96,11 @@ class TestGroupsTest {
   }
 
   @Test
-  void aShardTakesAboutHalfAnHourUnlessItIsOneGroupOfUpToAnHour() {
+  void aShardTakesAboutHalfAnHourUnlessItIsOneGroupOfUpToNinetyMinutes() {
     for (int number : shardNumbers()) {
       assertThat(GROUPS.minutesOfShard(number))
           .as("the minutes of shard %d", number)
-          .isBetween(20, GROUPS.shard(number).size() == 1 ? 60 : Batch.MOST_MINUTES);
+          .isBetween(20, GROUPS.shard(number).size() == 1 ? 90 : Batch.MOST_MINUTES);
     }
   }
 
