@@ -31,6 +31,7 @@ import network.mandala.operator.agent.plan.DatabaseWork;
 import network.mandala.operator.agent.plan.EgressPlan;
 import network.mandala.operator.agent.plan.PlannedCommands;
 import network.mandala.operator.agent.plan.StartingPods;
+import network.mandala.operator.agent.status.AgentStatuses;
 import network.mandala.operator.agent.status.ScheduledRuns;
 import network.mandala.operator.build.BuildInput;
 import network.mandala.operator.build.BuildQueue;
@@ -103,6 +104,9 @@ record AgentDecision(AgentPlan plan, List<Action> actions) {
 
   record WakeFrontends() implements Action {}
 
+  /** The status that this pass writes calls for another, and its own write causes no event. */
+  record WakeSelf() implements Action {}
+
   record AttachForwarder(Pod pod, int port) implements Action {}
 
   static AgentDecision of(Observed observed, Instant now) {
@@ -162,6 +166,13 @@ record AgentDecision(AgentPlan plan, List<Action> actions) {
     }
     formerOwner.ifPresent(actions::add);
     pin.ifPresent(actions::add);
+    // A service follows a rollback once its status says which release has served in that version.
+    if (main.filter(found -> found.getSpec().release() != null).isPresent()
+        && !AgentStatuses.of(observed, plan, null, now)
+            .versions()
+            .equals(observed.status().versions())) {
+      actions.add(new WakeSelf());
+    }
     main.filter(found -> !observed.agent().hasOwnerReferenceFor(found))
         .map(Adopt::new)
         .ifPresent(actions::add);

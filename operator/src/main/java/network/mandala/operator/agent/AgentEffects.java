@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -83,6 +84,7 @@ record AgentEffects(
         case AgentDecision.CleanUpChallenges() -> certificates.cleanUp();
         case AgentDecision.WakeClaimants(var domain) -> sources.wake(domain, agent);
         case AgentDecision.WakeFrontends() -> sources.wakeFrontendsBeside(agent);
+        case AgentDecision.WakeSelf() -> sources.wakeAgent(ResourceID.fromResource(agent));
         case AgentDecision.AttachForwarder(var pod, var port) ->
             new LocalhostForwarder(client)
                 .attach(pod, port, observed.settings().images().builder());

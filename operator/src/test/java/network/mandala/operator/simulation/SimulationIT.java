@@ -240,6 +240,12 @@ class SimulationIT {
                 step(Action.NIGHTLY_BACKUP).withRounds(10),
                 services,
                 rollBack)),
+        argumentSet(
+            "a rollback to a version whose worker has not started yet",
+            List.of(
+                step(Action.PUSH_SERVICES, WITHOUT_RELEASE_COMMAND).withRounds(9),
+                push(Fault.POD_HANGS),
+                rollBack)),
         argumentSet("a push after a rollback", List.of(services, services, rollBack, services)),
         argumentSet("a rollback of images ends", List.of(compose, compose, rollBack, rollForward)),
         argumentSet(
