@@ -931,7 +931,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Thousands of random steps repay the optimizing compiler. -->
+      <!-- A long run of random steps uses the optimizing compiler. -->
       <id>long-runs</id>
       <activation>
         <property>
