@@ -102,7 +102,9 @@ public final class DatabaseDiagnosis {
   private boolean isReady(StatefulSet server) {
     return DatabaseStatefulSet.isRolledOut(server)
         && input.rotation().equals(DatabaseStatefulSet.rotationOf(server))
-        && input.restored().equals(DatabaseStatefulSet.restoredOf(server));
+        && input.restored().equals(DatabaseStatefulSet.restoredOf(server))
+        && !DatabaseStatefulSet.mountsOtherData(
+            server.getSpec().getTemplate().getSpec(), input.claims().data());
   }
 
   private Optional<DatabaseHealth> explain(PodProblem problem) {

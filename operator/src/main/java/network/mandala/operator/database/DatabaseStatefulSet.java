@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.HostAlias;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import java.util.List;
@@ -95,6 +96,13 @@ public final class DatabaseStatefulSet {
     return memoryOf(server).compareTo(DatabaseInput.memory(engine, spec)) == 0
         && authenticationOf(server)
             == Objects.requireNonNullElse(spec.authentication(), DatabaseAuthentication.PASSWORD);
+  }
+
+  /** Whether the pod of a server mounts another claim than this one. */
+  public static boolean mountsOtherData(PodSpec pod, String claim) {
+    return pod.getVolumes().stream()
+        .map(Volume::getPersistentVolumeClaim)
+        .anyMatch(source -> source != null && !source.getClaimName().equals(claim));
   }
 
   /** Whether the pod of the current template is ready. */

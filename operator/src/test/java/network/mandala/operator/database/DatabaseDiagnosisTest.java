@@ -66,6 +66,16 @@ class DatabaseDiagnosisTest {
   }
 
   @Test
+  void aServerOnAnotherVolumeIsNotReady() {
+    var server = server(INPUT, 1, 1, 1, 1);
+    var volumes = server.getSpec().getTemplate().getSpec().getVolumes();
+    volumes.getLast().getPersistentVolumeClaim().setClaimName(INPUT.claims().data() + ".2");
+
+    assertThat(DatabaseDiagnosis.of(INPUT, server, List.of(), "registry").state())
+        .isEqualTo(DatabaseState.PREPARING);
+  }
+
+  @Test
   void aServerWithTheOldMemorySaysNothingAboutTheNew() {
     var server = server(INPUT, 1, 1, 1, 1);
     var container = server.getSpec().getTemplate().getSpec().getContainers().getFirst();

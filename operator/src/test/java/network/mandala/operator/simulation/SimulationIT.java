@@ -206,6 +206,15 @@ class SimulationIT {
             "removed data is brought back over a new database",
             List.of(push, step(Action.DROP_DATA), push, step(Action.BRING_BACK_DATA))),
         argumentSet(
+            "migrated data is brought back while a migration holds the server on other data",
+            List.of(
+                push,
+                step(Action.DROP_DATA),
+                push(Fault.MIGRATION_FAILS),
+                step(Action.ROLL_BACK),
+                push(Fault.MIGRATION_HANGS),
+                step(Action.BRING_BACK_DATA))),
+        argumentSet(
             "a database leaves the plan and returns",
             List.of(push, step(Action.PUSH_SOURCE, WITHOUT_DATABASE))));
   }

@@ -1,6 +1,7 @@
 package network.mandala.operator.agent.plan;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -71,15 +72,29 @@ public record DatabaseWork(Observed observed, DatabaseEngine engine) {
     return hasTask() || hasReleaseCommand();
   }
 
-  /** For a new password, or for other settings. */
+  /** For a new password, other data or other settings. */
   boolean wantsRestart() {
     return wantsRotation()
+        || servesOtherData()
         || engine
             .in(observed.spec().databases())
             .flatMap(
                 spec ->
                     server().filter(live -> !DatabaseStatefulSet.hasSettingsOf(live, engine, spec)))
             .isPresent();
+  }
+
+  /** Whether the server still has the volume that 'mandala data restore' replaces. */
+  boolean servesOtherData() {
+    var pods =
+        observed.podsOf(Labels.COMPONENT_DATABASE).stream()
+            .filter(pod -> isOfDatabase(pod) && !DataJobs.hasEnded(pod))
+            .map(Pod::getSpec);
+    var template = server().stream().map(server -> server.getSpec().getTemplate().getSpec());
+    var chosen = observed.volumes().find(DatabaseInput.name(observed.name(), engine));
+    return chosen.isPresent()
+        && Stream.concat(template, pods)
+            .anyMatch(pod -> DatabaseStatefulSet.mountsOtherData(pod, chosen.get().name()));
   }
 
   Optional<StatefulSet> server() {

@@ -72,7 +72,7 @@ final class ReleaseGate {
     if (isListed
         ? unmigrated.isEmpty()
         : inState(runs, ReleaseCommandState.SUCCEEDED).anyMatch(counts)) {
-      return Optional.empty();
+      return otherData(observed, target).map(why -> waiting(target, why));
     }
     return inState(runs, ReleaseCommandState.RUNNING)
         .filter(run -> run.release().equals(target.id()))
@@ -112,6 +112,20 @@ final class ReleaseGate {
         .filter(_ -> !hasStarted)
         .map(why -> waiting(target, why))
         .orElseGet(() -> new BuildStep.Releasing(target, true, STARTING));
+  }
+
+  /** A command has prepared the chosen volume, which says nothing about the one that is served. */
+  private static Optional<Problem> otherData(Observed observed, Target target) {
+    return DatabaseWork.all(observed)
+        .filter(work -> AgentDatabases.uses(target.content(), work.engine()))
+        .filter(DatabaseWork::servesOtherData)
+        .findFirst()
+        .map(
+            work ->
+                new Problem(
+                    AgentReason.DATABASE_PREPARING,
+                    "The agent is stopped until %s has restarted with the data that was brought back."
+                        .formatted(work.engine().title())));
   }
 
   private static Optional<Problem> obstacle(Observed observed) {
