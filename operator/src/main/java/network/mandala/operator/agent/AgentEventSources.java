@@ -393,6 +393,9 @@ final class AgentEventSources {
             .withInitContainers(
                 spec.getInitContainers().stream().map(AgentEventSources::trim).toList())
             .build();
+    if (Labels.COMPONENT_DATABASE.equals(Labels.label(pod, Labels.COMPONENT))) {
+      kept.setVolumes(spec.getVolumes());
+    }
     pod.setSpec(kept);
   }
 

@@ -46,6 +46,13 @@ public final class DatabaseDiagnosis {
           AgentReason.DATABASE_PREPARING,
           "%s restarts with %s of memory.".formatted(input.engine().title(), input.memory()));
     }
+    if (server != null && diagnosis.hasOtherData(server)) {
+      return diagnosis.problem(
+          DatabaseState.PREPARING,
+          AgentReason.DATABASE_PREPARING,
+          "%s restarts on another volume, after any release command, backup or restore that has begun."
+              .formatted(input.engine().title()));
+    }
     if (server != null && diagnosis.isReady(server)) {
       return diagnosis.problem(
           DatabaseState.READY,
@@ -102,9 +109,12 @@ public final class DatabaseDiagnosis {
   private boolean isReady(StatefulSet server) {
     return DatabaseStatefulSet.isRolledOut(server)
         && input.rotation().equals(DatabaseStatefulSet.rotationOf(server))
-        && input.restored().equals(DatabaseStatefulSet.restoredOf(server))
-        && !DatabaseStatefulSet.mountsOtherData(
-            server.getSpec().getTemplate().getSpec(), input.claims().data());
+        && input.restored().equals(DatabaseStatefulSet.restoredOf(server));
+  }
+
+  private boolean hasOtherData(StatefulSet server) {
+    var pod = server.getSpec().getTemplate().getSpec();
+    return DatabaseStatefulSet.otherClaim(pod, input.claims().data()).isPresent();
   }
 
   private Optional<DatabaseHealth> explain(PodProblem problem) {

@@ -3,15 +3,16 @@ package network.mandala.operator.database;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HostAlias;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimVolumeSource;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
-import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.Database;
@@ -98,11 +99,13 @@ public final class DatabaseStatefulSet {
             == Objects.requireNonNullElse(spec.authentication(), DatabaseAuthentication.PASSWORD);
   }
 
-  /** Whether the pod of a server mounts another claim than this one. */
-  public static boolean mountsOtherData(PodSpec pod, String claim) {
+  /** The claim that the pod of a server mounts, unless it is the chosen one. */
+  public static Optional<String> otherClaim(PodSpec pod, String chosen) {
     return pod.getVolumes().stream()
-        .map(Volume::getPersistentVolumeClaim)
-        .anyMatch(source -> source != null && !source.getClaimName().equals(claim));
+        .flatMap(volume -> Stream.ofNullable(volume.getPersistentVolumeClaim()))
+        .map(PersistentVolumeClaimVolumeSource::getClaimName)
+        .filter(claim -> !claim.equals(chosen))
+        .findFirst();
   }
 
   /** Whether the pod of the current template is ready. */

@@ -71,8 +71,10 @@ class DatabaseDiagnosisTest {
     var volumes = server.getSpec().getTemplate().getSpec().getVolumes();
     volumes.getLast().getPersistentVolumeClaim().setClaimName(INPUT.claims().data() + ".2");
 
-    assertThat(DatabaseDiagnosis.of(INPUT, server, List.of(), "registry").state())
-        .isEqualTo(DatabaseState.PREPARING);
+    var health = DatabaseDiagnosis.of(INPUT, server, List.of(), "registry");
+
+    assertThat(health.state()).isEqualTo(DatabaseState.PREPARING);
+    assertThat(health.message()).startsWith("MySQL restarts on another volume, after any release");
   }
 
   @Test

@@ -75,7 +75,7 @@ public record DatabaseWork(Observed observed, DatabaseEngine engine) {
   /** For a new password, other data or other settings. */
   boolean wantsRestart() {
     return wantsRotation()
-        || servesOtherData()
+        || replacedClaims().findAny().isPresent()
         || engine
             .in(observed.spec().databases())
             .flatMap(
@@ -84,17 +84,20 @@ public record DatabaseWork(Observed observed, DatabaseEngine engine) {
             .isPresent();
   }
 
-  /** Whether the server still has the volume that 'mandala data restore' replaces. */
-  boolean servesOtherData() {
+  /** The claims that the server still has, although 'mandala data restore' has chosen another. */
+  Stream<String> replacedClaims() {
     var pods =
         observed.podsOf(Labels.COMPONENT_DATABASE).stream()
             .filter(pod -> isOfDatabase(pod) && !DataJobs.hasEnded(pod))
             .map(Pod::getSpec);
     var template = server().stream().map(server -> server.getSpec().getTemplate().getSpec());
     var chosen = observed.volumes().find(DatabaseInput.name(observed.name(), engine));
-    return chosen.isPresent()
-        && Stream.concat(template, pods)
-            .anyMatch(pod -> DatabaseStatefulSet.mountsOtherData(pod, chosen.get().name()));
+    return Stream.concat(template, pods)
+        .flatMap(
+            pod ->
+                chosen
+                    .flatMap(claim -> DatabaseStatefulSet.otherClaim(pod, claim.name()))
+                    .stream());
   }
 
   Optional<StatefulSet> server() {

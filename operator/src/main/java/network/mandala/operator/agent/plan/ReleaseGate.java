@@ -13,6 +13,7 @@ import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.ReleaseCommandRun;
 import network.mandala.crds.agent.ReleaseCommandState;
 import network.mandala.crds.condition.StatusConditions;
+import network.mandala.kubernetes.agent.AgentClaim;
 import network.mandala.operator.agent.diagnosis.PodDiagnosis;
 import network.mandala.operator.agent.diagnosis.QuotaDiagnosis;
 import network.mandala.operator.agent.diagnosis.Redaction;
@@ -72,7 +73,7 @@ final class ReleaseGate {
     if (isListed
         ? unmigrated.isEmpty()
         : inState(runs, ReleaseCommandState.SUCCEEDED).anyMatch(counts)) {
-      return otherData(observed, target).map(why -> waiting(target, why));
+      return unmigratedServer(observed, target, runs).map(why -> waiting(target, why));
     }
     return inState(runs, ReleaseCommandState.RUNNING)
         .filter(run -> run.release().equals(target.id()))
@@ -114,17 +115,25 @@ final class ReleaseGate {
         .orElseGet(() -> new BuildStep.Releasing(target, true, STARTING));
   }
 
-  /** A command has prepared the chosen volume, which says nothing about the one that is served. */
-  private static Optional<Problem> otherData(Observed observed, Target target) {
+  /** The chosen data is migrated, but a server may still have the volume that it replaces. */
+  private static Optional<Problem> unmigratedServer(
+      Observed observed, Target target, List<ReleaseCommandRun> runs) {
+    var migrated =
+        inState(runs, ReleaseCommandState.SUCCEEDED).flatMap(run -> run.data().stream()).toList();
+    var migratedClaims =
+        observed.volumes().all().stream()
+            .filter(claim -> migrated.contains(claim.dataId()))
+            .map(AgentClaim::name)
+            .toList();
     return DatabaseWork.all(observed)
         .filter(work -> AgentDatabases.uses(target.content(), work.engine()))
-        .filter(DatabaseWork::servesOtherData)
+        .filter(work -> !work.replacedClaims().allMatch(migratedClaims::contains))
         .findFirst()
         .map(
             work ->
                 new Problem(
                     AgentReason.DATABASE_PREPARING,
-                    "The agent is stopped until %s has restarted with the data that was brought back."
+                    "The agent waits until %s restarts with the data that was brought back."
                         .formatted(work.engine().title())));
   }
 
