@@ -58,11 +58,12 @@ block_pods_without_rules() {
 }
 
 # What is forbidden fails at once, as "no route to host". By itself kube-router refuses it like a port at which nobody listens.
+# Its rules for bridged packets match nothing here, and a kernel without xt_physdev would refuse the whole table for them.
 write_iptables_restore() { # folder
   mkdir -p "$1"
   cat >"$1/iptables-restore" <<K
 #!/bin/sh
-sed 's/-j REJECT *\$/-j REJECT --reject-with icmp-admin-prohibited/' | exec $(command -v iptables-restore) "\$@"
+sed '/ -m physdev /d; s/-j REJECT *\$/-j REJECT --reject-with icmp-admin-prohibited/' | exec $(command -v iptables-restore) "\$@"
 K
   chmod 755 "$1/iptables-restore"
 }

@@ -171,6 +171,40 @@ a_stranger_survives() { # a pid file that names a process which is not ours
   kill "$stranger" 2>/dev/null; return $result
 }
 
+# A kernel without xt_physdev refuses every rule that uses it, and with it the whole table that iptables-restore was given.
+starts_without_physdev() {
+  local bin=$work/without-physdev
+  mkdir -p "$bin"
+  cat >"$bin/iptables" <<K
+#!/bin/sh
+case \$* in *physdev*) exit 2 ;; esac
+exec $(command -v iptables) "\$@"
+K
+  cat >"$bin/iptables-restore" <<K
+#!/bin/sh
+rules=\$(cat)
+case \$rules in *physdev*) exit 2 ;; esac
+printf '%s\n' "\$rules" | $(command -v iptables-restore) "\$@"
+K
+  chmod 755 "$bin"/*
+  PATH=$bin:$PATH "$HERE/start.sh" 2>&1 | tee "$work/start" && grep -q "warning: pods are routed here" "$work/start"
+}
+
+writer_connects_to_the_api_server() {
+  # shellcheck disable=SC2016 # The pod's shell expands it.
+  kubectl -n lifecycle exec deployment/writer -- timeout 5 bash -c ': <>"/dev/tcp/$KUBERNETES_SERVICE_HOST/443"'
+}
+
+enforces_a_policy() {
+  write_something && within 30 writer_connects_to_the_api_server &&
+    kubectl -n lifecycle apply -f - <<K && within 30 refuses "No route to host" writer_connects_to_the_api_server
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: no-egress}
+spec: {podSelector: {}, policyTypes: [Egress]}
+K
+}
+
 refuses_a_taken_port() {
   socat TCP-LISTEN:8080,bind=127.0.0.1,reuseaddr,fork SYSTEM:true & local holder=$! code=0
   for _ in $(seq 50); do ss -Hltn "sport = :8080" | grep -q . && break; sleep 0.1; done
@@ -290,7 +324,8 @@ check "the cluster starts once more" "$HERE/start.sh"
 check "everything is killed once more" kill_everything
 check "a stop of a killed cluster works" "$HERE/stop.sh"
 check "and leaves nothing" nothing_is_left
-check "the cluster starts after that, too" "$HERE/start.sh"
+check "the cluster starts after that, even if the kernel cannot filter on a bridge, and warns of it" starts_without_physdev
+check "its routed pods obey a network policy" enforces_a_policy
 check "and stops" "$HERE/stop.sh"
 check "leaving nothing" nothing_is_left
 
