@@ -7,10 +7,8 @@ import java.io.InputStream;
 interface Destination {
   void folder(String path) throws IOException;
 
-  /**
-   * @return how many bytes of content there were
-   */
-  long file(String path, boolean executable, InputStream content) throws IOException;
+  /** Reads the content to its end. */
+  void file(String path, boolean executable, InputStream content) throws IOException;
 
   /** Comes after all files, and never leads outside. */
   void link(String path, String target) throws IOException;

@@ -18,10 +18,13 @@ final class ExpandedStream extends FilterInputStream {
    */
   private static final int MAX_HEADER_BYTES = 256 * 1024;
 
+  private static final String CUT_OFF = "The source archive is cut off: push it again.";
+
   private final CompressedStream compressed;
   private final Limits limits;
   private long expanded;
   private long headerBudget = Long.MAX_VALUE;
+  private boolean inContent;
 
   private ExpandedStream(CompressedStream compressed, Limits limits) throws IOException {
     super(new GZIPInputStream(compressed, 8 * 1024));
@@ -46,11 +49,13 @@ final class ExpandedStream extends FilterInputStream {
    */
   void headerFollows() {
     headerBudget = MAX_HEADER_BYTES;
+    inContent = false;
   }
 
   /** From here on the content of a file is read; its size is limited as a whole. */
   void contentFollows() {
     headerBudget = Long.MAX_VALUE;
+    inContent = true;
   }
 
   @Override
@@ -65,10 +70,13 @@ final class ExpandedStream extends FilterInputStream {
     try {
       read = super.read(buffer, offset, length);
     } catch (EOFException e) {
-      throw new SourceInvalid("The source archive is cut off: push it again.", e);
+      throw new SourceInvalid(CUT_OFF, e);
     } catch (ZipException e) {
       throw new SourceInvalid(
           "The source archive is damaged (" + e.getMessage() + "): push it again.", e);
+    }
+    if (read < 0 && inContent) {
+      throw new SourceInvalid(CUT_OFF);
     }
     if (read > 0) {
       count(read);

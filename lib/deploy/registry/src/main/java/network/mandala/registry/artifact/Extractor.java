@@ -148,11 +148,6 @@ final class Extractor {
       throws IOException {
     bytes += entry.getSize();
     limits.requireBytes(bytes);
-    long written =
-        destination.file(path.toString(), (entry.getMode() & OWNER_MAY_EXECUTE) != 0, tar);
-    if (written != entry.getSize()) {
-      throw new SourceInvalid(
-          "The source archive is cut off inside " + quote(path.toString()) + ": push it again.");
-    }
+    destination.file(path.toString(), (entry.getMode() & OWNER_MAY_EXECUTE) != 0, tar);
   }
 }

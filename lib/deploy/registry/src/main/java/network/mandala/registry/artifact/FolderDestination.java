@@ -22,17 +22,15 @@ record FolderDestination(Path root) implements Destination {
   }
 
   @Override
-  public long file(String path, boolean executable, InputStream content) throws IOException {
+  public void file(String path, boolean executable, InputStream content) throws IOException {
     var file = root.resolve(path);
-    long written;
     try (var out =
         Files.newOutputStream(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-      written = content.transferTo(out);
+      content.transferTo(out);
     }
     if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
       Files.setPosixFilePermissions(file, executable ? EXECUTABLE : PLAIN);
     }
-    return written;
   }
 
   @Override

@@ -2,6 +2,7 @@ package network.mandala.registry.artifact;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -58,7 +59,6 @@ public final class Inventory {
     private final Set<String> keep;
     private final int most;
     private final Map<String, byte[]> kept = new HashMap<>();
-    private final byte[] buffer = new byte[16 << 10];
 
     Reader(Set<String> keep, int most) {
       this.keep = keep;
@@ -71,17 +71,11 @@ public final class Inventory {
     }
 
     @Override
-    public long file(String path, boolean executable, InputStream content) throws IOException {
-      long read = 0;
+    public void file(String path, boolean executable, InputStream content) throws IOException {
       if (keep.contains(path)) {
-        var beginning = content.readNBytes(most);
-        kept.put(path, beginning);
-        read = beginning.length;
+        kept.put(path, content.readNBytes(most));
       }
-      for (int n = content.read(buffer); n >= 0; n = content.read(buffer)) {
-        read += n;
-      }
-      return read;
+      content.transferTo(OutputStream.nullOutputStream());
     }
 
     @Override

@@ -60,6 +60,10 @@ class RefusedArchiveTest {
             Arrays.copyOf(good, good.length / 2),
             "The source archive is cut off: push it again."),
         arguments(
+            "a tar that was cut off inside a file and then gzipped",
+            TarMaker.gzip(Arrays.copyOf(tar().file("a", "x".repeat(2000)).tar(), 1024)),
+            "The source archive is cut off: push it again."),
+        arguments(
             "a flipped bit",
             flipped(good),
             "The source archive is damaged (Corrupt GZIP trailer): push it again."),
