@@ -18,7 +18,7 @@ final class ExpandedStream extends FilterInputStream {
    */
   private static final int MAX_HEADER_BYTES = 256 * 1024;
 
-  private static final String CUT_OFF = "The source archive is cut off: push it again.";
+  static final String CUT_OFF = "The source archive is cut off: push it again.";
 
   private final CompressedStream compressed;
   private final Limits limits;

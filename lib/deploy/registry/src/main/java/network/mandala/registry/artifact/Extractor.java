@@ -32,7 +32,7 @@ final class Extractor {
 
   Extracted extract(InputStream archive) throws IOException {
     try (var expanded = ExpandedStream.open(archive, limits);
-        var tar = new TarArchiveInputStream(expanded, "UTF-8")) {
+        var tar = new WholeTar(expanded)) {
       int entries = 0;
       for (var entry = next(tar, expanded); entry != null; entry = next(tar, expanded)) {
         entries++;
@@ -149,5 +149,21 @@ final class Extractor {
     bytes += entry.getSize();
     limits.requireBytes(bytes);
     destination.file(path.toString(), (entry.getMode() & OWNER_MAY_EXECUTE) != 0, tar);
+  }
+
+  /** Requires the end marker. The library takes a missing or partial header for the end as well. */
+  private static final class WholeTar extends TarArchiveInputStream {
+    WholeTar(InputStream in) {
+      super(in, "UTF-8");
+    }
+
+    @Override
+    protected byte[] readRecord() throws IOException {
+      byte[] block = super.readRecord();
+      if (block == null && !isAtEOF() && getCurrentEntry() != null) {
+        throw new SourceInvalid(ExpandedStream.CUT_OFF);
+      }
+      return block;
+    }
   }
 }

@@ -64,6 +64,14 @@ class RefusedArchiveTest {
             TarMaker.gzip(Arrays.copyOf(tar().file("a", "x".repeat(2000)).tar(), 1024)),
             "The source archive is cut off: push it again."),
         arguments(
+            "a tar that was cut off between two files and then gzipped",
+            TarMaker.gzip(Arrays.copyOf(tar().file("a", "b").file("c", "d").tar(), 1024)),
+            "The source archive is cut off: push it again."),
+        arguments(
+            "a tar that was cut off inside a header and then gzipped",
+            TarMaker.gzip(Arrays.copyOf(tar().file("a", "b").file("c", "d").tar(), 1200)),
+            "The source archive is cut off: push it again."),
+        arguments(
             "a flipped bit",
             flipped(good),
             "The source archive is damaged (Corrupt GZIP trailer): push it again."),
