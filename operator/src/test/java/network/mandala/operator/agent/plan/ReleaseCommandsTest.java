@@ -8,9 +8,12 @@ import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.agent.Release;
@@ -95,6 +98,38 @@ class ReleaseCommandsTest {
     assertThat(plan().releasing().filter(BuildStep.Releasing::needsJob)).hasSize(1);
   }
 
+  @ParameterizedTest
+  @CsvSource({"second, true", "other, false"})
+  void aServerThatStillHasTheReplacedVolumeHoldsTheReleaseOnlyIfThatIsUnmigrated(
+      String dataOfServer, boolean mayRun) {
+    var withDatabase =
+        AnAgent.asking("{source: {image: a}, releaseCommand: migrate, databases: {redis: {}}}");
+    var release = withDatabase.target("a");
+    var runs =
+        Stream.of("first", "second")
+            .map(
+                data ->
+                    new ReleaseCommandRun(
+                        release.id(),
+                        "hello-release-" + data,
+                        List.of(data),
+                        ReleaseCommands.attempt(withDatabase.observed()),
+                        ReleaseCommandState.SUCCEEDED,
+                        null))
+            .toList();
+    var restored =
+        Map.of(AgentClaim.REMOVED_AT, NOW.toString(), AgentClaim.REQUEST, AgentClaim.RESTORE);
+
+    withDatabase
+        .recorded(release)
+        .with(status(Releases.record(List.of(), release, NOW, null, null), runs))
+        .with(volume("hello-redis", "first", restored))
+        .with(volume("hello-redis.2", dataOfServer, Map.of()))
+        .with(server("hello-redis", "hello-redis.2"));
+
+    assertThat(ReleaseGate.check(withDatabase.observed(), release).isEmpty()).isEqualTo(mayRun);
+  }
+
   /** The Job has only the first condition until its killed pod has ended. */
   @ParameterizedTest
   @CsvSource({
@@ -173,10 +208,25 @@ class ReleaseCommandsTest {
         Map.of("releases", releases, "releaseCommands", runs), AgentStatus.class);
   }
 
+  private static StatefulSet server(String name, String claim) {
+    return Serialization.unmarshal(
+        """
+        metadata: {name: %s}
+        spec: {template: {spec: {volumes: [{persistentVolumeClaim: {claimName: %s}}]}}}
+        """
+            .formatted(name, claim),
+        StatefulSet.class);
+  }
+
   private static PersistentVolumeClaim volume(String uid, Map<String, String> annotations) {
+    return volume("hello-data", uid, annotations);
+  }
+
+  private static PersistentVolumeClaim volume(
+      String name, String uid, Map<String, String> annotations) {
     return new PersistentVolumeClaimBuilder()
         .withNewMetadata()
-        .withName("hello-data")
+        .withName(name)
         .withUid(uid)
         .withAnnotations(annotations)
         .endMetadata()
