@@ -19,6 +19,8 @@ import network.mandala.operator.simulation.Step.Action;
 
 /** Checks the invariants about the state that the cluster has come to. */
 final class SettledChecks {
+  private static final String HOLDS_RELEASE = "ReleaseCommandFailed|ConfigurationMissing";
+
   private final Invariants invariants;
   private final Store store;
   private final Clock clock;
@@ -164,10 +166,10 @@ final class SettledChecks {
   /** Every deadline has passed. */
   void leftAlone() {
     for (var agent : store.list("agents")) {
+      // Ready names a newer build that has failed, and only RolledOut what holds the release.
       boolean isStopped =
-          reason(agent)
-              .matches(
-                  "Suspended|ProjectSuspended|ProjectBlocked|ReleaseCommandFailed|ConfigurationMissing");
+          reason(agent).matches("Suspended|ProjectSuspended|ProjectBlocked|" + HOLDS_RELEASE)
+              || reason(agent, "RolledOut").matches(HOLDS_RELEASE);
       var states = agent.path("status").findValuesAsText("state");
       invariants.require(
           isStopped || !(states.contains("RollingOut") || states.contains("Running")),
@@ -284,10 +286,14 @@ final class SettledChecks {
   }
 
   private static String reason(JsonNode agent) {
+    return reason(agent, "Ready");
+  }
+
+  private static String reason(JsonNode agent, String type) {
     return agent
         .at("/status/conditions")
         .valueStream()
-        .filter(condition -> condition.get("type").asText().equals("Ready"))
+        .filter(condition -> condition.get("type").asText().equals(type))
         .map(condition -> condition.get("reason").asText())
         .findFirst()
         .orElse("");
