@@ -28,7 +28,7 @@ test('a lost connection and an expired sign-in lose no input, and a double click
 
   let writes = 0;
   tenant.page.on('request', (request) => request.url().endsWith('variable.set') && writes++);
-  await (await tenant.control('Apply 1 change')).evaluate((button: HTMLElement) => [button.click(), button.click()]);
+  await tenant.control('Apply 1 change').evaluate((button: HTMLElement) => [button.click(), button.click()]);
   await expect(tenant.page.getByText('Not applied yet')).toBeHidden();
   await tenant.click('Releases');
   await expect(releases.first()).toHaveText(/(?=.*Serving).*(variables|NOTE)/);

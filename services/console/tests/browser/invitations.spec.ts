@@ -106,7 +106,7 @@ test('lists say who made a token or key, and a demotion says what it would end',
 
 test('in a blocked project, an owner adopts a token, removes its maker, and revokes it', async () => {
   await mandala('project', 'block', projects[0] ?? '', '--reason', 'A stolen token');
-  await expect(await owner.control(/^Add member/)).toHaveText(/needs the block lifted/);
+  await expect(owner.control(/^Add member/)).toHaveText(/needs the block lifted/);
 
   await guestRow().getByRole('button', { name: 'Remove' }).click();
   await expect(ending(owner)).toHaveCount(3);

@@ -16,7 +16,7 @@ test('a member with the role viewer reads, and is told which role a change needs
   await tenant.inspect('access');
 
   await provider.page.goto(`${neighbor.path}/settings`);
-  await expect(await provider.control(/^Restart/)).toHaveText(/needs role deployer/);
-  await expect(await provider.control(/^Restart/)).toBeDisabled();
+  await expect(provider.control(/^Restart/)).toHaveText(/needs role deployer/);
+  await expect(provider.control(/^Restart/)).toBeDisabled();
   await provider.inspect('viewer');
 });

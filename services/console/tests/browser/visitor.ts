@@ -64,30 +64,28 @@ export class Visitor {
     return this.page.locator('.heading .status').first();
   }
 
-  /** The topmost dialog if one is open, else the page. */
-  private async scope(): Promise<Locator> {
-    const dialogs = this.page.locator('dialog[open]');
-    return (await dialogs.count()) ? dialogs.last() : this.page.locator('body');
+  /** The topmost dialog if one is open, else the page. It is chosen again at each try, because a dialog may be about to close. */
+  private get scope(): Locator {
+    return this.page.locator('dialog[open], body:not(:has(dialog[open]))').last();
   }
 
-  async control(name: string | RegExp): Promise<Locator> {
-    const scope = await this.scope();
-    return scope
+  control(name: string | RegExp): Locator {
+    return this.scope
       .getByRole('button', { name, exact: true })
-      .or(scope.getByRole('link', { name, exact: true }))
+      .or(this.scope.getByRole('link', { name, exact: true }))
       .first();
   }
 
   async click(...names: (string | RegExp)[]): Promise<void> {
     for (const name of names) {
-      await (await this.control(name)).click();
+      await this.control(name).click();
       this.clicks++;
     }
   }
 
   /** Counts as a click, into the field. */
   async type(label: string, text: string): Promise<void> {
-    await (await this.scope()).getByLabel(label, { exact: true }).fill(text);
+    await this.scope.getByLabel(label, { exact: true }).fill(text);
     this.clicks++;
   }
 
@@ -119,7 +117,7 @@ export class Visitor {
 
   /** Counts as a click. */
   async choose(file: SavedFile): Promise<void> {
-    await (await this.scope()).locator('input[type=file]').setInputFiles(file);
+    await this.scope.locator('input[type=file]').setInputFiles(file);
     this.clicks++;
   }
 
