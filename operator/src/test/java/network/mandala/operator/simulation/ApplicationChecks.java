@@ -7,11 +7,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import network.mandala.crds.agent.Agent;
 import network.mandala.operator.simulation.Invariants.Rule;
 
 /** Checks the invariants about the services of one application. */
 final class ApplicationChecks {
+  private static final Pattern TAG = Pattern.compile(":v([0-9]+)");
   private static final String WORKER = "-worker";
 
   /** Where a volume was last mounted. */
@@ -96,6 +98,7 @@ final class ApplicationChecks {
    * @param reconciling the Agent whose reconcile writes it; null if a person does
    */
   void changed(Store.Change change, Agent reconciling) {
+    noteCorrection(change);
     var commit = "/spec/source/commit";
     invariants.require(
         reconciling == null
@@ -110,6 +113,24 @@ final class ApplicationChecks {
         "%s gets the commit %s",
         Store.name(change.object()),
         change.object().at(commit));
+  }
+
+  /** A move counts as a correction when it arrives, even if the old service serves afterward. */
+  private void noteCorrection(Store.Change change) {
+    int version = versionOf(change.after());
+    if (Store.name(change.object()).equals(People.AGENT)
+        && version > versionOf(change.before())
+        && people.stepOf(version).hasNamedVolume()
+        && (notes == null || !isInUse(notes))) {
+      notes = null;
+      notesSince = version;
+    }
+  }
+
+  private static int versionOf(JsonNode agent) {
+    var source = agent == null ? "" : agent.at("/spec/source").toString();
+    var tag = TAG.matcher(source);
+    return tag.find() ? Integer.parseInt(tag.group(1)) : Registry.versionIn(source);
   }
 
   void settled() {
