@@ -117,14 +117,24 @@ final class ApplicationChecks {
 
   /** A move counts as a correction when it arrives, even if the old service serves afterward. */
   private void noteCorrection(Store.Change change) {
+    int earlier = versionOf(change.before());
     int version = versionOf(change.after());
     if (Store.name(change.object()).equals(People.AGENT)
-        && version > versionOf(change.before())
-        && people.stepOf(version).hasNamedVolume()
+        && earlier > 0
+        && version > earlier
+        && movesVolume(people.stepOf(earlier), people.stepOf(version))
         && (notes == null || !isInUse(notes))) {
       notes = null;
       notesSince = version;
     }
+  }
+
+  private static boolean movesVolume(Step from, Step to) {
+    return from.hasNamedVolume()
+        && to.hasNamedVolume()
+        && !to.breaksOff()
+        && !(from.serviceOfVolume().equals(to.serviceOfVolume())
+            && from.folderOfVolume().equals(to.folderOfVolume()));
   }
 
   private static int versionOf(JsonNode agent) {

@@ -166,13 +166,13 @@ final class SettledChecks {
   /** Every deadline has passed. */
   void leftAlone() {
     for (var agent : store.list("agents")) {
-      // Ready names a newer build that has failed, and only RolledOut what holds the release.
       boolean isStopped =
-          reason(agent).matches("Suspended|ProjectSuspended|ProjectBlocked|" + HOLDS_RELEASE)
-              || reason(agent, "RolledOut").matches(HOLDS_RELEASE);
+          reason(agent).matches("Suspended|ProjectSuspended|ProjectBlocked|" + HOLDS_RELEASE);
+      // Ready names a newer build that has failed, and only RolledOut what holds the release.
+      boolean isHeld = reason(agent, "RolledOut").matches(HOLDS_RELEASE);
       var states = agent.path("status").findValuesAsText("state");
       invariants.require(
-          isStopped || !(states.contains("RollingOut") || states.contains("Running")),
+          isStopped || !((states.contains("RollingOut") && !isHeld) || states.contains("Running")),
           Rule.TRUE_STATUS,
           "%s still reports work: %s",
           Store.name(agent),
