@@ -12,5 +12,7 @@ if %VERSION% LSS 25 (
   exit /b 1
 )
 :run
-"%JAVA%" %FLAGS% "-Dmandala.home=%~dp0." -cp "%~dp0lib\*" network.mandala.cli.Main %*
+rem Java takes the first resolver of names that it finds, and dnsjava has one too.
+for %%j in ("%~dp0lib\mandala-cli*.jar") do set "OWN=%%~fj"
+"%JAVA%" %FLAGS% "-Dmandala.home=%~dp0." -cp "%OWN%;%~dp0lib\*" network.mandala.cli.Main %*
 exit /b %ERRORLEVEL%

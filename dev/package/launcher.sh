@@ -6,11 +6,13 @@ home=$(dirname "$(readlink -f "$0")") program=mandala
 # shellcheck source=dev/package/java.sh
 . "$home/share/java.sh"
 flags="-XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow"
+# Java takes the first resolver of names that it finds. dnsjava has one too, and a wildcard lists the jars in the file system's order.
+for own in "$home"/lib/mandala-cli*.jar; do class_path="$own:$home/lib/*"; done
 
 train() { # work folder, flags...
   work=$1; shift
   env -i PATH="$PATH" LC_ALL=C.UTF-8 HOME="$work" XDG_CONFIG_HOME="$work" \
-    nice -n 19 "$java" -XX:TieredStopAtLevel=1 $flags "$@" -cp "$home/lib/*" network.mandala.cli.training.Training "$work"
+    nice -n 19 "$java" -XX:TieredStopAtLevel=1 $flags "$@" -cp "$class_path" network.mandala.cli.training.Training "$work"
 }
 
 # Packaging runs the first two, and a server has better uses for its memory while it starts.
@@ -27,4 +29,4 @@ esac
 case ${1:-} in mesh | node) ;; *) flags="$flags -Djdk.reflect.useNativeAccessorOnly=true" ;; esac
 # Where the runtime has no libsecp256k1, each start unpacks it from its jar.
 exec "$java" $flags ${cache:+$CACHE_FLAGS} ${cache:+"-XX:AOTCache=$cache"} -Dfr.acinq.secp256k1.lib.path="$home/runtime/lib" \
-  -Dmandala.home="$home" -cp "$home/lib/*" network.mandala.cli.Main "$@"
+  -Dmandala.home="$home" -cp "$class_path" network.mandala.cli.Main "$@"

@@ -71,6 +71,13 @@ class PackageLauncherTest {
   }
 
   @Test
+  void theOwnJarComesFirstSoThatItResolvesNamesBelowLocalhost() throws Exception {
+    assertThat(run(Map.of()))
+        .contains("-cp %1$s/lib/mandala-cli.jar:%1$s/lib/* ".formatted(home.toRealPath()));
+    awaitCaches(1);
+  }
+
+  @Test
   void otherJarsGetACacheOfTheirOwn() throws Exception {
     run(Map.of());
     awaitCaches(1);
