@@ -29,6 +29,9 @@ final class ApplicationChecks {
 
   private Place notes;
 
+  /** The service and folder of the volume in the last whole push that had it. */
+  private String plannedNotes = "";
+
   /** The version that first had the volume there. Older services may linger beside it. */
   private int notesSince;
 
@@ -117,24 +120,21 @@ final class ApplicationChecks {
 
   /** A move counts as a correction when it arrives, even if the old service serves afterward. */
   private void noteCorrection(Store.Change change) {
-    int earlier = versionOf(change.before());
     int version = versionOf(change.after());
-    if (Store.name(change.object()).equals(People.AGENT)
-        && earlier > 0
-        && version > earlier
-        && movesVolume(people.stepOf(earlier), people.stepOf(version))
-        && (notes == null || !isInUse(notes))) {
+    if (!Store.name(change.object()).equals(People.AGENT)
+        || version <= versionOf(change.before())) {
+      return;
+    }
+    var step = people.stepOf(version);
+    if (!step.hasNamedVolume() || step.breaksOff()) {
+      return;
+    }
+    var planned = step.serviceOfVolume() + ":" + step.folderOfVolume();
+    if (!planned.equals(plannedNotes) && (notes == null || !isInUse(notes))) {
       notes = null;
       notesSince = version;
     }
-  }
-
-  private static boolean movesVolume(Step from, Step to) {
-    return from.hasNamedVolume()
-        && to.hasNamedVolume()
-        && !to.breaksOff()
-        && !(from.serviceOfVolume().equals(to.serviceOfVolume())
-            && from.folderOfVolume().equals(to.folderOfVolume()));
+    plannedNotes = planned;
   }
 
   private static int versionOf(JsonNode agent) {
