@@ -1,11 +1,8 @@
 package network.mandala.operator.agent;
 
-import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodSpec;
-import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.ResourceQuota;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
@@ -116,7 +113,7 @@ final class AgentEventSources {
         "Agent",
         context,
         agent -> agent.getStatus() == null ? null : agent.getStatus().observedGeneration());
-    pods = byNamespace(trimmedChildren(Pod.class, AgentEventSources::trim));
+    pods = byNamespace(trimmedChildren(Pod.class, CachedPods::trim));
     deployments = byNamespace(children(Deployment.class));
     revisions =
         byNamespace(
@@ -377,35 +374,5 @@ final class AgentEventSources {
         BY_NAMESPACE,
         (now, before) -> ProjectGate.changes(WorkloadKind.AGENT, now, before),
         context);
-  }
-
-  /** Drops what is never read from a cached pod, to save memory. */
-  private static void trim(Pod pod) {
-    var spec = pod.getSpec();
-    if (spec == null) {
-      return;
-    }
-    PodSpec kept =
-        new PodSpecBuilder()
-            .withNodeName(spec.getNodeName())
-            .withRuntimeClassName(spec.getRuntimeClassName())
-            .withContainers(spec.getContainers().stream().map(AgentEventSources::trim).toList())
-            .withInitContainers(
-                spec.getInitContainers().stream().map(AgentEventSources::trim).toList())
-            .build();
-    if (Labels.COMPONENT_DATABASE.equals(Labels.label(pod, Labels.COMPONENT))) {
-      kept.setVolumes(spec.getVolumes());
-    }
-    pod.setSpec(kept);
-  }
-
-  private static Container trim(Container container) {
-    var kept = new Container();
-    kept.setName(container.getName());
-    kept.setImage(container.getImage());
-    kept.setResources(container.getResources());
-    kept.setEnvFrom(container.getEnvFrom());
-    kept.setEnv(container.getEnv().stream().filter(AgentSecrets::isReference).toList());
-    return kept;
   }
 }
