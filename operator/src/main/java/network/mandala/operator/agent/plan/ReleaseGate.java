@@ -1,7 +1,6 @@
 package network.mandala.operator.agent.plan;
 
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -63,8 +62,9 @@ final class ReleaseGate {
     }
     var runs = ReleaseCommands.known(observed);
     var data = ReleaseCommands.data(observed, target.content());
-    var unmigrated = new ArrayList<>(data);
-    inState(runs, ReleaseCommandState.SUCCEEDED).forEach(run -> unmigrated.removeAll(run.data()));
+    var migrated =
+        inState(runs, ReleaseCommandState.SUCCEEDED).flatMap(run -> run.data().stream()).toList();
+    var unmigrated = data.stream().filter(id -> !migrated.contains(id)).toList();
     Predicate<ReleaseCommandRun> counts =
         run ->
             isListed
@@ -73,7 +73,7 @@ final class ReleaseGate {
     if (isListed
         ? unmigrated.isEmpty()
         : inState(runs, ReleaseCommandState.SUCCEEDED).anyMatch(counts)) {
-      return unmigratedServer(observed, target, runs).map(why -> waiting(target, why));
+      return unmigratedServer(observed, target, migrated).map(why -> waiting(target, why));
     }
     return inState(runs, ReleaseCommandState.RUNNING)
         .filter(run -> run.release().equals(target.id()))
@@ -117,9 +117,7 @@ final class ReleaseGate {
 
   /** The chosen data is migrated, but a server may still have the volume that it replaces. */
   private static Optional<Problem> unmigratedServer(
-      Observed observed, Target target, List<ReleaseCommandRun> runs) {
-    var migrated =
-        inState(runs, ReleaseCommandState.SUCCEEDED).flatMap(run -> run.data().stream()).toList();
+      Observed observed, Target target, List<String> migrated) {
     var migratedClaims =
         observed.volumes().all().stream()
             .filter(claim -> migrated.contains(claim.dataId()))
