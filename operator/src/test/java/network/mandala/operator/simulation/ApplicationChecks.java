@@ -7,13 +7,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import network.mandala.crds.agent.Agent;
 import network.mandala.operator.simulation.Invariants.Rule;
 
 /** Checks the invariants about the services of one application. */
 final class ApplicationChecks {
-  private static final Pattern TAG = Pattern.compile(":v([0-9]+)");
   private static final String WORKER = "-worker";
 
   /** Where a volume was last mounted. */
@@ -138,9 +136,7 @@ final class ApplicationChecks {
   }
 
   private static int versionOf(JsonNode agent) {
-    var source = agent == null ? "" : agent.at("/spec/source").toString();
-    var tag = TAG.matcher(source);
-    return tag.find() ? Integer.parseInt(tag.group(1)) : Registry.versionIn(source);
+    return agent == null ? 0 : Registry.pushedVersionIn(agent.at("/spec/source").toString());
   }
 
   void settled() {

@@ -15,6 +15,7 @@ final class Registry implements AutoCloseable {
   static final String HOST = "registry.test";
 
   private static final Pattern VERSION = Pattern.compile("sha256:0{50,}([0-9]+)");
+  private static final Pattern TAG = Pattern.compile(":v([0-9]+)");
 
   private final Map<String, Integer> tags = new ConcurrentHashMap<>();
   private final HttpServer server;
@@ -33,6 +34,12 @@ final class Registry implements AutoCloseable {
   static int versionIn(String text) {
     var digest = VERSION.matcher(text);
     return digest.find() ? Integer.parseInt(digest.group(1)) : 0;
+  }
+
+  /** The version that an image had when it was pushed, whether or not its tag has moved since. */
+  static int pushedVersionIn(String text) {
+    var tag = TAG.matcher(text);
+    return tag.find() ? Integer.parseInt(tag.group(1)) : versionIn(text);
   }
 
   URI uri() {

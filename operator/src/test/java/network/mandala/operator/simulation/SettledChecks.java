@@ -120,10 +120,7 @@ final class SettledChecks {
 
   private void checkOwnPlan(JsonNode agent) {
     var spec = agent.get("spec");
-    int version =
-        spec.path("source").has("image")
-            ? Integer.parseInt(spec.at("/source/image").asText().replaceFirst(".*:v", ""))
-            : Registry.versionIn(spec.path("source").toString());
+    int version = Registry.pushedVersionIn(spec.path("source").toString());
     invariants.require(
         version == 0
             || !Store.name(agent).equals(People.AGENT)

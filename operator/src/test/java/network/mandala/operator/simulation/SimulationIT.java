@@ -235,6 +235,9 @@ class SimulationIT {
                 step(Action.PUSH_GIT, COMMIT_WITH_STORE),
                 step(Action.COMMIT, COMMIT_WITH_ARCHIVE))),
         argumentSet(
+            "a volume moves to another service just before its first service serves",
+            List.of(compose.withRounds(4), step(Action.PUSH_COMPOSE, RENAMED_SERVICE))),
+        argumentSet(
             "a rollback during the first fetch of a repository",
             List.of(git, step(Action.PUSH_SOURCE), git.withRounds(3), rollBack, commit)),
         argumentSet(
