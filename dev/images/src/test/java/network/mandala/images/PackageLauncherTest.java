@@ -26,7 +26,7 @@ class PackageLauncherTest {
         case $word in
           -XX:+PrintFlagsFinal) echo "size_t MaxHeapSize = ${HEAP:-1073741824} {product}"; exit ;;
           -XX:AOTCacheOutput=*)
-            echo training >>"$here/trainings"
+            echo "$@" >>"$here/trainings"
             while [ -e "$here/slow" ]; do sleep 0.1; done
             echo classes >"${word#*=}"
             exec test ! -e "$here/fails" ;;
@@ -50,7 +50,7 @@ class PackageLauncherTest {
     Files.copy(
         Path.of("../package/java.sh"),
         Files.createDirectory(home.resolve("share")).resolve("java.sh"));
-    Files.writeString(Files.createDirectory(home.resolve("lib")).resolve("mandala-cli.jar"), "1");
+    Files.writeString(Files.createDirectory(home.resolve("lib")).resolve("mandala-cli-1.jar"), "1");
     assertThat(Files.writeString(bin.resolve("java"), JAVA).toFile().setExecutable(true)).isTrue();
   }
 
@@ -72,16 +72,19 @@ class PackageLauncherTest {
 
   @Test
   void theOwnJarComesFirstSoThatItResolvesNamesBelowLocalhost() throws Exception {
-    assertThat(run(Map.of()))
-        .contains("-cp %1$s/lib/mandala-cli.jar:%1$s/lib/* ".formatted(home.toRealPath()));
+    var classPath = "-cp %1$s/lib/mandala-cli-1.jar:%1$s/lib/* ".formatted(home.toRealPath());
+
+    assertThat(run(Map.of())).contains(classPath);
+
     awaitCaches(1);
+    assertThat(bin.resolve("trainings")).content().contains(classPath);
   }
 
   @Test
   void otherJarsGetACacheOfTheirOwn() throws Exception {
     run(Map.of());
     awaitCaches(1);
-    Files.writeString(home.resolve("lib/mandala-cli.jar"), "newer");
+    Files.writeString(home.resolve("lib/mandala-cli-1.jar"), "newer");
 
     assertThat(run(Map.of())).doesNotContain(WITH_CACHE);
 
