@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.PodLabels;
 
@@ -67,6 +68,8 @@ public record AgentClaim(PersistentVolumeClaim claim) {
   /** Begins the part of an Agent's Ready message that is about its volumes. */
   public static final String NOTE = " Note: ";
 
+  private static final Pattern SUCCESSOR_NUMBER = Pattern.compile("\\.[0-9]+$");
+
   public static List<AgentClaim> load(KubernetesClient client, String namespace) {
     return client
         .persistentVolumeClaims()
@@ -86,7 +89,7 @@ public record AgentClaim(PersistentVolumeClaim claim) {
 
   /** The name without its number. */
   public String baseName() {
-    return name().replaceFirst("\\.[0-9]+$", "");
+    return SUCCESSOR_NUMBER.matcher(name()).replaceFirst("");
   }
 
   public String dataId() {
