@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Random;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -28,6 +32,8 @@ class RandomSimulationIT {
   @RegisterExtension static final ApiServer otherApi = ApiServer.alone();
   @RegisterExtension static final MySqlServer mysql = MySqlServer.shared();
 
+  private static final long STEPS_PER_REPORT = 5000;
+
   @Test
   @Timeout(value = 4, unit = TimeUnit.HOURS)
   void theInvariantsHold(@TempDir Path folder, @TempDir Path otherFolder) throws Exception {
@@ -42,32 +48,46 @@ class RandomSimulationIT {
                         .collect(Collectors.toSet()))
             .orElse(EnumSet.allOf(Invariants.Rule.class));
     System.out.printf("SEED=%d STEPS=%d%n", seed, steps);
-    var seeds = Sequence.seeds(seed, steps);
     var coverage = new Coverage();
     try (var servers = Servers.start(api.client(), mysql.settings(), folder);
         var otherServers = Servers.start(otherApi.client(), mysql.another(), otherFolder);
         var threads =
             Executors.newThreadPerTaskExecutor(
                 Thread.ofPlatform().name(Servers.THREAD, 1).factory())) {
-      long start = System.nanoTime();
-      var reports =
+      var explorations =
           Stream.of(servers, otherServers)
               .map(own -> new Exploration(own, rules, coverage))
-              .map(exploration -> threads.submit(() -> exploration.firstFailure(seeds)))
               .toList();
+      for (long done = 0; done < steps; done += STEPS_PER_REPORT) {
+        long count = Math.min(STEPS_PER_REPORT, steps - done);
+        var seeds = Sequence.seeds(seed, count);
+        seed += seeds.size();
+        long start = System.nanoTime();
 
-      var failures = new ArrayList<String>();
-      for (var report : reports) {
-        report.get().ifPresent(failures::add);
+        assertThat(failures(threads, explorations, seeds)).isEmpty();
+
+        System.out.printf(
+            "%d steps hold, the last %d at %.1f steps a second. The next seed is %d.%n",
+            done + count, count, count * 1e9 / (System.nanoTime() - start), seed);
       }
-
-      assertThat(failures).isEmpty();
       System.out.printf(
-          "%.1f steps a second. These never met: %s%nThese were mostly refused: %s%n",
-          steps * 1e9 / (System.nanoTime() - start),
-          coverage.pairsThatNeverMet(),
-          coverage.mostlyRefused());
+          "These never met: %s%nThese were mostly refused: %s%n",
+          coverage.pairsThatNeverMet(), coverage.mostlyRefused());
     }
+  }
+
+  private static List<String> failures(
+      ExecutorService threads, List<Exploration> explorations, Queue<Long> seeds)
+      throws InterruptedException, ExecutionException {
+    var reports =
+        explorations.stream()
+            .map(exploration -> threads.submit(() -> exploration.firstFailure(seeds)))
+            .toList();
+    var failures = new ArrayList<String>();
+    for (var report : reports) {
+      report.get().ifPresent(failures::add);
+    }
+    return failures;
   }
 
   private static Optional<String> variable(String name) {
