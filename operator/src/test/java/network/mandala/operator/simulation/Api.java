@@ -84,7 +84,8 @@ final class Api {
         if (change.kind().equals(kind()) && selects.test(change.object())) {
           var type =
               change.after() == null ? "DELETED" : change.before() == null ? "ADDED" : "MODIFIED";
-          receiver.accept(Json.object().put("type", type).set("object", change.object()) + "\n");
+          receiver.accept(
+              Json.object().put("type", type).set("object", change.object()).toString());
         }
       }
     }

@@ -14,9 +14,11 @@ import io.fabric8.kubernetes.client.http.StandardHttpRequest;
 import io.fabric8.kubernetes.client.http.StandardWebSocketBuilder;
 import io.fabric8.kubernetes.client.http.WebSocket;
 import io.fabric8.kubernetes.client.http.WebSocketResponse;
+import io.fabric8.kubernetes.client.http.WebSocketUpgradeResponse;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,7 +49,6 @@ final class Connection implements HttpClient.Factory {
     var config =
         new ConfigBuilder(Config.empty())
             .withMasterUrl(masterUrl)
-            .withOnlyHttpWatches(true)
             .withRequestRetryBackoffLimit(0)
             .build();
     return new KubernetesClientBuilder()
@@ -113,27 +114,21 @@ final class Connection implements HttpClient.Factory {
               http.uri(),
               Objects.requireNonNullElse(http.getContentType(), ""),
               http.bodyString());
-      var body = new Body(consumer);
-      if (request.query("watch").isEmpty()) {
-        var response = answers.apply(request);
-        body.first =
-            () -> {
-              body.send(response.body());
-              body.done.complete(null);
-            };
-        return CompletableFuture.completedFuture(new Answer(response.code(), body, http));
-      }
-      var watch = api.new Watch(request, body::send);
-      watches.add(watch);
-      body.onCancel = () -> watches.remove(watch);
-      body.first = onWatch;
-      return CompletableFuture.completedFuture(new Answer(200, body, http));
+      var response = answers.apply(request);
+      return CompletableFuture.completedFuture(
+          new Answer(response.code(), new Body(response.body(), consumer), http));
     }
 
     @Override
     public CompletableFuture<WebSocketResponse> buildWebSocketDirect(
-        StandardWebSocketBuilder socket, WebSocket.Listener listener) {
-      throw new UnsupportedOperationException("the simulation has no WebSockets");
+        StandardWebSocketBuilder builder, WebSocket.Listener listener) {
+      var http = builder.asHttpRequest();
+      var socket = new WatchSocket(new Api.Request("GET", http.uri(), "", null), listener);
+      watches.add(socket.watch);
+      listener.onOpen(socket);
+      onWatch.run();
+      return CompletableFuture.completedFuture(
+          new WebSocketResponse(new WebSocketUpgradeResponse(http), socket));
     }
 
     @Override
@@ -142,29 +137,55 @@ final class Connection implements HttpClient.Factory {
     }
   }
 
-  private static final class Body implements AsyncBody {
-    private final CompletableFuture<Void> done = new CompletableFuture<>();
-    private final AsyncBody.Consumer<List<ByteBuffer>> consumer;
-    private Runnable first;
-    private Runnable onCancel = () -> {};
+  private final class WatchSocket implements WebSocket {
+    private final Api.Watch watch;
 
-    Body(AsyncBody.Consumer<List<ByteBuffer>> consumer) {
-      this.consumer = consumer;
-    }
-
-    void send(String text) {
-      try {
-        consumer.consume(List.of(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8))), this);
-      } catch (Exception e) {
-        throw new IllegalStateException(e);
-      }
+    WatchSocket(Api.Request request, WebSocket.Listener listener) {
+      watch = api.new Watch(request, event -> listener.onMessage(this, event));
     }
 
     @Override
+    public boolean send(ByteBuffer buffer) {
+      throw new UnsupportedOperationException("a watch only receives");
+    }
+
+    @Override
+    public boolean sendClose(int code, String reason) {
+      return watches.remove(watch);
+    }
+
+    @Override
+    public long queueSize() {
+      return 0;
+    }
+
+    @Override
+    public void request() {
+      // The simulation decides when events are delivered.
+    }
+  }
+
+  private static final class Body implements AsyncBody {
+    private final CompletableFuture<Void> done = new CompletableFuture<>();
+    private final AsyncBody.Consumer<List<ByteBuffer>> consumer;
+    private final Queue<ByteBuffer> unsent = new ArrayDeque<>();
+
+    Body(String text, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
+      this.consumer = consumer;
+      unsent.add(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** The consumer calls it again when it has received the text. */
+    @Override
     public void consume() {
-      var once = first;
-      first = () -> {};
-      once.run();
+      try {
+        if (!unsent.isEmpty()) {
+          consumer.consume(List.of(unsent.remove()), this);
+          done.complete(null);
+        }
+      } catch (Exception e) {
+        throw new IllegalStateException(e);
+      }
     }
 
     @Override
@@ -174,7 +195,6 @@ final class Connection implements HttpClient.Factory {
 
     @Override
     public void cancel() {
-      onCancel.run();
       done.cancel(false);
     }
   }

@@ -33,6 +33,7 @@ final class Store {
   private final List<Change> changes = new ArrayList<>();
   private final Clock clock;
   private Consumer<Change> listener = _ -> {};
+  private int collectedAt;
 
   Store(Clock clock) {
     this.clock = clock;
@@ -114,6 +115,10 @@ final class Store {
   }
 
   void collectGarbage() {
+    if (collectedAt == changes.size()) {
+      return;
+    }
+    collectedAt = changes.size();
     var uids =
         kinds.values().stream()
             .flatMap(objects -> objects.values().stream())
