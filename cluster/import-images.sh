@@ -26,10 +26,13 @@ names_in() { # file
 
 ctr() { "$BIN/ctr" "$@" 2>&1; }
 
+# Images share layers by hard links, so tar sees a change and ends with 1 when another image is made or removed. Their content stays the same.
+archive_of() { tar --create --warning=no-file-changed --directory "$1" oci-layout index.json blobs || [ $? = 1 ]; } # folder
+
 # One at a time: containerd can fail when two imports unpack a layer that they share.
 import() ( # file
   exec 9>"$STATE/imported/.lock"; flock 9
-  if [ -d "$1" ]; then tar --create --directory "$1" oci-layout index.json blobs | ctr images import -; else ctr images import "$1"; fi
+  if [ -d "$1" ]; then archive_of "$1" | ctr images import -; else ctr images import "$1"; fi
 )
 
 # Whether all images that an earlier import of this file brought are still there: the kubelet removes some when the disk is full.

@@ -92,6 +92,14 @@ imports_without_its_file() {
   tar --create --file "$file" --directory "$CACHE/images/addon-pause" oci-layout index.json blobs && "$HERE/import-images.sh" "$file" && rm "$file" && "$HERE/import-images.sh" "$file"
 }
 
+imports_while_its_layers_are_linked() {
+  local layout=$work/linked-0123456789ab linker code=0
+  cp -rL "$CACHE/images/addon-coredns" "$layout" && mkdir "$work/links" || return 1
+  while ln -f "$layout"/blobs/sha256/* "$work/links" && rm "$work"/links/*; do :; done & linker=$!
+  "$HERE/import-images.sh" "$layout" || code=$?
+  kill "$linker"; return "$code"
+}
+
 write_something() { # a pod that writes to a volume, and a resource
   kubectl create namespace lifecycle
   kubectl -n lifecycle create configmap marker --from-literal=kept=yes
@@ -298,6 +306,7 @@ for tag in debian 3.1.2; do check "the registry's image has the tag $tag" is_pin
 check "the ingress answers" ingress_answers
 check "a second start changes nothing" start_changes_nothing
 check "an imported image needs its file no more" imports_without_its_file
+check "an image is imported while another one is made from its layers" imports_while_its_layers_are_linked
 for file in missing.tar missing-0123456789ab.tar; do
   check "$file, which was never imported, is named" refuses "there is no image file" "$HERE/import-images.sh" "$work/$file"
 done
