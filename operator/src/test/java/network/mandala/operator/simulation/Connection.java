@@ -139,8 +139,10 @@ final class Connection implements HttpClient.Factory {
 
   private final class WatchSocket implements WebSocket {
     private final Api.Watch watch;
+    private final WebSocket.Listener listener;
 
     WatchSocket(Api.Request request, WebSocket.Listener listener) {
+      this.listener = listener;
       watch = api.new Watch(request, event -> listener.onMessage(this, event));
     }
 
@@ -149,9 +151,14 @@ final class Connection implements HttpClient.Factory {
       throw new UnsupportedOperationException("a watch only receives");
     }
 
+    /** Without an answer, the client would keep the simulation in memory for two minutes. */
     @Override
     public boolean sendClose(int code, String reason) {
-      return watches.remove(watch);
+      boolean wasOpen = watches.remove(watch);
+      if (wasOpen) {
+        listener.onClose(this, code, reason);
+      }
+      return wasOpen;
     }
 
     @Override
