@@ -3,8 +3,6 @@ package network.mandala.kubernetes.database;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -15,8 +13,6 @@ import java.util.stream.Stream;
  * @param engine its name in an Agent's spec
  */
 public record DatabaseScript(String engine) {
-  /** Each reconcile of a database needs its scripts. */
-  private static final Map<String, String> FILES = new ConcurrentHashMap<>();
 
   /** Runs the server. Beside a new one it watches for the first use. */
   public String start() {
@@ -89,10 +85,6 @@ public record DatabaseScript(String engine) {
   }
 
   private static String text(String name) {
-    return FILES.computeIfAbsent(name, DatabaseScript::read);
-  }
-
-  private static String read(String name) {
     try (var in = DatabaseScript.class.getResourceAsStream(name)) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
