@@ -71,9 +71,14 @@ layout_end() { # layout, target folder
   mv --no-target-directory "$1" "$2"
 }
 
+# Images share layers by hard links, so tar sees a change and ends with 1 when another image is made or removed. Their content stays the same.
+print_archive() { # folder
+  tar --create --warning=no-file-changed --directory "$1" --sort=name --mtime=@0 --owner=0 --group=0 --numeric-owner oci-layout index.json blobs || [ $? = 1 ]
+}
+
 # For programs that take an image as one file.
 archive_image() { # folder, tar file
-  tar --create --file "$2.$$" --directory "$1" --sort=name --mtime=@0 --owner=0 --group=0 --numeric-owner oci-layout index.json blobs
+  print_archive "$1" >"$2.$$"
   mv "$2.$$" "$2"
 }
 

@@ -4,7 +4,7 @@
 # content, not its name.
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-for part in lib settings node-images; do
+for part in lib settings images node-images; do
   # shellcheck source=/dev/null
   . "$HERE/$part.sh"
 done
@@ -26,13 +26,10 @@ names_in() { # file
 
 ctr() { "$BIN/ctr" "$@" 2>&1; }
 
-# Images share layers by hard links, so tar sees a change and ends with 1 when another image is made or removed. Their content stays the same.
-archive_of() { tar --create --warning=no-file-changed --directory "$1" oci-layout index.json blobs || [ $? = 1 ]; } # folder
-
 # One at a time: containerd can fail when two imports unpack a layer that they share.
 import() ( # file
   exec 9>"$STATE/imported/.lock"; flock 9
-  if [ -d "$1" ]; then archive_of "$1" | ctr images import -; else ctr images import "$1"; fi
+  if [ -d "$1" ]; then print_archive "$1" | ctr images import -; else ctr images import "$1"; fi
 )
 
 # Whether all images that an earlier import of this file brought are still there: the kubelet removes some when the disk is full.
