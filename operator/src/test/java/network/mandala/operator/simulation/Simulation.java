@@ -277,5 +277,6 @@ final class Simulation implements AutoCloseable {
     operator.close();
     tenantClient.close();
     store.list("agents").forEach(api::forgetAgent);
+    store.clear();
   }
 }

@@ -114,6 +114,12 @@ final class Store {
     }
   }
 
+  /** The timers of closed clients outlive a simulation, and its changes would fill the heap. */
+  void clear() {
+    kinds.clear();
+    changes.clear();
+  }
+
   void collectGarbage() {
     if (collectedAt == changes.size()) {
       return;
