@@ -24,6 +24,7 @@
     <module>lib/traffic/proxy</module>
     <module>lib/traffic/access</module>
     <module>lib/base/bucket</module>
+    <module>lib/deploy/agent</module>
     <module>lib/deploy/plan</module>
     <module>lib/deploy/source</module>
     <module>lib/deploy/registry</module>
@@ -111,12 +112,14 @@
     <json-canonicalization.version>1.1</json-canonicalization.version>
     <!-- Version 3 needs Jackson 3. Not managed, because CycloneDX needs version 1. -->
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.13.4</junit.version>
     <logback.version>1.5.20</logback.version>
     <logstash-encoder.version>8.1</logstash-encoder.version>
     <micrometer.version>1.17.2</micrometer.version>
     <mysql-connector.version>9.7.0</mysql-connector.version>
     <nimbus-jose-jwt.version>10.5</nimbus-jose-jwt.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <!-- The last version without telemetry on Linux. -->
     <onnxruntime.version>1.28.0</onnxruntime.version>
     <opentelemetry.version>1.67.0</opentelemetry.version>
@@ -262,6 +265,11 @@
       <dependency>
         <groupId>network.mandala</groupId>
         <artifactId>mandala-kubernetes</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.mandala</groupId>
+        <artifactId>mandala-agent</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -668,6 +676,11 @@
         <groupId>org.eclipse.angus</groupId>
         <artifactId>angus-mail</artifactId>
         <version>${angus-mail.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jspecify</groupId>
+        <artifactId>jspecify</artifactId>
+        <version>${jspecify.version}</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>

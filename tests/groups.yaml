@@ -126,7 +126,7 @@ groups:
   - name: data
     about: Removed data, backups of databases under writes, and each engine with only a key
     minutes: 15
-    sources: [cli/admin, lib/base/kubernetes, lib/tenant/service, operator]
+    sources: [cli/admin, lib/base/kubernetes, lib/deploy/agent, lib/tenant/service, operator]
     classes: ["tests.e2e.{RemovedData,VolumeBackup,DatabasesByKey}IT"]
     cluster: installed
     images: ["postgres:18", "node:22-build", "mongo:8", "redis:8"]
@@ -203,7 +203,7 @@ groups:
   - name: day-two
     about: Logs, one-off pods, copies, dumps, tunnels and inspections, with a key and with the role
     minutes: 14
-    sources: [lib/tenant/service, lib/base/kubernetes, cli/tenant, operator]
+    sources: [lib/tenant/service, lib/base/kubernetes, lib/deploy/agent, cli/tenant, operator]
     classes: ["tests.e2e.{DayTwo,DatabaseDumps,Inspection}IT"]
     cluster: installed
     images: ["node:22-build", "mongo:8", "redis:8"]
@@ -341,7 +341,7 @@ groups:
   - name: simulation
     about: Random steps of tenants, and faults, against the operator's invariants; takes SEED and STEPS
     minutes: 6
-    sources: [operator, lib/tenant/service, lib/base/kubernetes]
+    sources: [operator, lib/tenant/service, lib/base/kubernetes, lib/deploy/agent]
     classes: [operator.simulation.RandomSimulationIT]
 
   - name: databases
@@ -360,7 +360,7 @@ groups:
   - name: operator
     about: The controllers' other cases, the CRDs and the chart on an API server
     minutes: 26
-    sources: [operator, webhook, services/activator, crds, charts, lib/base/kubernetes]
+    sources: [operator, webhook, services/activator, crds, charts, lib/base/kubernetes, lib/deploy/agent]
     prepare: [cluster/programs.sh registry-3 cert-manager]
     classes: ["{operator,activator,crds}.*"]
     reads: [docs/reference/metrics.md]

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Fails on any warning of javac or Error Prone. It reads the sources, so nothing needs to be compiled first.
+# Fails on any warning of javac, Error Prone or NullAway. It reads the sources, so nothing needs to be compiled first.
 # In the classes that exempt.txt names, only Error Prone's errors and ignored results count.
 # Usage: .ci/java/lint.sh [FILE ...]      (paths from the checkout's root, which get every check; default: every Java file)
 # A file that passed is skipped until it, a library or the linter changes. With CI=true none is skipped, which also finds the warnings
@@ -12,8 +12,9 @@ for part in lib java; do
 done
 EXEMPT=.ci/java/exempt.txt
 MOST_EXEMPT=2863 # This number only falls.
+NULLAWAY="-Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true" # It checks the packages that are @NullMarked.
 ERROR_PRONE=(
-  -Xplugin:ErrorProne
+  -Xplugin:ErrorProne "$NULLAWAY"
   -Xep:MissingSummary:OFF       # A comment may explain one parameter without restating the method's name.
   -Xep:StringSplitter:OFF       # It asks for Guava's Splitter, and the modules do not use Guava.
   -Xep:ImmutableEnumChecker:OFF # It takes List.of and Map.of for mutable, and asks for Guava's collections.
@@ -21,7 +22,7 @@ ERROR_PRONE=(
   -Xep:ArrayRecordComponent:OFF # Records carry bodies and signatures, and the JDK has no immutable type for bytes.
 )
 ALL_CHECKS=("-Xlint:all,-processing,-serial,-classfile,-options" "${ERROR_PRONE[*]}")
-CHECKS_OF_EXEMPT=(-Xlint:none -nowarn "-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:ReturnValueIgnored:ERROR -Xep:FutureReturnValueIgnored:ERROR")
+CHECKS_OF_EXEMPT=(-Xlint:none -nowarn "-Xplugin:ErrorProne -XepDisableAllWarnings $NULLAWAY -Xep:ReturnValueIgnored:ERROR -Xep:FutureReturnValueIgnored:ERROR")
 JAVAC_OPTIONS=(
   -Xmaxwarns 10000 -proc:none -XDcompilePolicy=simple --should-stop=ifError=FLOW
   --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED # Lint.java is linted too.

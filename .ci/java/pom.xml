@@ -21,5 +21,10 @@
       <artifactId>error_prone_core</artifactId>
       <version>${error-prone.version}</version>
     </dependency>
+    <dependency>
+      <groupId>com.uber.nullaway</groupId>
+      <artifactId>nullaway</artifactId>
+      <version>${nullaway.version}</version>
+    </dependency>
   </dependencies>
 </project>

@@ -22,6 +22,7 @@ cli/admin:
   - lib/base/runtime
   - lib/base/terminal
   - lib/base/text
+  - lib/deploy/agent
   - lib/deploy/manifest
   - lib/deploy/plan
   - lib/deploy/registry
@@ -42,6 +43,7 @@ cli/tenant:
   - lib/base/runtime
   - lib/base/terminal
   - lib/base/text
+  - lib/deploy/agent
   - lib/deploy/manifest
   - lib/deploy/plan
   - lib/deploy/registry
@@ -95,6 +97,11 @@ lib/base/runtime:
 lib/base/terminal:
   - lib/base/http
   - lib/base/text
+
+lib/deploy/agent:
+  - crds
+  - lib/base/http
+  - lib/base/kubernetes
 
 lib/deploy/manifest:
   - crds
@@ -189,7 +196,7 @@ lib/tenant/kubeconfig:
 lib/tenant/mcp:
   - crds
   - lib/base/http
-  - lib/base/kubernetes
+  - lib/deploy/agent
   - lib/deploy/manifest
   - lib/tenant/api
   - lib/tenant/service
@@ -200,6 +207,7 @@ lib/tenant/service:
   - lib/base/identity
   - lib/base/kubernetes
   - lib/base/text
+  - lib/deploy/agent
   - lib/deploy/manifest
   - lib/deploy/plan
   - lib/deploy/registry
@@ -223,6 +231,7 @@ operator:
   - lib/base/kubernetes
   - lib/base/prometheus
   - lib/base/runtime
+  - lib/deploy/agent
   - lib/deploy/registry
   - lib/models/candidates
   - lib/models/inference
@@ -255,6 +264,7 @@ services/bridge:
   - lib/base/identity
   - lib/base/kubernetes
   - lib/base/runtime
+  - lib/deploy/agent
   - lib/deploy/manifest
   - lib/deploy/registry
   - lib/money/accounting

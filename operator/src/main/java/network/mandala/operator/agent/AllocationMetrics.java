@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import network.mandala.agent.volume.AgentClaim;
 import network.mandala.kubernetes.LostNodes;
-import network.mandala.kubernetes.agent.AgentClaim;
 import network.mandala.operator.telemetry.VolumeCapacities;
 
 /**

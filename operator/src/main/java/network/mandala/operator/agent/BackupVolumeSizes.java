@@ -5,9 +5,9 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
+import network.mandala.agent.volume.AgentClaim;
 import network.mandala.crds.agent.Database;
 import network.mandala.crds.agent.DatabaseBackup;
-import network.mandala.kubernetes.agent.AgentClaim;
 import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.reconcile.Labels;
 

@@ -14,8 +14,8 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import network.mandala.accounting.cost.CostPart;
+import network.mandala.agent.volume.AgentClaim;
 import network.mandala.crds.agent.PodLabels;
-import network.mandala.kubernetes.agent.AgentClaim;
 
 /**
  * Tells billing which agent each pod and claim belongs to, because the kubelets' series have only

@@ -6,11 +6,11 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import java.math.BigDecimal;
 import java.util.Map;
 import java.util.TreeMap;
+import network.mandala.agent.volume.AgentClaim;
 import network.mandala.crds.agent.Database;
 import network.mandala.crds.agent.DatabaseAuthentication;
 import network.mandala.crds.agent.DatabaseBackup;
 import network.mandala.crds.agent.Retain;
-import network.mandala.kubernetes.agent.AgentClaim;
 import network.mandala.operator.config.OperatorConfig;
 import network.mandala.operator.reconcile.Labels;
 

@@ -7,8 +7,8 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.math.BigDecimal;
 import java.util.List;
+import network.mandala.agent.volume.AgentClaim;
 import network.mandala.crds.agent.DatabaseCopy;
-import network.mandala.kubernetes.agent.AgentClaim;
 import network.mandala.operator.reconcile.Labels;
 
 /**

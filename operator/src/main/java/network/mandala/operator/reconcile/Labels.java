@@ -3,10 +3,10 @@ package network.mandala.operator.reconcile;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Map;
 import java.util.TreeMap;
+import network.mandala.agent.application.Applications;
 import network.mandala.crds.agent.PodLabels;
 import network.mandala.crds.runner.RunnerLabels;
 import network.mandala.crds.spore.SporeLabels;
-import network.mandala.kubernetes.application.Applications;
 
 /** The labels, annotations and names that all of our objects carry. */
 public final class Labels {

@@ -13,7 +13,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import network.mandala.kubernetes.agent.AgentClaim;
+import network.mandala.agent.volume.AgentClaim;
 import org.junit.jupiter.api.Test;
 
 class AllocationMetricsTest {

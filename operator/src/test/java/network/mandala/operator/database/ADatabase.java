@@ -2,8 +2,8 @@ package network.mandala.operator.database;
 
 import java.util.Map;
 import java.util.Optional;
+import network.mandala.agent.volume.AgentClaim;
 import network.mandala.crds.agent.Database;
-import network.mandala.kubernetes.agent.AgentClaim;
 import network.mandala.operator.config.OperatorConfig;
 
 /** A database of the agent {@code hello} of project {@code demo}. */

@@ -22,11 +22,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import network.mandala.agent.volume.AgentClaim;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.PodLabels;
 import network.mandala.http.Json;
 import network.mandala.kubernetes.FieldManager;
-import network.mandala.kubernetes.agent.AgentClaim;
 import network.mandala.kubernetes.tenant.RestoreAnnotations;
 
 /**

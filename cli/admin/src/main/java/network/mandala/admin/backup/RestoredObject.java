@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import network.mandala.agent.volume.AgentClaim;
 import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.http.Json;
-import network.mandala.kubernetes.agent.AgentClaim;
 import network.mandala.tenant.service.MemberRecords;
 
 /**

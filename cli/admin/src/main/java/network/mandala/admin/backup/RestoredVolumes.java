@@ -3,7 +3,7 @@ package network.mandala.admin.backup;
 import java.util.List;
 import java.util.Optional;
 import network.mandala.admin.backup.BackupManifest.Volume;
-import network.mandala.kubernetes.agent.AgentClaim;
+import network.mandala.agent.volume.AgentClaim;
 
 /** The volumes whose data a restore writes. Pure. */
 record RestoredVolumes(List<Volume> volumes) {

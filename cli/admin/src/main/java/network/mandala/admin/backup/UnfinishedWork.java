@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import network.mandala.agent.volume.DataPart;
 import network.mandala.crds.agent.DatabaseAnnotations;
 import network.mandala.crds.project.ProjectReason;
-import network.mandala.kubernetes.agent.DataPart;
 import network.mandala.kubernetes.tenant.OneOff;
 
 /**

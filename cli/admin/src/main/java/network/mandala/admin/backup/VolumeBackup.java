@@ -17,11 +17,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import network.mandala.admin.backup.BackupManifest.Volume;
+import network.mandala.agent.volume.AgentClaim;
 import network.mandala.crds.agent.PodLabels;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
 import network.mandala.kubernetes.FieldManager;
-import network.mandala.kubernetes.agent.AgentClaim;
 import network.mandala.terminal.Failure;
 
 /**

@@ -11,10 +11,10 @@ import java.util.Set;
 import network.mandala.accounting.price.PriceList;
 import network.mandala.accounting.usage.Meter;
 import network.mandala.accounting.usage.MeterItem;
+import network.mandala.agent.volume.AgentClaim;
 import network.mandala.crds.agent.DatabaseBackup;
 import network.mandala.crds.agent.PodLabels;
 import network.mandala.crds.project.ProjectReason;
-import network.mandala.kubernetes.agent.AgentClaim;
 
 /**
  * Something in use that the earlier release cannot enforce. Pure.

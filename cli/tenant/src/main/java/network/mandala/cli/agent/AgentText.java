@@ -4,13 +4,13 @@ import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import network.mandala.agent.application.EstimateText;
 import network.mandala.cli.connection.ProjectNames;
 import network.mandala.cli.console.Table;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.condition.StatusConditions;
 import network.mandala.crds.project.Namespaces;
-import network.mandala.kubernetes.agent.EstimateText;
 import network.mandala.tenant.api.request.AccessChoice;
 import network.mandala.tenant.api.view.PodView;
 

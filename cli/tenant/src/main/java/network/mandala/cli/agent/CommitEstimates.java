@@ -7,9 +7,9 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import network.mandala.agent.application.Applications;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.price.Estimate;
-import network.mandala.kubernetes.application.Applications;
 import network.mandala.tenant.api.error.TenantError;
 
 /** Reports the range of each service of a repository while the commit is built. Not thread-safe. */

@@ -2,11 +2,11 @@ package network.mandala.cli.agent;
 
 import java.util.Map;
 import java.util.stream.Stream;
+import network.mandala.agent.application.Applications;
 import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.ConfirmOption;
 import network.mandala.cli.console.TimeoutOption;
 import network.mandala.cli.follow.Polling;
-import network.mandala.kubernetes.application.Applications;
 import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.service.progress.Progress;
 import network.mandala.terminal.OutputOption;

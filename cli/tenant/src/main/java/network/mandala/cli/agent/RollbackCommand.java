@@ -1,10 +1,10 @@
 package network.mandala.cli.agent;
 
 import java.util.function.Supplier;
+import network.mandala.agent.release.ReleaseNames;
 import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.TimeoutOption;
 import network.mandala.cli.quote.EstimateNotice;
-import network.mandala.kubernetes.agent.ReleaseNames;
 import network.mandala.tenant.api.view.EstimateChange;
 import network.mandala.terminal.OutputOption;
 import network.mandala.text.ShellWords;

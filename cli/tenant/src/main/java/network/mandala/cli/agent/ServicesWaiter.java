@@ -2,9 +2,9 @@ package network.mandala.cli.agent;
 
 import java.time.Duration;
 import java.util.List;
+import network.mandala.agent.application.Applications;
 import network.mandala.cli.follow.Polling;
 import network.mandala.crds.agent.Agent;
-import network.mandala.kubernetes.application.Applications;
 import network.mandala.tenant.api.ProjectApi;
 import network.mandala.tenant.api.view.AgentChange;
 import network.mandala.tenant.service.progress.ServiceProgress;

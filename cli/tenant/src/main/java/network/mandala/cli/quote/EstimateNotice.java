@@ -2,8 +2,8 @@ package network.mandala.cli.quote;
 
 import java.util.Objects;
 import java.util.function.Supplier;
+import network.mandala.agent.application.EstimateText;
 import network.mandala.crds.price.Estimate;
-import network.mandala.kubernetes.agent.EstimateText;
 import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.view.EstimateChange;

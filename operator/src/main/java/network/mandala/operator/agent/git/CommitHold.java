@@ -1,8 +1,8 @@
 package network.mandala.operator.agent.git;
 
 import java.util.Optional;
-import network.mandala.kubernetes.application.Applications;
-import network.mandala.kubernetes.application.ServicePin;
+import network.mandala.agent.application.Applications;
+import network.mandala.agent.application.ServicePin;
 import network.mandala.operator.agent.observed.Observed;
 
 /**

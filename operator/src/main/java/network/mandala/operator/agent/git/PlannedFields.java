@@ -10,16 +10,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import network.mandala.agent.spec.AgentOptions;
+import network.mandala.agent.spec.DeployedAgent;
+import network.mandala.agent.spec.DesiredAgent;
+import network.mandala.agent.spec.FieldConflicts;
+import network.mandala.agent.spec.FieldSet;
+import network.mandala.agent.spec.PlannedEntries;
+import network.mandala.agent.spec.SetFields;
+import network.mandala.agent.spec.SourcePlan;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.http.Json;
-import network.mandala.kubernetes.agent.AgentOptions;
-import network.mandala.kubernetes.agent.DeployedAgent;
-import network.mandala.kubernetes.agent.DesiredAgent;
-import network.mandala.kubernetes.agent.FieldConflicts;
-import network.mandala.kubernetes.agent.FieldSet;
-import network.mandala.kubernetes.agent.PlannedEntries;
-import network.mandala.kubernetes.agent.SetFields;
-import network.mandala.kubernetes.agent.SourcePlan;
 import network.mandala.operator.reconcile.Hashes;
 
 /**

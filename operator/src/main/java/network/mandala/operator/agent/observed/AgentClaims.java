@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import network.mandala.kubernetes.agent.AgentClaim;
+import network.mandala.agent.volume.AgentClaim;
 import network.mandala.operator.reconcile.Labels;
 
 /** Chooses which claims an agent uses, among those that its name has had. Pure. */

@@ -1,13 +1,13 @@
 package network.mandala.operator.agent.plan;
 
 import java.util.Optional;
+import network.mandala.agent.application.ApplicationVersion;
+import network.mandala.agent.application.Applications;
+import network.mandala.agent.application.Pairing;
+import network.mandala.agent.application.ServicePin;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.AgentStatus;
-import network.mandala.kubernetes.application.ApplicationVersion;
-import network.mandala.kubernetes.application.Applications;
-import network.mandala.kubernetes.application.Pairing;
-import network.mandala.kubernetes.application.ServicePin;
 import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.agent.release.DesiredRelease;
 import network.mandala.operator.agent.release.Target;

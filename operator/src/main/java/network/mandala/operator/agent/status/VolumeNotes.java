@@ -3,11 +3,11 @@ package network.mandala.operator.agent.status;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.ArrayList;
 import java.util.Optional;
+import network.mandala.agent.volume.AgentClaim;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.agent.Database;
 import network.mandala.crds.agent.DatabaseBackup;
 import network.mandala.crds.agent.Storage;
-import network.mandala.kubernetes.agent.AgentClaim;
 import network.mandala.operator.agent.observed.Observed;
 
 /** What a tenant should know about volumes, although the agent runs. Pure. */

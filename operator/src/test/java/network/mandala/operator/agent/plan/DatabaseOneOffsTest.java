@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import java.util.Optional;
-import network.mandala.kubernetes.agent.AgentClaim;
+import network.mandala.agent.volume.AgentClaim;
 import network.mandala.operator.agent.AnAgent;
 import network.mandala.operator.reconcile.Labels;
 import org.junit.jupiter.api.Test;

@@ -7,8 +7,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import network.mandala.agent.release.ReleaseParts;
 import network.mandala.crds.agent.Release;
-import network.mandala.kubernetes.agent.ReleaseParts;
 import network.mandala.tenant.api.view.ReleaseSummary;
 import network.mandala.tenant.api.view.ReleaseView;
 

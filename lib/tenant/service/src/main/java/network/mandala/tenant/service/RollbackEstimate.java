@@ -1,7 +1,7 @@
 package network.mandala.tenant.service;
 
+import network.mandala.agent.application.Pairing;
 import network.mandala.crds.agent.Agent;
-import network.mandala.kubernetes.application.Pairing;
 import network.mandala.pricing.Quote;
 import network.mandala.tenant.api.view.EstimateChange;
 import network.mandala.tenant.service.application.ApplicationRollback;

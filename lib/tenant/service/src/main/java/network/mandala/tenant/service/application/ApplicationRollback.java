@@ -5,10 +5,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import network.mandala.agent.application.Applications;
+import network.mandala.agent.application.Pairing;
+import network.mandala.agent.application.ServicePin;
 import network.mandala.crds.agent.Agent;
-import network.mandala.kubernetes.application.Applications;
-import network.mandala.kubernetes.application.Pairing;
-import network.mandala.kubernetes.application.ServicePin;
 
 /**
  * What a rollback of one agent means for its application. The operator moves the services. Pure.

@@ -3,10 +3,10 @@ package network.mandala.tenant.service.application;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 import java.util.Map;
+import network.mandala.agent.application.Applications;
+import network.mandala.agent.application.ServicePin;
 import network.mandala.crds.agent.Agent;
 import network.mandala.kubernetes.FieldManager;
-import network.mandala.kubernetes.application.Applications;
-import network.mandala.kubernetes.application.ServicePin;
 
 /** The writes that concern an application's services, with a tenant's rights. */
 public record ApplicationWriter(KubernetesClient client, FieldManager manager, String namespace) {

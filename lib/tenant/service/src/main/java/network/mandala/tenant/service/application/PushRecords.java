@@ -9,13 +9,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import network.mandala.agent.application.ApplicationVersion;
+import network.mandala.agent.application.Applications;
+import network.mandala.agent.application.NamedVolume;
+import network.mandala.agent.application.Pairing;
+import network.mandala.agent.spec.PlannedEntries;
 import network.mandala.crds.agent.Agent;
 import network.mandala.http.Json;
-import network.mandala.kubernetes.agent.PlannedEntries;
-import network.mandala.kubernetes.application.ApplicationVersion;
-import network.mandala.kubernetes.application.Applications;
-import network.mandala.kubernetes.application.NamedVolume;
-import network.mandala.kubernetes.application.Pairing;
 import network.mandala.tenant.api.request.Push;
 
 /**

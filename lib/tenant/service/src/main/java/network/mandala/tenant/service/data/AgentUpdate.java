@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import network.mandala.agent.spec.AgentOptions;
+import network.mandala.agent.spec.DeployedAgent;
+import network.mandala.agent.spec.DesiredAgent;
+import network.mandala.agent.spec.FieldSet;
+import network.mandala.agent.spec.SourcePlan;
+import network.mandala.agent.spec.SpecPath;
+import network.mandala.agent.volume.DataPart;
 import network.mandala.crds.agent.Agent;
 import network.mandala.http.Json;
 import network.mandala.kubernetes.FieldManager;
-import network.mandala.kubernetes.agent.AgentOptions;
-import network.mandala.kubernetes.agent.DataPart;
-import network.mandala.kubernetes.agent.DeployedAgent;
-import network.mandala.kubernetes.agent.DesiredAgent;
-import network.mandala.kubernetes.agent.FieldSet;
-import network.mandala.kubernetes.agent.SourcePlan;
-import network.mandala.kubernetes.agent.SpecPath;
 
 /**
  * The one write by which a push or an upload changes an Agent. Pure.

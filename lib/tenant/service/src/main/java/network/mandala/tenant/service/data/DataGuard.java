@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import network.mandala.agent.volume.AgentClaim;
+import network.mandala.agent.volume.DataPart;
 import network.mandala.crds.agent.Agent;
 import network.mandala.kubernetes.FieldManager;
-import network.mandala.kubernetes.agent.AgentClaim;
-import network.mandala.kubernetes.agent.DataPart;
 import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
 

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import network.mandala.agent.application.Applications;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentEgress;
 import network.mandala.crds.agent.AgentSpec;
-import network.mandala.kubernetes.application.Applications;
 import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.request.EgressChoice;
 

@@ -11,14 +11,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import network.mandala.agent.spec.DeployedAgent;
+import network.mandala.agent.spec.FieldSet;
+import network.mandala.agent.spec.SetFields;
+import network.mandala.agent.spec.SourcePlan;
+import network.mandala.agent.spec.SpecPath;
 import network.mandala.crds.agent.Agent;
 import network.mandala.http.Json;
 import network.mandala.kubernetes.FieldManager;
-import network.mandala.kubernetes.agent.DeployedAgent;
-import network.mandala.kubernetes.agent.FieldSet;
-import network.mandala.kubernetes.agent.SetFields;
-import network.mandala.kubernetes.agent.SourcePlan;
-import network.mandala.kubernetes.agent.SpecPath;
 
 /**
  * Reads from an Agent's managedFields which of its fields belong to pushes. Pure.

@@ -2,9 +2,9 @@ package network.mandala.tenant.service.folder;
 
 import java.util.ArrayList;
 import java.util.List;
+import network.mandala.agent.spec.SetFields;
 import network.mandala.crds.agent.Agent;
 import network.mandala.http.Json;
-import network.mandala.kubernetes.agent.SetFields;
 import network.mandala.plan.AgentFields;
 import network.mandala.plan.ApplicationPlan;
 import network.mandala.plan.Setting;

@@ -8,13 +8,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import network.mandala.agent.volume.AgentClaim;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentCondition;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.condition.StatusConditions;
 import network.mandala.http.Json;
-import network.mandala.kubernetes.agent.AgentClaim;
 import network.mandala.tenant.api.view.AgentChange;
 
 /** Reads from an Agent's status how far a push has come. Pure. */

@@ -2,11 +2,11 @@ package network.mandala.tenant.service.progress;
 
 import java.util.Objects;
 import java.util.Optional;
+import network.mandala.agent.application.ApplicationVersion;
+import network.mandala.agent.application.ServicePin;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.condition.StatusConditions;
-import network.mandala.kubernetes.application.ApplicationVersion;
-import network.mandala.kubernetes.application.ServicePin;
 
 /** How far a service has followed its main agent into a rollback, or out of one. Pure. */
 public final class ServiceProgress {

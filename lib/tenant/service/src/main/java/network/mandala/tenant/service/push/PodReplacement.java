@@ -2,10 +2,10 @@ package network.mandala.tenant.service.push;
 
 import java.util.List;
 import java.util.Map;
+import network.mandala.agent.spec.NightlyBackups;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.http.Json;
-import network.mandala.kubernetes.agent.NightlyBackups;
 import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.request.Push;
 

@@ -2,11 +2,11 @@ package network.mandala.tenant.service.push;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import network.mandala.agent.release.ReleaseNames;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.Release;
 import network.mandala.crds.agent.ReleaseState;
 import network.mandala.crds.project.Namespaces;
-import network.mandala.kubernetes.agent.ReleaseNames;
 import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
 

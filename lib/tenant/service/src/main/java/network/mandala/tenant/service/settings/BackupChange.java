@@ -3,9 +3,9 @@ package network.mandala.tenant.service.settings;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
+import network.mandala.agent.volume.DataPart;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.DatabaseBackup;
-import network.mandala.kubernetes.agent.DataPart;
 
 /**
  * What a change of settings does to the backups of one database. Pure.

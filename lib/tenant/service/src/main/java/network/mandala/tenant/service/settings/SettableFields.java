@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import network.mandala.agent.spec.SpecPath;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.http.Json;
-import network.mandala.kubernetes.agent.SpecPath;
 import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
 

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import network.mandala.agent.spec.SpecPath;
 import network.mandala.crds.format.Formats;
 import network.mandala.http.Json;
-import network.mandala.kubernetes.agent.SpecPath;
 import network.mandala.tenant.api.error.TenantError;
 
 /** Reads texts as values of their fields' types. The API server checks bounds and formats. */

@@ -3,9 +3,9 @@ package network.mandala.tenant.service.application;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import network.mandala.agent.application.ApplicationVersion;
 import network.mandala.crds.agent.Agent;
 import network.mandala.http.Json;
-import network.mandala.kubernetes.application.ApplicationVersion;
 import network.mandala.tenant.service.application.ApplicationRollback.Goal;
 import org.junit.jupiter.api.Test;
 

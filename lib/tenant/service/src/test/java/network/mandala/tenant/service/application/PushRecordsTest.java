@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
+import network.mandala.agent.application.ApplicationVersion;
+import network.mandala.agent.application.NamedVolume;
+import network.mandala.agent.spec.PlannedEntries;
 import network.mandala.crds.agent.Agent;
 import network.mandala.http.Json;
-import network.mandala.kubernetes.agent.PlannedEntries;
-import network.mandala.kubernetes.application.ApplicationVersion;
-import network.mandala.kubernetes.application.NamedVolume;
 import network.mandala.tenant.api.request.Push;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,5 +1,0 @@
-/**
- * What makes one application of several Agents: who belongs to it, which releases served together,
- * and where its named volumes are. The operator and the tenant service decide by the same rules.
- */
-package network.mandala.kubernetes.application;

@@ -1,0 +1,43 @@
+package network.mandala.agent.spec;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The annotations that list, as PATH=HASH, the fields that the operator wrote into a spec. */
+public final class PlannedEntries {
+  /** From the agent's own repository. */
+  public static final String OF_REPOSITORY = "mandala.network/git-fields";
+
+  /** From the agent that it is a service or a preview of. */
+  public static final String OF_PARENT = "mandala.network/parent-fields";
+
+  private PlannedEntries() {}
+
+  /** The entry of a planned section that {@code agent set} has edited, so that no hash fits. */
+  public static String edited(String section) {
+    return section + "=*";
+  }
+
+  /** The annotations by which the sections of these fields stay planned. The map is mutable. */
+  public static Map<String, String> afterEditing(HasMetadata agent, List<String> paths) {
+    var annotations = new HashMap<>(agent.getMetadata().getAnnotations());
+    annotations.keySet().retainAll(List.of(OF_REPOSITORY, OF_PARENT));
+    annotations.replaceAll(
+        (_, entries) ->
+            Stream.of(entries.split(" "))
+                .map(entry -> afterEditing(entry, paths))
+                .collect(Collectors.joining(" ")));
+    return annotations;
+  }
+
+  private static String afterEditing(String entry, List<String> paths) {
+    var section = entry.replaceFirst("=.*", "");
+    return paths.stream().anyMatch(path -> path.startsWith(section + "."))
+        ? edited(section)
+        : entry;
+  }
+}
