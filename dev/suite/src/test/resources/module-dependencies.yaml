@@ -184,6 +184,7 @@ lib/tenant/client:
   - lib/tenant/api
 
 lib/tenant/kubeconfig:
+  - crds
   - lib/base/identity
   - lib/base/kubernetes
   - lib/base/runtime

@@ -1,5 +1,7 @@
 package network.mandala.crds.agent;
 
+import network.mandala.crds.metadata.ResourceAnnotations;
+
 /**
  * Annotations of an Agent by which something is asked for once, about one of its databases. A value
  * that differs from the one before is a new request.
@@ -14,12 +16,12 @@ public final class DatabaseAnnotations {
    * @param database postgres, mysql, mongo or redis
    */
   public static String rotate(String database) {
-    return "mandala.network/rotate-" + database;
+    return ResourceAnnotations.ROTATE_PREFIX + database;
   }
 
   /** A new value starts a backup. */
   public static String backup(String database) {
-    return "mandala.network/backup-" + database;
+    return ResourceAnnotations.BACKUP_PREFIX + database;
   }
 
   /**
@@ -27,11 +29,11 @@ public final class DatabaseAnnotations {
    * makes a second request for the same backup a new one.
    */
   public static String restore(String database) {
-    return "mandala.network/restore-" + database;
+    return ResourceAnnotations.RESTORE_PREFIX + database;
   }
 
   /** A new value deletes a backup from its volume: {@code NAME} or {@code NAME@ANYTHING}. */
   public static String deleteBackup(String database) {
-    return "mandala.network/delete-backup-" + database;
+    return ResourceAnnotations.DELETE_BACKUP_PREFIX + database;
   }
 }

@@ -1,12 +1,11 @@
 package network.mandala.crds.agent;
 
+import network.mandala.crds.metadata.LabelKeys;
+
 /** Labels of the pods of an Agent, by which others find them. The operator writes them. */
 public final class PodLabels {
-  /** The name of the Agent. */
-  public static final String AGENT = "mandala.network/agent";
-
-  /** What a pod is for: one of the words below. */
-  public static final String COMPONENT = "mandala.network/component";
+  @Deprecated public static final String AGENT = LabelKeys.AGENT;
+  @Deprecated public static final String COMPONENT = LabelKeys.COMPONENT;
 
   /** The program. */
   public static final String COMPONENT_AGENT = "agent";
@@ -22,8 +21,7 @@ public final class PodLabels {
   /** A backup or restore of a database. */
   public static final String COMPONENT_DATABASE_JOB = "database-job";
 
-  /** Which database: postgres, mysql, mongo or redis. */
-  public static final String DATABASE = "mandala.network/database";
+  @Deprecated public static final String DATABASE = LabelKeys.DATABASE;
 
   /** A pod for one command of a tenant. */
   public static final String COMPONENT_ONE_OFF = "one-off";
@@ -34,11 +32,8 @@ public final class PodLabels {
   /** The proxy of an agent with spec.egress. */
   public static final String COMPONENT_EGRESS = "egress";
 
-  /** On the pods that run a fork's code. */
-  public static final String FORK = "mandala.network/fork";
-
-  /** On pods that may reach nothing. */
-  public static final String SANDBOX = "mandala.network/sandbox";
+  @Deprecated public static final String FORK = LabelKeys.FORK;
+  @Deprecated public static final String SANDBOX = LabelKeys.SANDBOX;
 
   private PodLabels() {}
 }

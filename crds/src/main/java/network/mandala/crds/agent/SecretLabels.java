@@ -1,13 +1,14 @@
 package network.mandala.crds.agent;
 
 import java.util.Map;
+import network.mandala.crds.metadata.LabelKeys;
 
 /**
  * Labels of a Secret that a client made for a variable of an Agent ({@code spec.secretEnv}). The
  * operator deletes such a Secret when no release uses it any more, and with the Agent.
  */
 public final class SecretLabels {
-  /** The value of {@link PodLabels#COMPONENT}. */
+  /** The value of {@link LabelKeys#COMPONENT}. */
   public static final String COMPONENT_SECRET = "secret";
 
   private SecretLabels() {}
@@ -16,11 +17,11 @@ public final class SecretLabels {
     return Map.of(
         "app.kubernetes.io/managed-by",
         "mandala",
-        "mandala.network/project",
+        LabelKeys.PROJECT,
         project,
-        PodLabels.AGENT,
+        LabelKeys.AGENT,
         agent,
-        PodLabels.COMPONENT,
+        LabelKeys.COMPONENT,
         COMPONENT_SECRET);
   }
 }

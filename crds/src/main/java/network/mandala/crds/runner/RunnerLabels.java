@@ -1,13 +1,14 @@
 package network.mandala.crds.runner;
 
+import network.mandala.crds.metadata.LabelKeys;
+
 /**
  * Labels and names of what is made for a Runner, by which others find it. The operator writes them.
  */
 public final class RunnerLabels {
-  /** The name of the Runner: on its pods, its Deployment and its Service. */
-  public static final String RUNNER = "mandala.network/runner";
+  @Deprecated public static final String RUNNER = LabelKeys.RUNNER;
 
-  /** The value of {@code mandala.network/component} of the pods. */
+  /** The value of {@link LabelKeys#COMPONENT} of the pods. */
   public static final String COMPONENT_RUNNER = "runner";
 
   /** The port of the pods and of the Service. */

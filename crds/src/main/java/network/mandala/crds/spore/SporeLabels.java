@@ -1,14 +1,13 @@
 package network.mandala.crds.spore;
 
+import network.mandala.crds.metadata.LabelKeys;
+
 /** Labels of what is made for a Spore, by which others find it. The operator writes them. */
 public final class SporeLabels {
-  /** The name of the Spore: on its pods, its Deployments and its Service. */
-  public static final String SPORE = "mandala.network/spore";
+  @Deprecated public static final String SPORE = LabelKeys.SPORE;
+  @Deprecated public static final String COLOUR = LabelKeys.COLOUR;
 
-  /** To which of its two sets a pod or a Deployment belongs: {@code blue} or {@code green}. */
-  public static final String COLOUR = "mandala.network/colour";
-
-  /** The value of {@code mandala.network/component} of the pods. */
+  /** The value of {@link LabelKeys#COMPONENT} of the pods. */
   public static final String COMPONENT_SPORE = "spore";
 
   private SporeLabels() {}

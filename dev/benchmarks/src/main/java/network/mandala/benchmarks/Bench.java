@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectSpec;
 
@@ -19,7 +20,6 @@ final class Bench implements AutoCloseable {
 
   private static final String PROJECT = "benchmark";
   static final String NAMESPACE = "mandala-project-" + PROJECT;
-  private static final String AGENT_LABEL = "mandala.network/agent";
   private static final String PEER_LABEL = "benchmark.example.org/peer";
   private static final long PATIENCE_SECONDS = 120;
 
@@ -54,12 +54,12 @@ final class Bench implements AutoCloseable {
 
   /** From the creation of an Agent to the Ready of its pod. */
   Duration agent(String name) throws Exception {
-    return untilReady(AGENT_LABEL, name, () -> client.resource(desiredAgent(name)).create());
+    return untilReady(LabelKeys.AGENT, name, () -> client.resource(desiredAgent(name)).create());
   }
 
   /** The same pods by hand: the Deployment that the operator made of an Agent, under a new name. */
   Duration deployment(Deployment like, String name) throws Exception {
-    var labels = Map.of(PEER_LABEL, name, "mandala.network/component", "agent");
+    var labels = Map.of(PEER_LABEL, name, LabelKeys.COMPONENT, "agent");
     var deployment =
         new DeploymentBuilder(like)
             .withMetadata(new ObjectMetaBuilder().withName(name).withNamespace(NAMESPACE).build())
@@ -84,7 +84,7 @@ final class Bench implements AutoCloseable {
 
   void removeAgent(String name) throws Exception {
     client.resources(Agent.class).inNamespace(NAMESPACE).withName(name).delete();
-    awaitNoPods(AGENT_LABEL, name);
+    awaitNoPods(LabelKeys.AGENT, name);
   }
 
   void removeDeployment(String name) throws Exception {

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import network.mandala.agent.volume.AgentClaim;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentStatus;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.operator.agent.diagnosis.QuotaDiagnosis;
 import network.mandala.operator.agent.git.FetchHold;
@@ -49,9 +50,6 @@ import org.slf4j.LoggerFactory;
 final class AgentActions {
 
   private static final Logger log = LoggerFactory.getLogger(AgentActions.class);
-
-  /** Annotation: when the object's controller was last made to retry (RFC 3339). */
-  private static final String TOUCHED = "mandala.network/touched";
 
   private final Platform platform;
   private final BuildGrants grants;
@@ -271,13 +269,16 @@ final class AgentActions {
   private void touch(HasMetadata object, Instant now) {
     var annotations = object.getMetadata().getAnnotations();
     var touched =
-        annotations == null || annotations.get(TOUCHED) == null
+        annotations == null || annotations.get(ObjectAnnotations.TOUCHED) == null
             ? object.getMetadata().getCreationTimestamp()
-            : annotations.get(TOUCHED);
+            : annotations.get(ObjectAnnotations.TOUCHED);
     if (now.isAfter(Instant.parse(touched).plus(RequeueDelay.AFTER_REFUSAL))) {
       log.info(
           "Quota is available again: retrying pod creation for {}", object.getMetadata().getName());
-      patch(object, "{\"metadata\":{\"annotations\":{\"%s\":\"%s\"}}}".formatted(TOUCHED, now));
+      patch(
+          object,
+          "{\"metadata\":{\"annotations\":{\"%s\":\"%s\"}}}"
+              .formatted(ObjectAnnotations.TOUCHED, now));
     }
   }
 

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import network.mandala.agent.application.Applications;
 import network.mandala.agent.application.ServicePin;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.agent.AgentAnnotations;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.operator.agent.domain.AgentCertificates;
 import network.mandala.operator.agent.git.FetchHold;
 import network.mandala.operator.agent.git.GitChange;
@@ -200,7 +200,7 @@ record AgentDecision(AgentPlan plan, List<Action> actions) {
         || Builds.job(observed, input).isPresent()) {
       return Optional.empty();
     }
-    var planned = Labels.annotation(observed.agent(), AgentAnnotations.PLAN);
+    var planned = Labels.annotation(observed.agent(), ResourceAnnotations.PLAN);
     return PodlessBuild.of(
             input, observed.settings().build(), planned, observed.spec().source().artifact())
         .map(request -> new BuildWithoutPod(input, request));

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import network.mandala.agent.application.Applications;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.operator.agent.git.GitWriter;
 import network.mandala.operator.agent.git.PlanWriter;
@@ -129,7 +130,8 @@ record AgentEffects(
     var owners = new ArrayList<>(agent.getMetadata().getOwnerReferences());
     owners.remove(owner);
     var metadata =
-        Map.of("ownerReferences", owners, "labels", Collections.singletonMap(Labels.PARENT, null));
+        Map.of(
+            "ownerReferences", owners, "labels", Collections.singletonMap(LabelKeys.PARENT, null));
     MANAGER.merge(platform.client().resource(agent), Map.of("metadata", metadata));
   }
 

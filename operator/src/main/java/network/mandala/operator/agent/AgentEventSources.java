@@ -32,6 +32,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Project;
 import network.mandala.operator.agent.domain.DomainClaim;
 import network.mandala.operator.agent.release.AgentRevision;
@@ -106,7 +107,7 @@ final class AgentEventSources {
                 agent ->
                     References.siblingsOf(agent).stream().map(name -> beside(agent, name)).toList(),
                 BY_PARENT,
-                agent -> List.of(beside(agent, Labels.label(agent, Labels.PARENT))),
+                agent -> List.of(beside(agent, Labels.label(agent, LabelKeys.PARENT))),
                 BY_DOMAIN,
                 agent -> DomainClaim.of(agent.getSpec()).stream().map(DomainClaim::host).toList()));
     stale.watch(
@@ -121,7 +122,7 @@ final class AgentEventSources {
                 ControllerRevision.class,
                 Agent.class,
                 Labels.AGENT_CHILDREN_SELECTOR,
-                Labels.AGENT,
+                LabelKeys.AGENT,
                 AgentRevision::decode,
                 context));
     jobs = byNamespace(trimmedChildren(Job.class, job -> {}));
@@ -161,7 +162,7 @@ final class AgentEventSources {
 
   private boolean deletionCanWait(HasMetadata child) {
     var owner =
-        new ResourceID(Labels.label(child, Labels.AGENT), child.getMetadata().getNamespace());
+        new ResourceID(Labels.label(child, LabelKeys.AGENT), child.getMetadata().getNamespace());
     return deployments.isRunning()
         && deployments.get(owner).filter(live -> RolloutSteps.wasReplaced(child, live)).isPresent();
   }
@@ -317,7 +318,7 @@ final class AgentEventSources {
 
   private <R extends HasMetadata> InformerEventSource<R, Agent> children(Class<R> kind) {
     return Informers.ofChildren(
-        kind, Agent.class, Labels.AGENT_CHILDREN_SELECTOR, Labels.AGENT, context);
+        kind, Agent.class, Labels.AGENT_CHILDREN_SELECTOR, LabelKeys.AGENT, context);
   }
 
   /** Only the operator's own. Those made by Kubernetes inherit our labels from their Services. */
@@ -329,7 +330,7 @@ final class AgentEventSources {
             + ","
             + ActivatorObjects.SLICE_MANAGED_BY
             + "=mandala-operator",
-        Labels.AGENT,
+        LabelKeys.AGENT,
         context);
   }
 
@@ -340,7 +341,7 @@ final class AgentEventSources {
         kind,
         Agent.class,
         Labels.AGENT_CHILDREN_SELECTOR,
-        Labels.AGENT,
+        LabelKeys.AGENT,
         (now, before) ->
             !Objects.equals(spec.apply(now), spec.apply(before))
                 || !Objects.equals(now.getMetadata().getLabels(), before.getMetadata().getLabels())
@@ -355,7 +356,7 @@ final class AgentEventSources {
         kind,
         Agent.class,
         Labels.AGENT_CHILDREN_SELECTOR,
-        Labels.AGENT,
+        LabelKeys.AGENT,
         trim,
         (now, before) -> {
           if (now instanceof Pod pod) {

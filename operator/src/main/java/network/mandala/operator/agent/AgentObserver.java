@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentReason;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
 import network.mandala.domain.DomainProof;
@@ -143,12 +144,12 @@ final class AgentObserver {
             .stream()
             .collect(
                 Collectors.partitioningBy(
-                    job -> Labels.label(job, Labels.AGENT).equals(cached.name())));
+                    job -> Labels.label(job, LabelKeys.AGENT).equals(cached.name())));
     var pods =
         client
             .pods()
             .inNamespace(namespace)
-            .withLabels(Map.of(Labels.MANAGED_BY, Labels.MANDALA, Labels.AGENT, cached.name()))
+            .withLabels(Map.of(Labels.MANAGED_BY, Labels.MANDALA, LabelKeys.AGENT, cached.name()))
             .list()
             .getItems();
     return cached.withWork(
@@ -177,11 +178,11 @@ final class AgentObserver {
             .pods()
             .inNamespace(namespace)
             .withLabels(labels)
-            .withLabel(Labels.COMPONENT, Labels.COMPONENT_AGENT)
+            .withLabel(LabelKeys.COMPONENT, Labels.COMPONENT_AGENT)
             .list()
             .getItems();
     return Stream.<HasMetadata>concat(deployments.stream(), pods.stream())
-        .filter(workload -> !Labels.label(workload, Labels.AGENT).equals(cached.name()))
+        .filter(workload -> !Labels.label(workload, LabelKeys.AGENT).equals(cached.name()))
         .toList();
   }
 

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.agent.diagnosis.PodLogs;
 import network.mandala.operator.agent.diagnosis.Redaction;
 import network.mandala.operator.agent.observed.Observed;
@@ -33,9 +35,6 @@ final class BuildLogArchiver {
 
   private static final String SUFFIX = "-build-log";
   private static final String COMPONENT = "build-log";
-
-  /** Annotation: the Job whose log it is. */
-  private static final String JOB = "mandala.network/build";
 
   private static final int LINES_OF_A_STEP = 1000;
 
@@ -135,8 +134,9 @@ final class BuildLogArchiver {
                 .withNewMetadata()
                 .withName(observed.name() + SUFFIX)
                 .withNamespace(observed.namespace())
-                .withLabels(Map.of(Labels.MANAGED_BY, Labels.MANDALA, Labels.COMPONENT, COMPONENT))
-                .withAnnotations(Map.of(JOB, job))
+                .withLabels(
+                    Map.of(Labels.MANAGED_BY, Labels.MANDALA, LabelKeys.COMPONENT, COMPONENT))
+                .withAnnotations(Map.of(ObjectAnnotations.BUILD, job))
                 .withOwnerReferences(
                     new OwnerReferenceBuilder()
                         .withApiVersion(agent.getApiVersion())

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.operator.agent.release.AgentSecrets;
 import network.mandala.operator.reconcile.Labels;
 
@@ -23,7 +24,7 @@ final class CachedPods {
             .withContainers(spec.getContainers().stream().map(CachedPods::trim).toList())
             .withInitContainers(spec.getInitContainers().stream().map(CachedPods::trim).toList())
             .build();
-    if (Labels.COMPONENT_DATABASE.equals(Labels.label(pod, Labels.COMPONENT))) {
+    if (Labels.COMPONENT_DATABASE.equals(Labels.label(pod, LabelKeys.COMPONENT))) {
       kept.setVolumes(spec.getVolumes());
     }
     pod.setSpec(kept);

@@ -12,6 +12,8 @@ import network.mandala.agent.volume.DataPart;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.agent.DatabaseStatus;
+import network.mandala.crds.metadata.ObjectAnnotations;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.agent.plan.AgentPlan;
 import network.mandala.operator.agent.release.Rollout;
@@ -21,26 +23,26 @@ import network.mandala.operator.reconcile.Labels;
 final class ClaimChanges {
   private static final List<String> OF_REMOVAL =
       List.of(
-          AgentClaim.REMOVED_AT,
-          AgentClaim.KEPT_UNTIL,
-          AgentClaim.RETURNS_TO,
-          AgentClaim.REPLACED_BY,
-          AgentClaim.REQUEST,
-          AgentClaim.DATABASE_STATUS);
+          ObjectAnnotations.REMOVED_AT,
+          ObjectAnnotations.KEPT_UNTIL,
+          ObjectAnnotations.RETURNS_TO,
+          ObjectAnnotations.REPLACED_BY,
+          ObjectAnnotations.REQUEST,
+          ObjectAnnotations.DATABASE_STATUS);
 
   private ClaimChanges() {}
 
   static Map<String, String> inUse(AgentClaim claim, AgentSpec spec) {
     var changes = new HashMap<String, String>();
     OF_REMOVAL.forEach(key -> changes.put(key, null));
-    changes.put(AgentClaim.DATA_ID, claim.dataId());
+    changes.put(ObjectAnnotations.DATA_ID, claim.dataId());
     if (claim.isRequested(AgentClaim.RESTORE)) {
-      changes.put(AgentClaim.RESTORED_FROM, claim.removedAt().toString());
+      changes.put(ObjectAnnotations.RESTORED_FROM, claim.removedAt().toString());
     }
     claim
         .part()
         .in(spec)
-        .ifPresent(part -> changes.put(AgentClaim.DEFINITION, Serialization.asJson(part)));
+        .ifPresent(part -> changes.put(ObjectAnnotations.DEFINITION, Serialization.asJson(part)));
     return changes;
   }
 
@@ -48,18 +50,18 @@ final class ClaimChanges {
   static Map<String, String> orphaned(AgentClaim claim, Duration keepFor, Instant now) {
     var second = now.truncatedTo(ChronoUnit.SECONDS);
     var changes = new HashMap<String, String>();
-    changes.put(AgentClaim.REMOVED_AT, second.toString());
-    if (claim.annotation(Labels.RETAIN).isEmpty()) {
-      changes.put(AgentClaim.KEPT_UNTIL, second.plus(keepFor).toString());
+    changes.put(ObjectAnnotations.REMOVED_AT, second.toString());
+    if (claim.annotation(ObjectAnnotations.RETAIN).isEmpty()) {
+      changes.put(ObjectAnnotations.KEPT_UNTIL, second.plus(keepFor).toString());
     }
     return changes;
   }
 
   static Map<String, String> removed(AgentClaim claim, Agent agent, Duration keepFor, Instant now) {
     var changes = orphaned(claim, keepFor, now);
-    if (!Labels.annotation(agent, AgentClaim.DISCARDED)
+    if (!Labels.annotation(agent, ResourceAnnotations.DISCARDED_CLAIMS)
         .contains(claim.claim().getMetadata().getUid())) {
-      changes.put(AgentClaim.RETURNS_TO, agent.getMetadata().getUid());
+      changes.put(ObjectAnnotations.RETURNS_TO, agent.getMetadata().getUid());
     }
     if (agent.getStatus() != null) {
       changes.putAll(savedStatus(claim, agent.getStatus().databases()));
@@ -72,7 +74,7 @@ final class ClaimChanges {
     return databases.stream()
         .filter(database -> claim.holdsBackups() && database.name().equals(claim.part().word()))
         .findFirst()
-        .map(database -> Map.of(AgentClaim.DATABASE_STATUS, Serialization.asJson(database)))
+        .map(database -> Map.of(ObjectAnnotations.DATABASE_STATUS, Serialization.asJson(database)))
         .orElse(Map.of());
   }
 
@@ -100,7 +102,7 @@ final class ClaimChanges {
                 .keptUntil()
                 .filter(end -> end.isAfter(claim.removedAt()) && end.isBefore(until))
                 .isPresent()
-        ? Map.of(AgentClaim.KEPT_UNTIL, until.toString())
+        ? Map.of(ObjectAnnotations.KEPT_UNTIL, until.toString())
         : Map.of();
   }
 

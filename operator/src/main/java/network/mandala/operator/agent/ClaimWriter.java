@@ -16,6 +16,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import network.mandala.agent.volume.AgentClaim;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.agent.plan.AgentPlan;
@@ -69,7 +71,7 @@ record ClaimWriter(KubernetesClient client, Duration keepFor) {
                   observed.name(),
                   backups.part().path());
     }
-    var changes = Collections.singletonMap(AgentClaim.BACKUPS_REFUSAL, refusal);
+    var changes = Collections.singletonMap(ObjectAnnotations.BACKUPS_REFUSAL, refusal);
     observed
         .volumes()
         .find(observed.name() + "-" + backups.part().word())
@@ -86,7 +88,7 @@ record ClaimWriter(KubernetesClient client, Duration keepFor) {
       if (!claim.isRemoved()
           && (successor.isPresent() || ClaimChanges.isUnused(claim, observed, plan))) {
         var changes = ClaimChanges.removed(claim, observed.agent(), keepFor, now);
-        changes.put(AgentClaim.REPLACED_BY, successor.orElse(null));
+        changes.put(ObjectAnnotations.REPLACED_BY, successor.orElse(null));
         if (successor.isEmpty()) {
           // The end of a task may be what allows this removal, and the status does not have it yet.
           changes.putAll(
@@ -124,7 +126,7 @@ record ClaimWriter(KubernetesClient client, Duration keepFor) {
                     ClaimChanges.removed(
                         claim,
                         agent,
-                        Labels.label(agent, Labels.PREVIEW).isEmpty() ? keepFor : Duration.ZERO,
+                        Labels.label(agent, LabelKeys.PREVIEW).isEmpty() ? keepFor : Duration.ZERO,
                         now)));
   }
 
@@ -178,7 +180,7 @@ record ClaimWriter(KubernetesClient client, Duration keepFor) {
                 : why.lines().findFirst().orElse("");
       }
     }
-    annotate(claim, Collections.singletonMap(AgentClaim.GROWTH_FAILURE, failure));
+    annotate(claim, Collections.singletonMap(ObjectAnnotations.GROWTH_FAILURE, failure));
     return size;
   }
 

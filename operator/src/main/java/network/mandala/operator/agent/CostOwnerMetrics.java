@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import network.mandala.accounting.cost.CostPart;
 import network.mandala.agent.volume.AgentClaim;
 import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
 
 /**
  * Tells billing which agent each pod and claim belongs to, because the kubelets' series have only
@@ -41,7 +42,7 @@ record CostOwnerMetrics(Supplier<Stream<PersistentVolumeClaim>> claims, Supplier
   }
 
   private static CostPart partOf(Pod pod) {
-    return switch (label(pod, PodLabels.COMPONENT)) {
+    return switch (label(pod, LabelKeys.COMPONENT)) {
       case PodLabels.COMPONENT_BUILD -> CostPart.BUILDS;
       case PodLabels.COMPONENT_DATABASE, PodLabels.COMPONENT_DATABASE_JOB -> CostPart.DATABASES;
       case COMPONENT_PROGRAM -> CostPart.JOBS;
@@ -59,7 +60,7 @@ record CostOwnerMetrics(Supplier<Stream<PersistentVolumeClaim>> claims, Supplier
         "namespace", object.getMetadata().getNamespace(),
         "object_kind", kind,
         "object_name", object.getMetadata().getName(),
-        "cost_agent", label(object, PodLabels.AGENT),
+        "cost_agent", label(object, LabelKeys.AGENT),
         "cost_part", part.text());
   }
 }

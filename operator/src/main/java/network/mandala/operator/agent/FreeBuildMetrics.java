@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.operator.build.ProviderFault;
 
 /** Tells billing which build pods failed through the provider's fault. Thread-safe. */
@@ -33,7 +34,7 @@ final class FreeBuildMetrics {
 
   void observe(Pod pod) {
     var metadata = pod.getMetadata();
-    if (PodLabels.COMPONENT_BUILD.equals(metadata.getLabels().get(PodLabels.COMPONENT))
+    if (PodLabels.COMPONENT_BUILD.equals(metadata.getLabels().get(LabelKeys.COMPONENT))
         && ProviderFault.hasEnded(pod)
         && pod.getStatus().getStartTime() != null) {
       forgetOld();

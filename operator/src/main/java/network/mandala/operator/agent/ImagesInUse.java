@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.job.InferenceJob;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.runner.Runner;
 import network.mandala.crds.spore.Spore;
@@ -83,7 +84,8 @@ final class ImagesInUse implements Usage {
                     .filter(
                         other ->
                             other instanceof CustomResource<?, ?>
-                                || !name.equals(other.getMetadata().getLabels().get(Labels.AGENT))))
+                                || !name.equals(
+                                    other.getMetadata().getLabels().get(LabelKeys.AGENT))))
             .map(Serialization::asJson));
   }
 
@@ -100,13 +102,13 @@ final class ImagesInUse implements Usage {
     others.addAll(client.resources(Spore.class).inNamespace(namespace).list().getItems());
     others.addAll(client.resources(InferenceJob.class).inNamespace(namespace).list().getItems());
     others.addAll(
-        client.pods().inNamespace(namespace).withoutLabel(Labels.AGENT).list().getItems());
+        client.pods().inNamespace(namespace).withoutLabel(LabelKeys.AGENT).list().getItems());
     others.addAll(
         client
             .apps()
             .controllerRevisions()
             .inNamespace(namespace)
-            .withoutLabel(Labels.AGENT)
+            .withoutLabel(LabelKeys.AGENT)
             .list()
             .getItems());
     return others;
@@ -161,7 +163,7 @@ final class ImagesInUse implements Usage {
 
   private static boolean isOver(Job job) {
     var labels = job.getMetadata().getLabels();
-    if (labels != null && Labels.COMPONENT_AGENT.equals(labels.get(Labels.COMPONENT))) {
+    if (labels != null && Labels.COMPONENT_AGENT.equals(labels.get(LabelKeys.COMPONENT))) {
       // A scheduled run builds no image.
       return true;
     }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.operator.reconcile.Labels;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,7 +53,7 @@ final class LeftoverHttpRoutes {
             Collectors.groupingByConcurrent(
                 route ->
                     new ResourceID(
-                        route.getMetadata().getLabels().get(Labels.AGENT),
+                        route.getMetadata().getLabels().get(LabelKeys.AGENT),
                         route.getMetadata().getNamespace())));
   }
 

@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.kubernetes.tenant.ContainerLog;
 import network.mandala.kubernetes.tenant.LogArchive;
 import network.mandala.operator.agent.workload.AgentPod;
@@ -98,7 +99,13 @@ final class LogArchiver implements AutoCloseable {
     var options =
         new ListOptionsBuilder()
             .withLabelSelector(
-                Labels.MANAGED_BY + "=" + Labels.MANDALA + "," + Labels.COMPONENT + "=" + COMPONENT)
+                Labels.MANAGED_BY
+                    + "="
+                    + Labels.MANDALA
+                    + ","
+                    + LabelKeys.COMPONENT
+                    + "="
+                    + COMPONENT)
             .withLimit(PAGE);
     do {
       var page = client.configMaps().inAnyNamespace().list(options.build());
@@ -117,7 +124,7 @@ final class LogArchiver implements AutoCloseable {
     var endings = new ArrayList<Ending>();
     if (pod.getStatus() == null
         || !Set.of(Labels.COMPONENT_AGENT, PodLabels.COMPONENT_RELEASE, PodLabels.COMPONENT_EGRESS)
-            .contains(Labels.label(pod, Labels.COMPONENT))) {
+            .contains(Labels.label(pod, LabelKeys.COMPONENT))) {
       return endings;
     }
     for (var status : pod.getStatus().getContainerStatuses()) {
@@ -152,7 +159,7 @@ final class LogArchiver implements AutoCloseable {
   }
 
   private static String container(Pod pod) {
-    return Labels.label(pod, Labels.COMPONENT).equals(PodLabels.COMPONENT_EGRESS)
+    return Labels.label(pod, LabelKeys.COMPONENT).equals(PodLabels.COMPONENT_EGRESS)
         ? EgressProxy.CONTAINER
         : AgentPod.CONTAINER;
   }
@@ -164,7 +171,7 @@ final class LogArchiver implements AutoCloseable {
             .plus(settings.keep());
     var run =
         new LogArchive.Run(
-            metadata.getLabels().get(Labels.AGENT), metadata.getName(), ending.attempt());
+            metadata.getLabels().get(LabelKeys.AGENT), metadata.getName(), ending.attempt());
     reads.acquireUninterruptibly();
     try {
       var lines = expiry.isAfter(clock.instant()) ? read(pod, ending) : List.<String>of();
@@ -216,7 +223,7 @@ final class LogArchiver implements AutoCloseable {
               .withNewMetadata()
               .withName(LogArchive.NAME)
               .withNamespace(namespace)
-              .withLabels(Map.of(Labels.MANAGED_BY, Labels.MANDALA, Labels.COMPONENT, COMPONENT))
+              .withLabels(Map.of(Labels.MANAGED_BY, Labels.MANDALA, LabelKeys.COMPONENT, COMPONENT))
               .endMetadata()
               .withBinaryData(after.entries())
               .build();

@@ -17,6 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 import network.mandala.accounting.money.Satoshis;
 import network.mandala.crds.agent.AgentModels;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectStatus;
@@ -37,9 +39,6 @@ import org.slf4j.LoggerFactory;
  */
 final class ModelKeys {
   static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
-
-  /** Annotation of the Secret and of the pods that read it: the key's ID in the ledger. */
-  private static final String KEY_ID = "mandala.network/model-key";
 
   private static final Logger log = LoggerFactory.getLogger(ModelKeys.class);
 
@@ -88,11 +87,12 @@ final class ModelKeys {
    * Secret of an earlier release has no ID, and restarts nothing.
    */
   static void markPods(Secret key, List<HasMetadata> desired) {
-    var id = Labels.annotation(key, KEY_ID);
+    var id = Labels.annotation(key, ObjectAnnotations.MODEL_KEY);
     for (var object : desired) {
       if (!id.isEmpty() && object instanceof Deployment deployment && reads(deployment, key)) {
         var pod = deployment.getSpec().getTemplate();
-        pod.setMetadata(pod.getMetadata().edit().addToAnnotations(KEY_ID, id).build());
+        pod.setMetadata(
+            pod.getMetadata().edit().addToAnnotations(ObjectAnnotations.MODEL_KEY, id).build());
       }
     }
   }
@@ -128,8 +128,8 @@ final class ModelKeys {
    * After a restore with a later ledger, the agent's valid key may be another than the Secret's.
    */
   static boolean isRevoked(Secret secret, Map<String, Long> validKeyByAgent) {
-    var valid = validKeyByAgent.get(Labels.label(secret, Labels.AGENT));
-    var id = Labels.annotation(secret, KEY_ID);
+    var valid = validKeyByAgent.get(Labels.label(secret, LabelKeys.AGENT));
+    var id = Labels.annotation(secret, ObjectAnnotations.MODEL_KEY);
     return valid == null || !(id.isEmpty() || id.equals(valid.toString()));
   }
 
@@ -160,8 +160,8 @@ final class ModelKeys {
     return secret
             .getMetadata()
             .getName()
-            .equals(ModelAccess.secretName(Labels.label(secret, Labels.AGENT)))
-        && !Labels.annotation(secret, Labels.CREATE_ONCE).isEmpty()
+            .equals(ModelAccess.secretName(Labels.label(secret, LabelKeys.AGENT)))
+        && !Labels.annotation(secret, ObjectAnnotations.CREATE_ONCE).isEmpty()
         && !secret.isMarkedForDeletion();
   }
 
@@ -195,7 +195,7 @@ final class ModelKeys {
   }
 
   private static Secret kept(Observed observed, Secret stored) {
-    var secret = secret(observed, Labels.annotation(stored, KEY_ID)).build();
+    var secret = secret(observed, Labels.annotation(stored, ObjectAnnotations.MODEL_KEY)).build();
     // Without the UID, applying would recreate a just-deleted Secret, empty.
     secret.getMetadata().setUid(stored.getMetadata().getUid());
     return secret;
@@ -204,8 +204,8 @@ final class ModelKeys {
   private static SecretBuilder secret(Observed observed, String keyId) {
     return new SecretBuilder()
         .withNewMetadataLike(observed.names().metadata(ModelAccess.secretName(observed.name())))
-        .addToAnnotations(Labels.CREATE_ONCE, "true")
-        .addToAnnotations(KEY_ID, keyId)
+        .addToAnnotations(ObjectAnnotations.CREATE_ONCE, "true")
+        .addToAnnotations(ObjectAnnotations.MODEL_KEY, keyId)
         .endMetadata();
   }
 
@@ -225,7 +225,7 @@ final class ModelKeys {
   /** By pods of a release that is being replaced. */
   private static boolean isInUse(Observed observed) {
     return observed.podsOf(Labels.COMPONENT_AGENT).stream()
-        .anyMatch(pod -> pod.getMetadata().getLabels().containsKey(Labels.MODELS));
+        .anyMatch(pod -> pod.getMetadata().getLabels().containsKey(LabelKeys.MODELS));
   }
 
   private static Optional<Secret> findCached(Observed observed) {

@@ -10,6 +10,7 @@ import java.util.List;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.operator.project.PodRemoval;
 import network.mandala.operator.reconcile.Labels;
 
@@ -49,9 +50,9 @@ final class QuickStop {
             .formatted(
                 Labels.MANAGED_BY,
                 Labels.MANDALA,
-                Labels.AGENT,
+                LabelKeys.AGENT,
                 agent.getMetadata().getName(),
-                Labels.COMPONENT,
+                LabelKeys.COMPONENT,
                 String.join(",", SERVERS));
     boolean done = true;
     for (var deployment : context.getSecondaryResourcesAsStream(Deployment.class).toList()) {
@@ -81,7 +82,7 @@ final class QuickStop {
   }
 
   private static boolean isServer(Pod pod) {
-    return SERVERS.contains(Labels.label(pod, Labels.COMPONENT));
+    return SERVERS.contains(Labels.label(pod, LabelKeys.COMPONENT));
   }
 
   /** Returns false if the owner was gone already, which a cache may not know. */

@@ -4,6 +4,8 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.util.Objects;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.agent.observed.LiveDeployment;
 import network.mandala.operator.agent.release.Rollout;
 import network.mandala.operator.reconcile.Labels;
@@ -22,7 +24,7 @@ final class RolloutSteps {
   static boolean canWait(HasMetadata child, HasMetadata before) {
     if (child instanceof Pod) {
       // Their Deployment tells when they are ready.
-      return Labels.COMPONENT_AGENT.equals(Labels.label(child, Labels.COMPONENT));
+      return Labels.COMPONENT_AGENT.equals(Labels.label(child, LabelKeys.COMPONENT));
     }
     if (before == null) {
       // The watch has overtaken the answer to our own write.
@@ -35,7 +37,7 @@ final class RolloutSteps {
   static boolean wasReplaced(HasMetadata gone, Deployment live) {
     return gone instanceof Pod
         && canWait(gone, null)
-        && !LiveDeployment.podsOf(live).equals(Labels.label(gone, LiveDeployment.RELEASE))
+        && !LiveDeployment.podsOf(live).equals(Labels.label(gone, LabelKeys.RELEASE))
         && isUnderway(live, live);
   }
 
@@ -51,6 +53,6 @@ final class RolloutSteps {
 
   private static String desiredHash(HasMetadata child) {
     var annotations = child.getMetadata().getAnnotations();
-    return annotations == null ? null : annotations.get(Labels.DESIRED_HASH);
+    return annotations == null ? null : annotations.get(ObjectAnnotations.DESIRED_HASH);
   }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.operator.agent.observed.AgentNames;
 import network.mandala.operator.config.GatewayRef;
 import network.mandala.operator.reconcile.Informers;
@@ -79,6 +80,6 @@ final class RouteObjects {
   private static <R extends HasMetadata> InformerEventSource<R, Agent> watch(
       Class<R> kind, EventSourceContext<Agent> context) {
     return Informers.ofChildren(
-        kind, Agent.class, Labels.AGENT_CHILDREN_SELECTOR, Labels.AGENT, context);
+        kind, Agent.class, Labels.AGENT_CHILDREN_SELECTOR, LabelKeys.AGENT, context);
   }
 }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import network.mandala.crds.agent.Runtime;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.registry.Access;
 
 /**
@@ -18,9 +19,6 @@ import network.mandala.operator.registry.Access;
  * build starts.
  */
 public final class BuildGrantSecret {
-
-  /** Annotation: when the grant expires (RFC 3339). */
-  static final String EXPIRES = "mandala.network/expires";
 
   private static final String HOST = "host";
   private static final String USERNAME = "username";
@@ -98,7 +96,7 @@ public final class BuildGrantSecret {
       ObjectMeta metadata, String project, String host, String grant, Instant expires) {
     return new SecretBuilder()
         .withNewMetadataLike(metadata)
-        .addToAnnotations(EXPIRES, expires.toString())
+        .addToAnnotations(ObjectAnnotations.EXPIRES, expires.toString())
         .endMetadata()
         .withImmutable(true)
         .addToData(HOST, base64(host))
@@ -110,7 +108,7 @@ public final class BuildGrantSecret {
   /** Whether a build can still begin with it. */
   public static boolean isFresh(Secret secret, Instant now) {
     var annotations = secret.getMetadata().getAnnotations();
-    var expires = annotations == null ? null : annotations.get(EXPIRES);
+    var expires = annotations == null ? null : annotations.get(ObjectAnnotations.EXPIRES);
     return expires != null && now.plus(SPARE).isBefore(Instant.parse(expires));
   }
 

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import network.mandala.crds.agent.AgentType;
 import network.mandala.crds.agent.Runtime;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.operator.reconcile.Hashes;
 import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.registry.Usage;
@@ -141,7 +142,7 @@ public record BuildInput(
         .withName(jobName())
         .withNamespace(namespace)
         .withLabels(Labels.ofAgent(project, agent))
-        .addToLabels(Labels.COMPONENT, Labels.COMPONENT_BUILD)
+        .addToLabels(LabelKeys.COMPONENT, Labels.COMPONENT_BUILD)
         .build();
   }
 

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.operator.reconcile.Jobs;
 
 /**
@@ -12,9 +13,6 @@ import network.mandala.operator.reconcile.Jobs;
  * API server holds all state.
  */
 public final class BuildQueue {
-
-  /** Label of Jobs that wait for their turn. */
-  static final String QUEUE = "mandala.network/queue";
 
   static final String DOCKERFILES = "dockerfiles";
 
@@ -28,7 +26,7 @@ public final class BuildQueue {
   public static boolean counts(Job job) {
     var labels = job.getMetadata().getLabels();
     return labels != null
-        && DOCKERFILES.equals(labels.get(QUEUE))
+        && DOCKERFILES.equals(labels.get(LabelKeys.QUEUE))
         && !job.isMarkedForDeletion()
         && !Jobs.isFinished(job);
   }

@@ -2,6 +2,7 @@ package network.mandala.operator.build;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.operator.reconcile.Hashes;
 import network.mandala.operator.reconcile.Labels;
 
@@ -37,7 +38,7 @@ public record ModelFetch(
         .withName(jobName())
         .withNamespace(namespace)
         .withLabels(Labels.ofRunner(project, runner))
-        .addToLabels(Labels.COMPONENT, Labels.COMPONENT_BUILD)
+        .addToLabels(LabelKeys.COMPONENT, Labels.COMPONENT_BUILD)
         .build();
   }
 }

@@ -19,6 +19,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.util.ArrayList;
 import java.util.List;
 import network.mandala.crds.agent.Runtime;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.operator.reconcile.RestrictedSecurityContext;
 
 /**
@@ -35,7 +36,7 @@ final class UserNamespaceBuildJob {
 
   static Job desired(BuildInput input, BuildLimits limits) {
     var job = BuildPod.job(input.metadata(), pod(input, limits));
-    job.getMetadata().getLabels().put(BuildQueue.QUEUE, BuildQueue.DOCKERFILES);
+    job.getMetadata().getLabels().put(LabelKeys.QUEUE, BuildQueue.DOCKERFILES);
     job.getSpec().setSuspend(true);
     return job;
   }

@@ -14,13 +14,13 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectCondition;
 import network.mandala.crds.project.ProjectReason;
 import network.mandala.crds.project.ProjectSpec;
 import network.mandala.crds.project.ProjectStatus;
 import network.mandala.operator.reconcile.Conditions;
-import network.mandala.operator.reconcile.Labels;
 import network.mandala.runtime.PeriodicTasks;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -79,7 +79,7 @@ public final class Canary implements AutoCloseable {
   public static boolean is(HasMetadata resource) {
     return NAME.equals(resource.getMetadata().getName())
         && resource.getMetadata().getAnnotations() != null
-        && resource.getMetadata().getAnnotations().containsKey(Labels.CANARY);
+        && resource.getMetadata().getAnnotations().containsKey(ResourceAnnotations.CANARY);
   }
 
   /** Call this when the replica becomes the leader. */
@@ -155,7 +155,7 @@ public final class Canary implements AutoCloseable {
   private static Project touched(Instant now) {
     var project = new Project();
     project.getMetadata().setName(NAME);
-    project.getMetadata().setAnnotations(Map.of(Labels.CANARY, "true"));
+    project.getMetadata().setAnnotations(Map.of(ResourceAnnotations.CANARY, "true"));
     project.setSpec(new ProjectSpec(TOUCHED + now, null, null, null, null, null, null));
     return project;
   }

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.reconcile.Hashes;
 
 /**
@@ -18,10 +19,6 @@ import network.mandala.operator.reconcile.Hashes;
  * always match.
  */
 public final class CertificateSecret {
-
-  private static final String HOST = "mandala.network/certificate-host";
-  private static final String EXPIRES = "mandala.network/certificate-expires";
-  private static final String RENEW = "mandala.network/certificate-renew";
 
   private CertificateSecret() {}
 
@@ -48,9 +45,9 @@ public final class CertificateSecret {
         .withOwnerReferences(request.owner())
         .withAnnotations(
             Map.of(
-                HOST, request.host(),
-                EXPIRES, format(expires),
-                RENEW, format(renewAt(begins, expires))))
+                ObjectAnnotations.CERTIFICATE_HOST, request.host(),
+                ObjectAnnotations.CERTIFICATE_EXPIRES, format(expires),
+                ObjectAnnotations.CERTIFICATE_RENEW, format(renewAt(begins, expires))))
         .endMetadata()
         .withType("kubernetes.io/tls")
         .withImmutable(true)
@@ -85,14 +82,14 @@ public final class CertificateSecret {
 
   private static Optional<Facts> facts(Secret secret) {
     var annotations = secret.getMetadata().getAnnotations();
-    return annotations == null || !annotations.containsKey(HOST)
+    return annotations == null || !annotations.containsKey(ObjectAnnotations.CERTIFICATE_HOST)
         ? Optional.empty()
         : Optional.of(
             new Facts(
                 secret.getMetadata().getName(),
-                annotations.get(HOST),
-                Instant.parse(annotations.get(EXPIRES)),
-                Instant.parse(annotations.get(RENEW))));
+                annotations.get(ObjectAnnotations.CERTIFICATE_HOST),
+                Instant.parse(annotations.get(ObjectAnnotations.CERTIFICATE_EXPIRES)),
+                Instant.parse(annotations.get(ObjectAnnotations.CERTIFICATE_RENEW))));
   }
 
   private static String format(Instant time) {

@@ -8,6 +8,8 @@ import java.util.Base64;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.reconcile.Hashes;
 import network.mandala.operator.reconcile.Labels;
 
@@ -33,14 +35,8 @@ record OrderRecord(
   private static final String COMPONENT = "acme-order";
   static final Map<String, String> LABELS =
       Collections.unmodifiableMap(
-          new TreeMap<>(Map.of(Labels.MANAGED_BY, Labels.MANDALA, Labels.COMPONENT, COMPONENT)));
+          new TreeMap<>(Map.of(Labels.MANAGED_BY, Labels.MANDALA, LabelKeys.COMPONENT, COMPONENT)));
 
-  private static final String HOST = "mandala.network/acme-host";
-  private static final String LOCATION = "mandala.network/acme-order";
-  private static final String FAILURES = "mandala.network/acme-failures";
-  private static final String AWAY = "mandala.network/acme-away";
-  private static final String MESSAGE = "mandala.network/acme-message";
-  private static final String RETRY_AT = "mandala.network/acme-retry-at";
   private static final String KEY = "key.pem";
 
   static OrderRecord begin(String host, String key) {
@@ -75,12 +71,12 @@ record OrderRecord(
 
   Secret toSecret(String namespace) {
     var annotations = new TreeMap<String, String>();
-    annotations.put(HOST, host);
-    annotations.put(LOCATION, location);
-    annotations.put(FAILURES, String.valueOf(failures));
-    annotations.put(AWAY, String.valueOf(outage));
-    annotations.put(MESSAGE, message);
-    annotations.put(RETRY_AT, retryAt.toString());
+    annotations.put(ObjectAnnotations.ACME_HOST, host);
+    annotations.put(ObjectAnnotations.ACME_ORDER, location);
+    annotations.put(ObjectAnnotations.ACME_FAILURES, String.valueOf(failures));
+    annotations.put(ObjectAnnotations.ACME_AWAY, String.valueOf(outage));
+    annotations.put(ObjectAnnotations.ACME_MESSAGE, message);
+    annotations.put(ObjectAnnotations.ACME_RETRY_AT, retryAt.toString());
     return new SecretBuilder()
         .withNewMetadata()
         .withName(name(host))
@@ -95,13 +91,13 @@ record OrderRecord(
   static OrderRecord parse(Secret secret) {
     var annotations = secret.getMetadata().getAnnotations();
     return new OrderRecord(
-        annotations.get(HOST),
+        annotations.get(ObjectAnnotations.ACME_HOST),
         new String(
             Base64.getDecoder().decode(secret.getData().get(KEY)), StandardCharsets.US_ASCII),
-        annotations.get(LOCATION),
-        Integer.parseInt(annotations.get(FAILURES)),
-        Boolean.parseBoolean(annotations.get(AWAY)),
-        annotations.get(MESSAGE),
-        Instant.parse(annotations.get(RETRY_AT)));
+        annotations.get(ObjectAnnotations.ACME_ORDER),
+        Integer.parseInt(annotations.get(ObjectAnnotations.ACME_FAILURES)),
+        Boolean.parseBoolean(annotations.get(ObjectAnnotations.ACME_AWAY)),
+        annotations.get(ObjectAnnotations.ACME_MESSAGE),
+        Instant.parse(annotations.get(ObjectAnnotations.ACME_RETRY_AT)));
   }
 }

@@ -16,9 +16,9 @@ import network.mandala.crds.agent.DatabaseRequest;
 import network.mandala.crds.agent.DatabaseRequestState;
 import network.mandala.crds.agent.DatabaseState;
 import network.mandala.crds.agent.DatabaseStatus;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.operator.reconcile.Hashes;
 import network.mandala.operator.reconcile.Jobs;
-import network.mandala.operator.reconcile.Labels;
 
 /** The backups and restores of one database: requests, progress and desired objects. Pure. */
 public final class DatabaseBackups {
@@ -67,7 +67,8 @@ public final class DatabaseBackups {
     this.before = before;
     this.jobs =
         jobs.stream()
-            .filter(job -> engine.word().equals(job.getMetadata().getLabels().get(Labels.DATABASE)))
+            .filter(
+                job -> engine.word().equals(job.getMetadata().getLabels().get(LabelKeys.DATABASE)))
             .toList();
     this.pods = pods;
   }

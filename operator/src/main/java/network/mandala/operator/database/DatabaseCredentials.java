@@ -8,15 +8,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.reconcile.Labels;
 
 /**
  * The Secret of a database, with a generated password. It is never updated; rotation recreates it.
  */
 public final class DatabaseCredentials {
-
-  /** Annotation: the rotation request that created this Secret. */
-  static final String ROTATION = "mandala.network/rotation";
 
   /** This prefix and the fixed length allow redacting a password without knowing it. */
   private static final String MARK = "mdb";
@@ -39,12 +37,12 @@ public final class DatabaseCredentials {
     var secret =
         new SecretBuilder()
             .withNewMetadataLike(input.metadata(input.name(), Labels.COMPONENT_DATABASE))
-            .addToAnnotations(Labels.CREATE_ONCE, "true")
+            .addToAnnotations(ObjectAnnotations.CREATE_ONCE, "true")
             .endMetadata()
             .withData(data)
             .build();
     if (!input.rotation().isEmpty()) {
-      secret.getMetadata().getAnnotations().put(ROTATION, input.rotation());
+      secret.getMetadata().getAnnotations().put(ObjectAnnotations.ROTATION, input.rotation());
     }
     return secret;
   }
@@ -76,7 +74,7 @@ public final class DatabaseCredentials {
   /** Empty if the password was never rotated. */
   public static String rotationOf(Secret secret) {
     var annotations = secret.getMetadata().getAnnotations();
-    return annotations == null ? "" : annotations.getOrDefault(ROTATION, "");
+    return annotations == null ? "" : annotations.getOrDefault(ObjectAnnotations.ROTATION, "");
   }
 
   /** Masks all generated passwords. */

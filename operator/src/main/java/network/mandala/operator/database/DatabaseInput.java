@@ -11,6 +11,8 @@ import network.mandala.crds.agent.Database;
 import network.mandala.crds.agent.DatabaseAuthentication;
 import network.mandala.crds.agent.DatabaseBackup;
 import network.mandala.crds.agent.Retain;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.config.OperatorConfig;
 import network.mandala.operator.reconcile.Labels;
 
@@ -88,19 +90,19 @@ public record DatabaseInput(
   /** Labels of the server's pod and of everything that belongs to it. */
   Map<String, String> labels(String component) {
     var labels = Labels.ofAgent(project, agent);
-    labels.put(Labels.COMPONENT, component);
-    labels.put(Labels.DATABASE, engine.word());
+    labels.put(LabelKeys.COMPONENT, component);
+    labels.put(LabelKeys.DATABASE, engine.word());
     return labels;
   }
 
   Map<String, String> selector() {
     return new TreeMap<>(
         Map.of(
-            Labels.AGENT,
+            LabelKeys.AGENT,
             agent,
-            Labels.COMPONENT,
+            LabelKeys.COMPONENT,
             Labels.COMPONENT_DATABASE,
-            Labels.DATABASE,
+            LabelKeys.DATABASE,
             engine.word()));
   }
 
@@ -116,7 +118,7 @@ public record DatabaseInput(
   ObjectMeta volumeMetadata(String objectName, String component) {
     var metadata = metadata(objectName, component);
     if (spec.retain() == Retain.KEEP) {
-      metadata.setAnnotations(new TreeMap<>(Map.of(Labels.RETAIN, "true")));
+      metadata.setAnnotations(new TreeMap<>(Map.of(ObjectAnnotations.RETAIN, "true")));
     }
     return metadata;
   }

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.JobSpec;
 import io.fabric8.kubernetes.api.model.batch.v1.JobSpecBuilder;
 import java.util.List;
 import java.util.Map;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.operator.reconcile.Hashes;
 import network.mandala.operator.reconcile.Labels;
 
@@ -163,7 +164,7 @@ final class DatabaseJob {
   private static Map<String, String> podLabels(DatabaseInput input) {
     var labels = input.labels(Labels.COMPONENT_DATABASE_JOB);
     if (input.backup().s3Secret() != null) {
-      labels.put(Labels.BUCKET, "true");
+      labels.put(LabelKeys.BUCKET, "true");
     }
     return labels;
   }

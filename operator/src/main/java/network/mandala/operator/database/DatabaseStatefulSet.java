@@ -17,18 +17,14 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.Database;
 import network.mandala.crds.agent.DatabaseAuthentication;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.reconcile.Labels;
 
 /** The database server. A StatefulSet never runs two pods on the same volume. */
 public final class DatabaseStatefulSet {
 
   static final String CONTAINER = "database";
-
-  /** Pod annotation: a new value restarts the server with the new password. */
-  static final String ROTATION = DatabaseCredentials.ROTATION;
-
-  /** Pod annotation: a new value restarts the server with the restored data. */
-  static final String RESTORED = "mandala.network/restored";
 
   private static final long GRACE_SECONDS = 60;
   private static final int SECONDS_TO_PROBE = 5;
@@ -41,10 +37,10 @@ public final class DatabaseStatefulSet {
   static StatefulSet desired(DatabaseInput input) {
     var annotations = new TreeMap<String, String>();
     if (!input.rotation().isEmpty()) {
-      annotations.put(ROTATION, input.rotation());
+      annotations.put(ObjectAnnotations.ROTATION, input.rotation());
     }
     if (!input.restored().isEmpty()) {
-      annotations.put(RESTORED, input.restored());
+      annotations.put(ObjectAnnotations.RESTORED, input.restored());
     }
     return new StatefulSetBuilder()
         .withMetadata(input.metadata(input.name(), Labels.COMPONENT_DATABASE))
@@ -60,7 +56,7 @@ public final class DatabaseStatefulSet {
         .withNewTemplate()
         .withNewMetadata()
         .withLabels(input.labels(Labels.COMPONENT_DATABASE))
-        .addToLabels(input.isPasswordless() ? Map.of(Labels.PASSWORDLESS, "true") : Map.of())
+        .addToLabels(input.isPasswordless() ? Map.of(LabelKeys.PASSWORDLESS, "true") : Map.of())
         .withAnnotations(annotations.isEmpty() ? null : annotations)
         .endMetadata()
         .withSpec(pod(input))
@@ -71,12 +67,12 @@ public final class DatabaseStatefulSet {
 
   /** The restore that last restarted the server; empty if none did. */
   public static String restoredOf(StatefulSet server) {
-    return podAnnotation(server, RESTORED);
+    return podAnnotation(server, ObjectAnnotations.RESTORED);
   }
 
   /** The rotation that its pods start with; empty if there was none. */
   public static String rotationOf(StatefulSet server) {
-    return podAnnotation(server, ROTATION);
+    return podAnnotation(server, ObjectAnnotations.ROTATION);
   }
 
   /** The memory that its pods start with. */
@@ -87,7 +83,12 @@ public final class DatabaseStatefulSet {
 
   /** Whether its pods ask for the password. */
   public static DatabaseAuthentication authenticationOf(StatefulSet server) {
-    return server.getSpec().getTemplate().getMetadata().getLabels().containsKey(Labels.PASSWORDLESS)
+    return server
+            .getSpec()
+            .getTemplate()
+            .getMetadata()
+            .getLabels()
+            .containsKey(LabelKeys.PASSWORDLESS)
         ? DatabaseAuthentication.NONE
         : DatabaseAuthentication.PASSWORD;
   }

@@ -4,6 +4,7 @@ import java.util.Locale;
 import network.mandala.crds.agent.DatabaseAnnotations;
 import network.mandala.crds.agent.DatabaseRequest;
 import network.mandala.crds.agent.DatabaseStatus;
+import network.mandala.crds.metadata.ResourceAnnotations;
 
 /** A one-time request for a database. */
 public enum DatabaseTask {
@@ -44,6 +45,6 @@ public enum DatabaseTask {
 
   /** The operator's annotation, with the hash of the last request that may not start again. */
   String mark(DatabaseEngine engine) {
-    return "mandala.network/started-" + word() + "-" + engine.word();
+    return ResourceAnnotations.STARTED_PREFIX + word() + "-" + engine.word();
   }
 }

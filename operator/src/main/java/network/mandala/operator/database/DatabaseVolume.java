@@ -9,6 +9,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import network.mandala.agent.volume.AgentClaim;
 import network.mandala.crds.agent.DatabaseCopy;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.reconcile.Labels;
 
 /**
@@ -25,7 +26,8 @@ final class DatabaseVolume {
   static PersistentVolumeClaim ofData(DatabaseInput input) {
     var metadata = input.volumeMetadata(input.claims().data(), Labels.COMPONENT_DATABASE).edit();
     if (input.version() != null) {
-      metadata.addToAnnotations(AgentClaim.VERSION, String.valueOf(input.version().major()));
+      metadata.addToAnnotations(
+          ObjectAnnotations.DATABASE_VERSION, String.valueOf(input.version().major()));
     }
     return claim(metadata.build(), input.spec().size());
   }
@@ -39,7 +41,7 @@ final class DatabaseVolume {
     var initial = input.backup().initialSize();
     boolean grows =
         needsRoom
-            || (live != null && live.annotation(AgentClaim.GROWTH_FAILURE).isPresent())
+            || (live != null && live.annotation(ObjectAnnotations.GROWTH_FAILURE).isPresent())
             || isHalfFull(backups, Quantity.parse(initial));
     var size = Quantity.parse(grows ? input.backup().size() : initial);
     return claim(
@@ -51,7 +53,7 @@ final class DatabaseVolume {
   static EnvVar roomForBackups(DatabaseInput input) {
     var live = input.claims().liveBackups();
     var room =
-        live != null && live.annotation(AgentClaim.GROWTH_FAILURE).isPresent()
+        live != null && live.annotation(ObjectAnnotations.GROWTH_FAILURE).isPresent()
             ? live.size()
             : atLeast(Quantity.parse(input.backup().size()), live);
     var bytes = room.getNumericalAmount().min(MOST_BYTES).toBigInteger();

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import network.mandala.crds.condition.StatusConditions;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectCondition;
 import network.mandala.crds.project.ProjectReason;
@@ -17,8 +18,6 @@ import network.mandala.ledger.project.AccountConflict;
  * can do. Pure.
  */
 public record AccountRefusal(ProjectReason reason, String message) {
-  /** Holds the Project's UID, so that a copy of the Project in a backup reopens nothing. */
-  private static final String REOPEN = "mandala.network/reopen-account";
 
   /** The refusal that the Project's status reports. */
   public static Optional<AccountRefusal> findReported(Project project) {
@@ -59,7 +58,9 @@ public record AccountRefusal(ProjectReason reason, String message) {
   static boolean isReopenRequested(Project project) {
     var metadata = project.getMetadata();
     return metadata.getAnnotations() != null
-        && metadata.getUid().equals(metadata.getAnnotations().get(REOPEN));
+        && metadata
+            .getUid()
+            .equals(metadata.getAnnotations().get(ResourceAnnotations.REOPEN_ACCOUNT));
   }
 
   static AccountRefusal of(AccountConflict conflict, Project project, String projectId) {
@@ -69,7 +70,11 @@ public record AccountRefusal(ProjectReason reason, String message) {
           new AccountRefusal(
               ProjectReason.ACCOUNT_CLOSED,
               "Account %s was closed when a project with this ID was deleted. Delete this Project, and create one with a new ID. To give this one the old balance instead, check its members, and run: kubectl annotate --overwrite projects.mandala.network %s %s=%s"
-                  .formatted(projectId, metadata.getName(), REOPEN, metadata.getUid()));
+                  .formatted(
+                      projectId,
+                      metadata.getName(),
+                      ResourceAnnotations.REOPEN_ACCOUNT,
+                      metadata.getUid()));
       case OTHER_NETWORK ->
           new AccountRefusal(
               ProjectReason.ACCOUNT_ON_OTHER_NETWORK,

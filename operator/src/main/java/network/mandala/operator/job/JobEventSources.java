@@ -19,6 +19,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import network.mandala.candidates.RunnerCandidates;
 import network.mandala.crds.job.InferenceJob;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.runner.Runner;
@@ -106,7 +107,7 @@ final class JobEventSources {
   private <R extends HasMetadata> InformerEventSource<R, InferenceJob> childrenOf(
       Class<R> kind, Consumer<R> trim) {
     return Informers.ofChildren(
-        kind, InferenceJob.class, Labels.JOB_CHILDREN_SELECTOR, Labels.JOB, trim, context);
+        kind, InferenceJob.class, Labels.JOB_CHILDREN_SELECTOR, LabelKeys.JOB, trim, context);
   }
 
   private static boolean changesJobs(Project now, Project before) {

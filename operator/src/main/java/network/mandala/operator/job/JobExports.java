@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import network.mandala.crds.job.InferenceJob;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Project;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.kubernetes.tenant.ReadRequests;
@@ -19,12 +20,12 @@ import org.slf4j.LoggerFactory;
 record JobExports(KubernetesClient client, JobSecrets secrets, JobOutputs outputs) {
   private static final Logger log = LoggerFactory.getLogger(JobExports.class);
   private static final String PATH =
-      "/metadata/annotations/" + ReadRequests.EXPORT.replace("/", "~1");
+      "/metadata/annotations/" + ResourceAnnotations.EXPORT.replace("/", "~1");
   private static final int PATCH_TEST_FAILED = 422;
 
   /** A failure is not retried soon: the tenant asks again. */
   void answer(InferenceJob job, Project project) {
-    var request = Labels.annotation(job, ReadRequests.EXPORT);
+    var request = Labels.annotation(job, ResourceAnnotations.EXPORT);
     int at = request.indexOf('@');
     if (request.isEmpty()
         || request.equals(ReadRequests.EXPORTED)

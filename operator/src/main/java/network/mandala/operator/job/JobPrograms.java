@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import network.mandala.crds.job.InferenceJob;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Namespaces;
-import network.mandala.kubernetes.tenant.ReadRequests;
 import network.mandala.operator.image.JobOutputs;
 import network.mandala.operator.jobpod.Kueue;
 import network.mandala.operator.jobpod.ProgramJob;
@@ -121,7 +121,7 @@ final class JobPrograms {
   boolean forget(InferenceJob job) {
     var status = Observed.statusOf(job);
     if ((status.output() != null && status.output().artifact() != null)
-        || !Labels.annotation(job, ReadRequests.EXPORT).isEmpty()) {
+        || !Labels.annotation(job, ResourceAnnotations.EXPORT).isEmpty()) {
       return Namespaces.projectOf(job.getMetadata().getNamespace())
           .map(project -> outputs.delete(project, job.getMetadata().getName()))
           .orElse(true);

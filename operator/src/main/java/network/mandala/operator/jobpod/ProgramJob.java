@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.TreeMap;
 import network.mandala.crds.job.InferenceJob;
 import network.mandala.crds.job.Program;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.reference.SecretKey;
 import network.mandala.operator.image.PullPolicy;
@@ -57,8 +58,8 @@ public final class ProgramJob {
     var labels = Labels.ofJob(Namespaces.projectOf(namespace).orElse(""), name);
     var kueue = Kueue.labelsOf(job);
     var ofPod = new TreeMap<>(labels);
-    ofPod.put(Labels.COMPONENT, Labels.COMPONENT_PROGRAM);
-    ofPod.put(Labels.SANDBOX, Labels.RESTRICTED);
+    ofPod.put(LabelKeys.COMPONENT, Labels.COMPONENT_PROGRAM);
+    ofPod.put(LabelKeys.SANDBOX, Labels.RESTRICTED);
     labels.putAll(kueue);
     return new JobBuilder()
         .withNewMetadata()

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import java.util.List;
 import java.util.stream.Stream;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.operator.reconcile.Labels;
 
 /**
@@ -37,7 +38,9 @@ public final class EgressPolicies {
     return proxies;
   }
 
-  /** Returns the policy without the pods that have one of these values of {@link Labels#EGRESS}. */
+  /**
+   * Returns the policy without the pods that have one of these values of {@link LabelKeys#EGRESS}.
+   */
   static NetworkPolicy except(NetworkPolicy policy, String... values) {
     return policy
         .edit()
@@ -82,7 +85,7 @@ public final class EgressPolicies {
     var pods =
         new LabelSelectorBuilder()
             .addNewMatchExpression()
-            .withKey(Labels.FORK)
+            .withKey(LabelKeys.FORK)
             .withOperator(amongForks)
             .withValues("true")
             .endMatchExpression()
@@ -106,7 +109,7 @@ public final class EgressPolicies {
   private static LabelSelector narrow(LabelSelector pods, String operator, String... values) {
     return pods.edit()
         .addNewMatchExpression()
-        .withKey(Labels.EGRESS)
+        .withKey(LabelKeys.EGRESS)
         .withOperator(operator)
         .withValues(values)
         .endMatchExpression()

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Project;
 import network.mandala.operator.canary.Canary;
 import network.mandala.operator.reconcile.Background;
@@ -106,7 +107,7 @@ final class ProjectEventSources implements ProjectDirectory {
 
   private <R extends HasMetadata> EventSource<?, Project> children(Class<R> kind) {
     return Informers.ofChildren(
-        kind, Project.class, Labels.PROJECT_CHILDREN_SELECTOR, Labels.PROJECT, context);
+        kind, Project.class, Labels.PROJECT_CHILDREN_SELECTOR, LabelKeys.PROJECT, context);
   }
 
   private EventSource<?, Project> trustBundles() {
@@ -114,7 +115,7 @@ final class ProjectEventSources implements ProjectDirectory {
         ConfigMap.class,
         Project.class,
         Labels.PROJECT_CHILDREN_SELECTOR,
-        Labels.PROJECT,
+        LabelKeys.PROJECT,
         new SharedConfigMapText(),
         context);
   }
@@ -125,7 +126,7 @@ final class ProjectEventSources implements ProjectDirectory {
         ResourceQuota.class,
         Project.class,
         Labels.PROJECT_CHILDREN_SELECTOR,
-        Labels.PROJECT,
+        LabelKeys.PROJECT,
         (now, before) ->
             !Objects.equals(now.getSpec(), before.getSpec())
                 || !Objects.equals(now.getMetadata().getLabels(), before.getMetadata().getLabels())

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.AgentActivity;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Egress;
 import network.mandala.crds.project.Mail;
 import network.mandala.crds.project.Namespaces;
@@ -69,7 +70,7 @@ final class ProjectPolicies {
   private static final String NAMESPACE_NAME = "kubernetes.io/metadata.name";
   private static final LabelSelector EVERYTHING = new LabelSelector();
 
-  private static final Map<String, String> FORK = Map.of(Labels.FORK, "true");
+  private static final Map<String, String> FORK = Map.of(LabelKeys.FORK, "true");
 
   private final String project;
   private final String namespace;
@@ -146,7 +147,7 @@ final class ProjectPolicies {
         .withPodSelector(
             new LabelSelectorBuilder()
                 .addNewMatchExpression()
-                .withKey(Labels.COMPONENT)
+                .withKey(LabelKeys.COMPONENT)
                 .withOperator("NotIn")
                 .withValues(
                     Labels.COMPONENT_BUILD,
@@ -154,12 +155,12 @@ final class ProjectPolicies {
                     Labels.COMPONENT_DATABASE_JOB)
                 .endMatchExpression()
                 .addNewMatchExpression()
-                .withKey(Labels.SANDBOX)
+                .withKey(LabelKeys.SANDBOX)
                 .withOperator("NotIn")
                 .withValues(Labels.RESTRICTED)
                 .endMatchExpression()
                 .addNewMatchExpression()
-                .withKey(Labels.FORK)
+                .withKey(LabelKeys.FORK)
                 .withOperator("DoesNotExist")
                 .endMatchExpression()
                 .build())
@@ -181,7 +182,7 @@ final class ProjectPolicies {
         labels(FORK)
             .edit()
             .addNewMatchExpression()
-            .withKey(Labels.COMPONENT)
+            .withKey(LabelKeys.COMPONENT)
             .withOperator("NotIn")
             .withValues(
                 Labels.COMPONENT_BUILD, Labels.COMPONENT_DATABASE, Labels.COMPONENT_DATABASE_JOB)
@@ -230,7 +231,7 @@ final class ProjectPolicies {
     }
     return named("builds")
         .editSpec()
-        .withPodSelector(labels(Map.of(Labels.COMPONENT, Labels.COMPONENT_BUILD)))
+        .withPodSelector(labels(Map.of(LabelKeys.COMPONENT, Labels.COMPONENT_BUILD)))
         .withPolicyTypes("Ingress", "Egress")
         .withEgress(out)
         .endSpec()
@@ -255,7 +256,7 @@ final class ProjectPolicies {
             among
                 .edit()
                 .addNewMatchExpression()
-                .withKey(Labels.COMPONENT)
+                .withKey(LabelKeys.COMPONENT)
                 .withOperator("In")
                 .withValues(Labels.COMPONENT_DATABASE, Labels.COMPONENT_DATABASE_JOB)
                 .endMatchExpression()
@@ -271,7 +272,7 @@ final class ProjectPolicies {
   private NetworkPolicy buckets(Egress egress) {
     return named("buckets")
         .editSpec()
-        .withPodSelector(exceptForks(labels(Map.of(Labels.BUCKET, "true"))))
+        .withPodSelector(exceptForks(labels(Map.of(LabelKeys.BUCKET, "true"))))
         .withPolicyTypes("Egress")
         .withEgress(agents(egress).getSpec().getEgress())
         .endSpec()
@@ -282,7 +283,7 @@ final class ProjectPolicies {
   private NetworkPolicy models() {
     return named("models")
         .editSpec()
-        .withPodSelector(labels(Map.of(Labels.MODELS, "true")))
+        .withPodSelector(labels(Map.of(LabelKeys.MODELS, "true")))
         .withPolicyTypes("Egress")
         .withEgress(
             to(
@@ -303,7 +304,7 @@ final class ProjectPolicies {
     return Optional.of(
         named("telemetry")
             .editSpec()
-            .withPodSelector(labels(Map.of(Labels.TELEMETRY, "true")))
+            .withPodSelector(labels(Map.of(LabelKeys.TELEMETRY, "true")))
             .withPolicyTypes("Egress")
             .withEgress(
                 to(
@@ -317,7 +318,7 @@ final class ProjectPolicies {
   private NetworkPolicy programs() {
     return named("programs")
         .editSpec()
-        .withPodSelector(labels(Map.of(Labels.COMPONENT, Labels.COMPONENT_PROGRAM)))
+        .withPodSelector(labels(Map.of(LabelKeys.COMPONENT, Labels.COMPONENT_PROGRAM)))
         .withPolicyTypes("Ingress", "Egress")
         .withIngress(
             new NetworkPolicyIngressRuleBuilder()
@@ -414,7 +415,7 @@ final class ProjectPolicies {
   private static LabelSelector exceptForks(LabelSelector pods) {
     return pods.edit()
         .addNewMatchExpression()
-        .withKey(Labels.FORK)
+        .withKey(LabelKeys.FORK)
         .withOperator("DoesNotExist")
         .endMatchExpression()
         .build();

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.operator.reconcile.Labels;
 import network.mandala.webhook.rule.Quantities;
 
@@ -131,16 +132,16 @@ public final class QuotaShortage {
 
   private static String consumer(Pod pod) {
     var labels = pod.getMetadata().getLabels();
-    if (labels.containsKey(Labels.RUNNER)) {
-      return "runner " + labels.get(Labels.RUNNER);
+    if (labels.containsKey(LabelKeys.RUNNER)) {
+      return "runner " + labels.get(LabelKeys.RUNNER);
     }
-    var agent = labels.getOrDefault(Labels.AGENT, pod.getMetadata().getName());
-    return switch (labels.getOrDefault(Labels.COMPONENT, "")) {
+    var agent = labels.getOrDefault(LabelKeys.AGENT, pod.getMetadata().getName());
+    return switch (labels.getOrDefault(LabelKeys.COMPONENT, "")) {
       case Labels.COMPONENT_BUILD -> "build of " + agent;
       case PodLabels.COMPONENT_EGRESS -> "egress proxy of " + agent;
       case Labels.COMPONENT_FRONTEND -> "frontend of " + agent;
       case Labels.COMPONENT_DATABASE, Labels.COMPONENT_DATABASE_JOB ->
-          "database %s of %s".formatted(labels.get(Labels.DATABASE), agent);
+          "database %s of %s".formatted(labels.get(LabelKeys.DATABASE), agent);
       default -> "agent " + agent;
     };
   }

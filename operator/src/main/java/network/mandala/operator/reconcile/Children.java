@@ -25,6 +25,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.crds.project.Project;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * <p>A child differs if a desired field has another value ({@link Drift}), or if the hash of the
  * desired object has changed, which detects removed fields. Jobs, revisions and immutable Secrets
  * are created once, so their names must change with their content. See also {@link
- * Labels#CREATE_ONCE}.
+ * ObjectAnnotations#CREATE_ONCE}.
  *
  * <p>Every child must carry our {@link Labels}. A claim or a retained Secret gets no owner and is
  * never deleted. One in another namespace gets no owner either, because the garbage collector would
@@ -147,9 +148,9 @@ public final class Children {
     private <R extends HasMetadata> void update(Class<R> kind, R child, HasMetadata seen) {
       var desired = asMap(child);
       var hash = Hashes.of(desired);
-      child.getMetadata().getAnnotations().put(Labels.DESIRED_HASH, hash);
+      child.getMetadata().getAnnotations().put(ObjectAnnotations.DESIRED_HASH, hash);
       var differences = Drift.between(desired, asMap(seen));
-      var lastApplied = seen.getMetadata().getAnnotations().get(Labels.DESIRED_HASH);
+      var lastApplied = seen.getMetadata().getAnnotations().get(ObjectAnnotations.DESIRED_HASH);
       if (differences.isEmpty() && hash.equals(lastApplied)) {
         passed(child, seen);
         return;
@@ -167,7 +168,7 @@ public final class Children {
     /** A cached object may be desired as it is, and must then keep its annotation. */
     private void passed(HasMetadata child, HasMetadata seen) {
       if (child.getMetadata().getResourceVersion() == null && !isMadeOnce(child)) {
-        child.getMetadata().getAnnotations().remove(Labels.DESIRED_HASH);
+        child.getMetadata().getAnnotations().remove(ObjectAnnotations.DESIRED_HASH);
         checks.passed(child, seen);
       }
     }
@@ -196,14 +197,14 @@ public final class Children {
     private <R extends HasMetadata> void create(Class<R> kind, R child, String version) {
       var metadata = child.getMetadata();
       var given = metadata.getResourceVersion();
-      metadata.getAnnotations().put(Labels.DESIRED_HASH, Hashes.of(asMap(child)));
+      metadata.getAnnotations().put(ObjectAnnotations.DESIRED_HASH, Hashes.of(asMap(child)));
       metadata.setResourceVersion(version);
       R written;
       try {
         written = child instanceof Service ? writeNewService(child) : write(child);
       } finally {
         metadata.setResourceVersion(given);
-        metadata.getAnnotations().remove(Labels.DESIRED_HASH);
+        metadata.getAnnotations().remove(ObjectAnnotations.DESIRED_HASH);
       }
       remember(kind, written, null);
       passed(child, written);
@@ -276,7 +277,7 @@ public final class Children {
       metadata.setAnnotations(annotations);
       metadata.setOwnerReferences(
           child instanceof PersistentVolumeClaim
-                  || annotations.containsKey(Labels.RETAIN)
+                  || annotations.containsKey(ObjectAnnotations.RETAIN)
                   || isElsewhere(child)
               ? List.of()
               : List.of(owner));
@@ -342,7 +343,7 @@ public final class Children {
   private static boolean isMadeOnce(HasMetadata child) {
     return child instanceof Job
         || child instanceof ControllerRevision
-        || !Labels.annotation(child, Labels.CREATE_ONCE).isEmpty()
+        || !Labels.annotation(child, ObjectAnnotations.CREATE_ONCE).isEmpty()
         || (child instanceof Secret secret && Boolean.TRUE.equals(secret.getImmutable()));
   }
 

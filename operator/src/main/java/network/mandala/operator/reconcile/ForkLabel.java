@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.util.TreeMap;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.metadata.LabelKeys;
 
 /**
  * Gives every pod of a fork's preview the label by which the network policies and the access proxy
@@ -28,12 +29,17 @@ final class ForkLabel {
   static boolean needsReplacement(HasMetadata owner, HasMetadata live) {
     return isFork(owner)
         && live instanceof Deployment deployment
-        && !deployment.getSpec().getTemplate().getMetadata().getLabels().containsKey(Labels.FORK);
+        && !deployment
+            .getSpec()
+            .getTemplate()
+            .getMetadata()
+            .getLabels()
+            .containsKey(LabelKeys.FORK);
   }
 
   private static void add(PodTemplateSpec pod) {
     var labels = new TreeMap<>(pod.getMetadata().getLabels());
-    labels.put(Labels.FORK, "true");
+    labels.put(LabelKeys.FORK, "true");
     pod.getMetadata().setLabels(labels);
   }
 
@@ -42,6 +48,6 @@ final class ForkLabel {
    * internet.
    */
   private static boolean isFork(HasMetadata owner) {
-    return owner instanceof Agent && !Labels.label(owner, Labels.FORK).isEmpty();
+    return owner instanceof Agent && !Labels.label(owner, LabelKeys.FORK).isEmpty();
   }
 }

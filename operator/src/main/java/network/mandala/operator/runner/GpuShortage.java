@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.List;
 import java.util.stream.Collectors;
-import network.mandala.operator.reconcile.Labels;
+import network.mandala.crds.metadata.LabelKeys;
 
 /** Explains an unschedulable pod, and who holds the GPUs if they are the cause. */
 final class GpuShortage {
@@ -43,7 +43,7 @@ final class GpuShortage {
                 pod ->
                     "%s has %d on node %s"
                         .formatted(
-                            pod.getMetadata().getLabels().get(Labels.RUNNER),
+                            pod.getMetadata().getLabels().get(LabelKeys.RUNNER),
                             gpusOf(pod, resource),
                             pod.getSpec().getNodeName()))
             .sorted()
@@ -57,7 +57,7 @@ final class GpuShortage {
   }
 
   private static boolean isVisible(Observed observed, Pod pod) {
-    var project = pod.getMetadata().getLabels().get(Labels.PROJECT);
+    var project = pod.getMetadata().getLabels().get(LabelKeys.PROJECT);
     return observed.projectName().equals(project)
         || observed.settings().inference().sharedProjects().contains(project);
   }

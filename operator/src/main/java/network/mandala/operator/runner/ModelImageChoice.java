@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.util.Map;
 import java.util.Optional;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.crds.runner.Backend;
 import network.mandala.crds.runner.GpuVendor;
 import network.mandala.crds.runner.RunnerReason;
@@ -24,25 +25,29 @@ sealed interface ModelImageChoice {
    * @param modelBytes upper bound of the model's size; 0 if unknown
    */
   record Image(String reference, String origin, long modelBytes) implements ModelImageChoice {
-    private static final String IMAGE = "mandala.network/image";
-    private static final String ORIGIN = "mandala.network/image-origin";
-    private static final String MODEL_BYTES = "mandala.network/model-bytes";
 
     /** Recorded on the Deployment, because somebody may change the image of its pod template. */
     Map<String, String> annotations() {
-      return Map.of(IMAGE, reference, ORIGIN, origin, MODEL_BYTES, String.valueOf(modelBytes));
+      return Map.of(
+          ObjectAnnotations.IMAGE,
+          reference,
+          ObjectAnnotations.IMAGE_ORIGIN,
+          origin,
+          ObjectAnnotations.MODEL_BYTES,
+          String.valueOf(modelBytes));
     }
 
     private static Optional<Image> recordedIn(Deployment deployment, String origin) {
       return Optional.ofNullable(deployment)
-          .filter(live -> Labels.annotation(live, ORIGIN).equals(origin))
-          .filter(live -> !Labels.annotation(live, IMAGE).isEmpty())
+          .filter(live -> Labels.annotation(live, ObjectAnnotations.IMAGE_ORIGIN).equals(origin))
+          .filter(live -> !Labels.annotation(live, ObjectAnnotations.IMAGE).isEmpty())
           .map(
               live ->
                   new Image(
-                      Labels.annotation(live, IMAGE),
+                      Labels.annotation(live, ObjectAnnotations.IMAGE),
                       origin,
-                      Long.parseLong("0" + Labels.annotation(live, MODEL_BYTES))));
+                      Long.parseLong(
+                          "0" + Labels.annotation(live, ObjectAnnotations.MODEL_BYTES))));
     }
   }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import network.mandala.accounting.price.PriceList;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.runner.Runner;
 import network.mandala.crds.runner.RunnerLabels;
@@ -99,7 +100,7 @@ record Observed(
   /** Whether the Deployment's status describes this release. */
   boolean isObserved(String release) {
     return Optional.ofNullable(deployment)
-        .filter(live -> Labels.annotation(live, Labels.RELEASE).equals(release))
+        .filter(live -> Labels.annotation(live, LabelKeys.RELEASE).equals(release))
         .map(Deployment::getStatus)
         .map(DeploymentStatus::getObservedGeneration)
         .filter(generation -> generation >= deployment.getMetadata().getGeneration())

@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.api.model.apps.DeploymentStrategyBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Map;
 import java.util.TreeMap;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.runner.Backend;
 import network.mandala.crds.runner.SandboxMode;
 import network.mandala.operator.project.ProjectGate;
@@ -35,10 +36,10 @@ final class RunnerDeployment {
     int startupSeconds = RunnerContainer.secondsToStart(observed, image);
     var template = template(observed, project, image);
     var release = "r" + Hashes.hex(Serialization.asJson(template), RELEASE_DIGITS);
-    template.getMetadata().getLabels().put(Labels.RELEASE, release);
+    template.getMetadata().getLabels().put(LabelKeys.RELEASE, release);
     var metadata = observed.metadata();
     metadata.setAnnotations(new TreeMap<>(image.annotations()));
-    metadata.getAnnotations().put(Labels.RELEASE, release);
+    metadata.getAnnotations().put(LabelKeys.RELEASE, release);
     return new DeploymentBuilder()
         .withMetadata(metadata)
         .withNewSpec()
@@ -57,11 +58,11 @@ final class RunnerDeployment {
   /** Selects the pods of every release. */
   static Map<String, String> selector(Observed observed) {
     return new TreeMap<>(
-        Map.of(Labels.RUNNER, observed.name(), Labels.COMPONENT, Labels.COMPONENT_RUNNER));
+        Map.of(LabelKeys.RUNNER, observed.name(), LabelKeys.COMPONENT, Labels.COMPONENT_RUNNER));
   }
 
   static String releaseOf(Deployment deployment) {
-    return Labels.annotation(deployment, Labels.RELEASE);
+    return Labels.annotation(deployment, LabelKeys.RELEASE);
   }
 
   /** Surges, except with GPUs: a new pod may need the GPU of an old one. */
@@ -79,9 +80,9 @@ final class RunnerDeployment {
   private static PodTemplateSpec template(
       Observed observed, ProjectGate.Open project, ModelImageChoice.Image image) {
     var labels = Labels.ofRunner(observed.projectName(), observed.name());
-    labels.put(Labels.COMPONENT, Labels.COMPONENT_RUNNER);
+    labels.put(LabelKeys.COMPONENT, Labels.COMPONENT_RUNNER);
     if (observed.spec().sandbox().mode() == SandboxMode.RESTRICTED) {
-      labels.put(Labels.SANDBOX, Labels.RESTRICTED);
+      labels.put(LabelKeys.SANDBOX, Labels.RESTRICTED);
     }
     return new PodTemplateSpecBuilder()
         .withNewMetadata()

@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import network.mandala.crds.condition.ConditionReason;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.runner.RunnerReason;
 import network.mandala.operator.reconcile.Conditions;
 import network.mandala.operator.reconcile.Deployments;
-import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.reconcile.PodProblem;
 import network.mandala.operator.reconcile.Problem;
 import network.mandala.operator.reconcile.WorkloadKind;
@@ -43,7 +43,7 @@ final class RunnerDiagnosis {
   static Problem of(Observed observed, String release) {
     var diagnosis = new RunnerDiagnosis(observed);
     return observed.pods().stream()
-        .filter(pod -> release.equals(pod.getMetadata().getLabels().get(Labels.RELEASE)))
+        .filter(pod -> release.equals(pod.getMetadata().getLabels().get(LabelKeys.RELEASE)))
         .flatMap(pod -> problemOf(pod).stream())
         .map(diagnosis::explain)
         .min(Comparator.comparingInt(RunnerDiagnosis::rank))
@@ -180,7 +180,7 @@ final class RunnerDiagnosis {
             condition ->
                 new Problem(
                     RunnerReason.ROLLOUT_TIMED_OUT,
-                    "New pods did not become ready in time. Ask the provider to check them: kubectl describe pod -n %s -l mandala.network/runner=%s"
-                        .formatted(observed.namespace(), observed.name())));
+                    "New pods did not become ready in time. Ask the provider to check them: kubectl describe pod -n %s -l %s=%s"
+                        .formatted(observed.namespace(), LabelKeys.RUNNER, observed.name())));
   }
 }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.runner.Runner;
@@ -62,7 +63,7 @@ final class RunnerEventSources {
             Pod.class,
             Runner.class,
             Labels.RUNNER_CHILDREN_SELECTOR,
-            Labels.RUNNER,
+            LabelKeys.RUNNER,
             Informers::trimPod,
             context);
     pods.addIndexers(
@@ -80,7 +81,7 @@ final class RunnerEventSources {
             Secret.class,
             Runner.class,
             Labels.RUNNER_CHILDREN_SELECTOR,
-            Labels.RUNNER,
+            LabelKeys.RUNNER,
             secret -> secret.setData(null),
             context),
         pods,
@@ -125,7 +126,7 @@ final class RunnerEventSources {
 
   private <R extends HasMetadata> InformerEventSource<R, Runner> children(Class<R> kind) {
     return Informers.ofChildren(
-        kind, Runner.class, Labels.RUNNER_CHILDREN_SELECTOR, Labels.RUNNER, context);
+        kind, Runner.class, Labels.RUNNER_CHILDREN_SELECTOR, LabelKeys.RUNNER, context);
   }
 
   /** A finished pod has released its GPUs. */

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.List;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.runner.Runner;
 import network.mandala.operator.funding.LedgerClient;
@@ -75,7 +76,7 @@ final class RunnerObserver {
 
   private static List<Pod> pods(String component, Context<Runner> context) {
     return Informers.children(Pod.class, context).stream()
-        .filter(pod -> component.equals(pod.getMetadata().getLabels().get(Labels.COMPONENT)))
+        .filter(pod -> component.equals(pod.getMetadata().getLabels().get(LabelKeys.COMPONENT)))
         .toList();
   }
 }

@@ -15,6 +15,7 @@ import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.runner.Runner;
 import network.mandala.crds.runner.RunnerReason;
 import network.mandala.operator.build.BuildGrants;
@@ -22,7 +23,6 @@ import network.mandala.operator.funding.LedgerClient;
 import network.mandala.operator.model.ModelImages;
 import network.mandala.operator.project.ProjectGate;
 import network.mandala.operator.reconcile.Fault;
-import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.reconcile.Platform;
 import network.mandala.operator.reconcile.Problem;
 import org.slf4j.Logger;
@@ -97,7 +97,7 @@ final class RunnerReconciler implements Reconciler<Runner>, Cleaner<Runner> {
   private static String release(Observed observed) {
     var releases =
         readyPods(observed)
-            .map(pod -> pod.getMetadata().getLabels().getOrDefault(Labels.RELEASE, ""))
+            .map(pod -> pod.getMetadata().getLabels().getOrDefault(LabelKeys.RELEASE, ""))
             .distinct()
             .toList();
     return releases.size() == 1 ? releases.getFirst() : "";

@@ -4,21 +4,13 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Locale;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.crds.spore.Colour;
 import network.mandala.operator.reconcile.Deployments;
 import network.mandala.operator.reconcile.Labels;
 
 /** The live blue or green Deployment, and the release that it runs. */
 record ColorSet(Colour color, Deployment deployment, Release release) {
-
-  /** Annotation: when the release was launched (RFC 3339). */
-  static final String LAUNCHED_AT = "mandala.network/launched-at";
-
-  /** Annotation: why the rollout failed. */
-  static final String FAILURE = "mandala.network/failure";
-
-  /** Annotation: the Spore generation that failed. A new generation retries. */
-  static final String FAILED_GENERATION = "mandala.network/failed-generation";
 
   static String word(Colour color) {
     return color.name().toLowerCase(Locale.ROOT);
@@ -60,7 +52,7 @@ record ColorSet(Colour color, Deployment deployment, Release release) {
   /** Defaults to now if the annotation is missing. */
   Instant launchedAt(Instant now) {
     try {
-      return Instant.parse(annotation(LAUNCHED_AT));
+      return Instant.parse(annotation(ObjectAnnotations.LAUNCHED_AT));
     } catch (DateTimeParseException unknown) {
       return now;
     }
@@ -68,8 +60,8 @@ record ColorSet(Colour color, Deployment deployment, Release release) {
 
   /** Why the rollout of this generation failed, or empty. */
   String failure(long generation) {
-    return String.valueOf(generation).equals(annotation(FAILED_GENERATION))
-        ? annotation(FAILURE)
+    return String.valueOf(generation).equals(annotation(ObjectAnnotations.FAILED_GENERATION))
+        ? annotation(ObjectAnnotations.FAILURE)
         : "";
   }
 

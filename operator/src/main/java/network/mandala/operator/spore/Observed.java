@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import network.mandala.accounting.price.PriceList;
 import network.mandala.crds.format.Formats;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.spore.Colour;
 import network.mandala.crds.spore.Spore;
@@ -136,12 +137,12 @@ record Observed(
         .filter(
             deployment ->
                 ColorSet.word(color)
-                    .equals(deployment.getMetadata().getLabels().get(Labels.COLOUR)))
+                    .equals(deployment.getMetadata().getLabels().get(LabelKeys.COLOUR)))
         .filter(deployment -> !deployment.isMarkedForDeletion())
         .findFirst()
         .flatMap(
             deployment ->
-                release(Labels.annotation(deployment, Labels.RELEASE))
+                release(Labels.annotation(deployment, LabelKeys.RELEASE))
                     .map(release -> new ColorSet(color, deployment, release)));
   }
 
@@ -177,7 +178,7 @@ record Observed(
   List<Pod> podsOf(Colour color) {
     return pods.stream()
         .filter(
-            pod -> ColorSet.word(color).equals(pod.getMetadata().getLabels().get(Labels.COLOUR)))
+            pod -> ColorSet.word(color).equals(pod.getMetadata().getLabels().get(LabelKeys.COLOUR)))
         .toList();
   }
 

@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
-import network.mandala.operator.reconcile.Labels;
+import network.mandala.crds.metadata.LabelKeys;
 
 /** Since when all pods of a set have been ready: a pure function of their status. */
 final class Readiness {
@@ -25,7 +25,7 @@ final class Readiness {
   }
 
   static boolean isOf(Pod pod, Release release) {
-    return release.id().equals(pod.getMetadata().getLabels().get(Labels.RELEASE));
+    return release.id().equals(pod.getMetadata().getLabels().get(LabelKeys.RELEASE));
   }
 
   static boolean isReady(Pod pod) {

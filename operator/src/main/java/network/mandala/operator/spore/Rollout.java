@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import network.mandala.crds.format.Formats;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.crds.spore.Colour;
 import network.mandala.crds.spore.SporeReason;
 import network.mandala.crds.spore.SporeState;
@@ -161,13 +162,13 @@ final class Rollout {
 
   private Target launching() {
     // Retry a release that failed in an earlier generation.
-    return other.annotation(ColorSet.FAILURE).isEmpty()
+    return other.annotation(ObjectAnnotations.FAILURE).isEmpty()
         ? Target.kept(other, Target.Role.LAUNCHING, now)
         : Target.fresh(other.color(), other.release(), Target.Role.LAUNCHING, now);
   }
 
   private Instant launchedAt() {
-    return other.annotation(ColorSet.FAILURE).isEmpty() ? other.launchedAt(now) : now;
+    return other.annotation(ObjectAnnotations.FAILURE).isEmpty() ? other.launchedAt(now) : now;
   }
 
   private Plan failed(String failure) {

@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.crds.project.PodSecurity;
 import network.mandala.crds.reference.EnvSource;
 import network.mandala.crds.spore.Colour;
@@ -54,7 +56,7 @@ final class SporeDeployment {
 
   static Deployment desired(Observed observed, ProjectGate.Open project, Target target) {
     var metadata = observed.metadata(nameOf(observed, target.color()));
-    metadata.getLabels().put(Labels.COLOUR, ColorSet.word(target.color()));
+    metadata.getLabels().put(LabelKeys.COLOUR, ColorSet.word(target.color()));
     metadata.setAnnotations(annotations(target));
     return new DeploymentBuilder()
         .withMetadata(metadata)
@@ -88,25 +90,26 @@ final class SporeDeployment {
   /** Selects the pods of one set, of whatever release. */
   static Map<String, String> selector(Observed observed, Colour color) {
     return new TreeMap<>(
-        Map.of(Labels.SPORE, observed.name(), Labels.COLOUR, ColorSet.word(color)));
+        Map.of(LabelKeys.SPORE, observed.name(), LabelKeys.COLOUR, ColorSet.word(color)));
   }
 
   private static Map<String, String> annotations(Target target) {
     var annotations = new TreeMap<String, String>();
-    annotations.put(Labels.RELEASE, target.release().id());
-    annotations.put(ColorSet.LAUNCHED_AT, target.launchedAt());
+    annotations.put(LabelKeys.RELEASE, target.release().id());
+    annotations.put(ObjectAnnotations.LAUNCHED_AT, target.launchedAt());
     if (target.role() == Target.Role.FAILED) {
-      annotations.put(ColorSet.FAILURE, target.failure());
-      annotations.put(ColorSet.FAILED_GENERATION, String.valueOf(target.failedGeneration()));
+      annotations.put(ObjectAnnotations.FAILURE, target.failure());
+      annotations.put(
+          ObjectAnnotations.FAILED_GENERATION, String.valueOf(target.failedGeneration()));
     }
     return annotations;
   }
 
   private static Map<String, String> podLabels(Observed observed, Target target) {
     var labels = Labels.ofSpore(observed.projectName(), observed.name());
-    labels.put(Labels.COMPONENT, Labels.COMPONENT_SPORE);
-    labels.put(Labels.COLOUR, ColorSet.word(target.color()));
-    labels.put(Labels.RELEASE, target.release().id());
+    labels.put(LabelKeys.COMPONENT, Labels.COMPONENT_SPORE);
+    labels.put(LabelKeys.COLOUR, ColorSet.word(target.color()));
+    labels.put(LabelKeys.RELEASE, target.release().id());
     labels.putAll(SporeTelemetry.labels(target.release()));
     return labels;
   }

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.spore.Spore;
@@ -110,7 +111,7 @@ final class SporeEventSources {
 
   private <R extends HasMetadata> InformerEventSource<R, Spore> children(Class<R> kind) {
     return Informers.ofChildren(
-        kind, Spore.class, Labels.SPORE_CHILDREN_SELECTOR, Labels.SPORE, context);
+        kind, Spore.class, Labels.SPORE_CHILDREN_SELECTOR, LabelKeys.SPORE, context);
   }
 
   /** Caches no data. */
@@ -119,7 +120,7 @@ final class SporeEventSources {
         Secret.class,
         Spore.class,
         Labels.SPORE_CHILDREN_SELECTOR,
-        Labels.SPORE,
+        LabelKeys.SPORE,
         secret -> secret.setData(null),
         context);
   }
@@ -130,7 +131,7 @@ final class SporeEventSources {
         HorizontalPodAutoscaler.class,
         Spore.class,
         Labels.SPORE_CHILDREN_SELECTOR,
-        Labels.SPORE,
+        LabelKeys.SPORE,
         (now, before) ->
             !Objects.equals(now.getSpec(), before.getSpec())
                 || !Objects.equals(now.getMetadata().getLabels(), before.getMetadata().getLabels())
@@ -150,7 +151,7 @@ final class SporeEventSources {
             Pod.class,
             Spore.class,
             Labels.SPORE_CHILDREN_SELECTOR,
-            Labels.SPORE,
+            LabelKeys.SPORE,
             pod -> {
               Informers.trimPod(pod);
               if (pod.getSpec() != null) {

@@ -5,6 +5,8 @@ import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevisionBuilder;
 import java.util.Map;
 import java.util.TreeMap;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.reconcile.Labels;
 
 /**
@@ -12,9 +14,6 @@ import network.mandala.operator.reconcile.Labels;
  * without the bundle or the spec.
  */
 final class SporeRevision {
-
-  /** Annotation: the spec's bundle reference. */
-  private static final String BUNDLE = "mandala.network/bundle";
 
   private SporeRevision() {}
 
@@ -30,7 +29,9 @@ final class SporeRevision {
             .build();
     revision
         .getMetadata()
-        .setAnnotations(new TreeMap<>(Map.of(Labels.RELEASE, release.id(), BUNDLE, source)));
+        .setAnnotations(
+            new TreeMap<>(
+                Map.of(LabelKeys.RELEASE, release.id(), ObjectAnnotations.BUNDLE, source)));
     return revision;
   }
 
@@ -39,11 +40,11 @@ final class SporeRevision {
   }
 
   static String idOf(ControllerRevision revision) {
-    return Labels.annotation(revision, Labels.RELEASE);
+    return Labels.annotation(revision, LabelKeys.RELEASE);
   }
 
   static String sourceOf(ControllerRevision revision) {
-    return Labels.annotation(revision, BUNDLE);
+    return Labels.annotation(revision, ObjectAnnotations.BUNDLE);
   }
 
   static Release read(ControllerRevision revision) {

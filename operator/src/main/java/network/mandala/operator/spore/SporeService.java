@@ -7,6 +7,8 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.crds.spore.Colour;
 import network.mandala.operator.reconcile.Labels;
 
@@ -14,9 +16,6 @@ import network.mandala.operator.reconcile.Labels;
 final class SporeService {
 
   static final int PORT = 80;
-
-  /** Annotation: when it last changed color (RFC 3339). */
-  private static final String SWITCHED_AT = "mandala.network/switched-at";
 
   private SporeService() {}
 
@@ -27,7 +26,7 @@ final class SporeService {
       ObjectMeta metadata, Map<String, String> selector, int port, String switchedAt) {
 
     if (!switchedAt.isEmpty()) {
-      metadata.setAnnotations(new TreeMap<>(Map.of(SWITCHED_AT, switchedAt)));
+      metadata.setAnnotations(new TreeMap<>(Map.of(ObjectAnnotations.SWITCHED_AT, switchedAt)));
     }
     return new ServiceBuilder()
         .withMetadata(metadata)
@@ -49,12 +48,12 @@ final class SporeService {
     if (service == null || service.getSpec().getSelector() == null) {
       return Optional.empty();
     }
-    var word = service.getSpec().getSelector().get(Labels.COLOUR);
+    var word = service.getSpec().getSelector().get(LabelKeys.COLOUR);
     return Arrays.stream(Colour.values()).filter(c -> ColorSet.word(c).equals(word)).findFirst();
   }
 
   /** Empty if there is no Service, or it has never changed color. */
   static String switchedAt(Service service) {
-    return service == null ? "" : Labels.annotation(service, SWITCHED_AT);
+    return service == null ? "" : Labels.annotation(service, ObjectAnnotations.SWITCHED_AT);
   }
 }

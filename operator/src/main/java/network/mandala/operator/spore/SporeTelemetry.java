@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import network.mandala.operator.reconcile.Labels;
+import network.mandala.crds.metadata.LabelKeys;
 
 /** The OpenTelemetry variables of a spore with {@code spec.telemetry}. */
 final class SporeTelemetry {
@@ -17,7 +17,7 @@ final class SporeTelemetry {
 
   /** By which the project's network policy opens the collector. */
   static Map<String, String> labels(Release release) {
-    return release.telemetry() ? Map.of(Labels.TELEMETRY, "true") : Map.of();
+    return release.telemetry() ? Map.of(LabelKeys.TELEMETRY, "true") : Map.of();
   }
 
   /** Leaves out those that the manifest signs. */

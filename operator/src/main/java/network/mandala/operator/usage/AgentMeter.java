@@ -16,6 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import network.mandala.kubernetes.tenant.ReadRequests;
 import network.mandala.kubernetes.tenant.SeriesRange;
@@ -63,8 +65,8 @@ public final class AgentMeter implements AutoCloseable {
 
   /** Does not block. */
   public void observe(Agent agent, Agent before) {
-    var request = Labels.annotation(agent, ReadRequests.MEASURE);
-    if (!request.equals(Labels.annotation(before, ReadRequests.MEASURE))) {
+    var request = Labels.annotation(agent, ResourceAnnotations.MEASURE);
+    if (!request.equals(Labels.annotation(before, ResourceAnnotations.MEASURE))) {
       thread.execute(() -> answer(agent, Labels.FIELD_MANAGER, () -> current(agent, request)));
     }
     observeVariables(agent, before);
@@ -84,9 +86,9 @@ public final class AgentMeter implements AutoCloseable {
 
   /** An outdated answer is removed, so that no replaced value stays readable. */
   private void observeVariables(Agent agent, Agent before) {
-    var request = Labels.annotation(agent, ReadRequests.COMPARE_VARIABLES);
+    var request = Labels.annotation(agent, ResourceAnnotations.COMPARE_VARIABLES);
     var manager = Labels.FIELD_MANAGER + "-variables";
-    if (!request.equals(Labels.annotation(before, ReadRequests.COMPARE_VARIABLES))) {
+    if (!request.equals(Labels.annotation(before, ResourceAnnotations.COMPARE_VARIABLES))) {
       thread.execute(() -> answer(agent, manager, () -> new LiveVariables(client).answer(agent)));
     } else if (!request.isEmpty()
         && !ReadRequests.variablesKey(agent).equals(ReadRequests.variablesKey(before))) {
@@ -156,8 +158,8 @@ public final class AgentMeter implements AutoCloseable {
         client
             .pods()
             .inNamespace(namespace)
-            .withLabel(Labels.AGENT, agent)
-            .withLabel(Labels.COMPONENT, Labels.COMPONENT_AGENT)
+            .withLabel(LabelKeys.AGENT, agent)
+            .withLabel(LabelKeys.COMPONENT, Labels.COMPONENT_AGENT)
             .list()
             .getItems()
             .stream()

@@ -14,11 +14,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentStatus;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import network.mandala.kubernetes.tenant.ReadRequests;
 
 /**
- * Answers {@link ReadRequests#COMPARE_VARIABLES}. Neither tenants nor the bridge may read a
+ * Answers {@link ResourceAnnotations#COMPARE_VARIABLES}. Neither tenants nor the bridge may read a
  * release's Secret.
  */
 record LiveVariables(KubernetesClient client) {

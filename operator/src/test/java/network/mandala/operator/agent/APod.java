@@ -8,7 +8,8 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.time.Instant;
 import java.util.Map;
-import network.mandala.operator.agent.observed.LiveDeployment;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.agent.release.Target;
 import network.mandala.operator.reconcile.Labels;
 
@@ -28,9 +29,9 @@ public final class APod {
             .withCreationTimestamp("2026-03-01T11:59:00Z")
             .addToLabels(
                 Map.of(
-                    Labels.AGENT,
+                    LabelKeys.AGENT,
                     "hello",
-                    Labels.COMPONENT,
+                    LabelKeys.COMPONENT,
                     component,
                     "mandala.network/release",
                     release))
@@ -64,7 +65,7 @@ public final class APod {
   }
 
   public APod ofAgent(String agent) {
-    pod.editMetadata().addToLabels(Labels.AGENT, agent).endMetadata();
+    pod.editMetadata().addToLabels(LabelKeys.AGENT, agent).endMetadata();
     return this;
   }
 
@@ -143,7 +144,7 @@ public final class APod {
   }
 
   public APod ofRestart(String restartedAt) {
-    pod.editMetadata().addToAnnotations(LiveDeployment.RESTARTED_AT, restartedAt).endMetadata();
+    pod.editMetadata().addToAnnotations(ObjectAnnotations.RESTARTED_AT, restartedAt).endMetadata();
     return this;
   }
 

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import java.util.Map;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.operator.agent.release.Target;
 import network.mandala.operator.reconcile.Labels;
 
@@ -21,7 +22,7 @@ public final class ARun {
         .withName(NAME)
         .withNamespace("mandala-project-demo")
         .withCreationTimestamp("2026-03-01T07:00:00Z")
-        .withLabels(Map.of(Labels.AGENT, "hello", Labels.COMPONENT, Labels.COMPONENT_AGENT))
+        .withLabels(Map.of(LabelKeys.AGENT, "hello", LabelKeys.COMPONENT, Labels.COMPONENT_AGENT))
         .endMetadata()
         .withNewStatus()
         .addNewCondition()

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import network.mandala.crds.agent.AgentActivity;
 import network.mandala.crds.agent.AgentReason;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.operator.testing.TestOperator;
 import network.mandala.operator.testing.Writes;
@@ -102,7 +104,7 @@ class AccessOnTheApiServerIT {
     assertThat(service.getSpec().getClusterIP()).isEqualTo(address);
     assertThat(service.getSpec().getPorts())
         .allMatch(port -> port.getTargetPort().getValue().equals(8080));
-    assertThat(service.getMetadata().getLabels()).doesNotContainKey(AgentActivity.POD_PORT);
+    assertThat(service.getMetadata().getLabels()).doesNotContainKey(LabelKeys.POD_PORT);
     assertThat(tenant.get("chat").getStatus().releases()).hasSize(1);
   }
 
@@ -164,7 +166,9 @@ class AccessOnTheApiServerIT {
 
   private static String policy(String agent) {
     var lease = get(Lease.class, agent);
-    return lease == null ? null : lease.getMetadata().getAnnotations().get(AgentActivity.ACCESS);
+    return lease == null
+        ? null
+        : lease.getMetadata().getAnnotations().get(ObjectAnnotations.ACCESS);
   }
 
   private static String backend(String agent) {

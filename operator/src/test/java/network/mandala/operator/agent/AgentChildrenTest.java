@@ -20,10 +20,10 @@ import network.mandala.agent.volume.AgentClaim;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.Runtime;
 import network.mandala.crds.agent.Storage;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.PodSecurity;
 import network.mandala.crds.project.ProjectSpec;
 import network.mandala.operator.agent.observed.AgentSettings;
-import network.mandala.operator.agent.observed.LiveDeployment;
 import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.agent.observed.ObservedGateway;
 import network.mandala.operator.agent.plan.AgentPlan;
@@ -174,8 +174,8 @@ class AgentChildrenTest {
 
     ofWorker.getSpec().setRestartPolicy("Never");
     assertThat(ofRun.getSpec()).isEqualTo(ofWorker.getSpec());
-    ofRun.getMetadata().getLabels().remove(LiveDeployment.RELEASE);
-    ofWorker.getMetadata().getLabels().remove(LiveDeployment.RELEASE);
+    ofRun.getMetadata().getLabels().remove(LabelKeys.RELEASE);
+    ofWorker.getMetadata().getLabels().remove(LabelKeys.RELEASE);
     assertThat(ofRun.getMetadata().getLabels()).isEqualTo(ofWorker.getMetadata().getLabels());
   }
 

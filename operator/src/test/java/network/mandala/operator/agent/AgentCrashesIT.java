@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import network.mandala.crds.agent.Release;
 import network.mandala.crds.agent.ReleaseState;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.testing.ApiServer;
-import network.mandala.operator.agent.observed.LiveDeployment;
 import network.mandala.operator.agent.release.Releases;
 import network.mandala.operator.reconcile.Conditions;
 import network.mandala.operator.reconcile.Labels;
@@ -96,7 +96,7 @@ class AgentCrashesIT {
       assertThat(status.releases())
           .filteredOn(release -> release.state() == ReleaseState.ACTIVE)
           .extracting(Release::id)
-          .containsExactly(pods.getFirst().getMetadata().getLabels().get(LiveDeployment.RELEASE));
+          .containsExactly(pods.getFirst().getMetadata().getLabels().get(LabelKeys.RELEASE));
       assertThat(status.release()).isEqualTo(status.releases().getFirst().id());
     }
     assertThat(tenant.get("change").getStatus().releases()).hasSize(Releases.KEPT);

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.agent.GitStatus;
 import network.mandala.crds.agent.ReleaseState;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import network.mandala.operator.agent.git.FetchHold;
 import network.mandala.operator.agent.git.GitFetch;
@@ -96,6 +96,6 @@ class AgentDecisionTest {
 
   private static AnAgent withPullRequest(boolean suspended) {
     return AnAgent.asking(WITH_PREVIEWS.formatted(suspended))
-        .annotated(AgentAnnotations.PULL_REQUEST + 7, "branch refs/pull/7/head " + NOW);
+        .annotated(ResourceAnnotations.PULL_REQUEST_PREFIX + 7, "branch refs/pull/7/head " + NOW);
   }
 }

@@ -13,12 +13,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.agent.AgentCondition;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.Release;
 import network.mandala.crds.agent.ReleaseState;
 import network.mandala.crds.agent.RunResult;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.crds.testing.Kubectl;
 import network.mandala.operator.reconcile.Conditions;
@@ -266,9 +267,9 @@ class AgentsOnTheApiServerIT {
                   .getMetadata()
                   .setAnnotations(
                       Map.of(
-                          AgentAnnotations.PUSHED_BY,
+                          ResourceAnnotations.PUSHED_BY,
                           "alice",
-                          AgentAnnotations.PUSHED_GENERATION,
+                          ResourceAnnotations.PUSHED_GENERATION,
                           String.valueOf(agent.getMetadata().getGeneration() + 1)));
               return agent;
             });
@@ -319,9 +320,9 @@ class AgentsOnTheApiServerIT {
                   .getMetadata()
                   .setAnnotations(
                       Map.of(
-                          AgentAnnotations.DEPLOYMENT,
+                          ResourceAnnotations.DEPLOYMENT,
                           deployment,
-                          AgentAnnotations.DEPLOYMENT_SOURCE,
+                          ResourceAnnotations.DEPLOYMENT_SOURCE,
                           source));
               return agent;
             });
@@ -366,12 +367,12 @@ class AgentsOnTheApiServerIT {
               deployment.getMetadata().getLabels().clear();
               return deployment;
             });
-    client.secrets().inNamespace(namespace).withLabel(Labels.AGENT, "drifts").delete();
+    client.secrets().inNamespace(namespace).withLabel(LabelKeys.AGENT, "drifts").delete();
     client
         .apps()
         .controllerRevisions()
         .inNamespace(namespace)
-        .withLabel(Labels.AGENT, "drifts")
+        .withLabel(LabelKeys.AGENT, "drifts")
         .delete();
 
     await().atMost(SOON).untilAsserted(() -> assertThat(tenant.specs("drifts")).isEqualTo(before));
@@ -389,7 +390,7 @@ class AgentsOnTheApiServerIT {
         .unlock()
         .edit(
             service -> {
-              service.getSpec().getSelector().put(Labels.AGENT, "other");
+              service.getSpec().getSelector().put(LabelKeys.AGENT, "other");
               service.getSpec().getPorts().getFirst().setTargetPort(new IntOrString(1));
               return service;
             });

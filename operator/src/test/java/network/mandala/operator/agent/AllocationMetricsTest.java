@@ -13,7 +13,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import network.mandala.agent.volume.AgentClaim;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import org.junit.jupiter.api.Test;
 
 class AllocationMetricsTest {
@@ -43,7 +43,9 @@ class AllocationMetricsTest {
   @Test
   void neitherRemovedDataNorUnfinishedGrowthIsCharged() {
     var removed = claim("removed", "Bound", "1Gi");
-    removed.getMetadata().setAnnotations(Map.of(AgentClaim.KEPT_UNTIL, "2026-01-01T00:00:00Z"));
+    removed
+        .getMetadata()
+        .setAnnotations(Map.of(ObjectAnnotations.KEPT_UNTIL, "2026-01-01T00:00:00Z"));
     var growing = claim("growing", "Bound", "2k");
     growing.getStatus().setCapacity(Map.of("storage", Quantity.parse("1k")));
 

@@ -33,7 +33,7 @@ import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.agent.DomainState;
 import network.mandala.crds.agent.DomainStatus;
-import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.PodSecurity;
 import network.mandala.crds.project.ProjectSpec;
 import network.mandala.http.Json;
@@ -346,7 +346,7 @@ public final class AnAgent {
   }
 
   public AnAgent ofAFork() {
-    agent.getMetadata().getLabels().put(PodLabels.FORK, "true");
+    agent.getMetadata().getLabels().put(LabelKeys.FORK, "true");
     return this;
   }
 

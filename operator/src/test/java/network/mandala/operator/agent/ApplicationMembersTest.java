@@ -6,10 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
-import network.mandala.agent.application.ApplicationVersion;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.agent.AgentStatus;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.operator.agent.plan.AgentPlan;
 import network.mandala.operator.agent.status.AgentStatuses;
 import org.junit.jupiter.api.Test;
@@ -28,7 +27,7 @@ class ApplicationMembersTest {
   void anAgentStaysOwnedOnlyWhileItIsAService(String version, String pusher, boolean isService) {
     var agent = hello("1", version, "");
     if (!pusher.isEmpty()) {
-      agent.annotated(AgentAnnotations.PUSHED_BY, pusher);
+      agent.annotated(ResourceAnnotations.PUSHED_BY, pusher);
     }
     var observed = agent.beside(shop("v1 shop hello", null)).observed();
     var owner =
@@ -90,7 +89,7 @@ class ApplicationMembersTest {
 
   private static AnAgent hello(String digest, String version, String more) {
     return AnAgent.asking("source: {image: 'a@sha256:%s'}\n%s".formatted(digest.repeat(64), more))
-        .annotated(ApplicationVersion.ANNOTATION, version);
+        .annotated(ResourceAnnotations.APPLICATION_VERSION, version);
   }
 
   private static Agent shop(String version, String pin) {
@@ -102,7 +101,7 @@ class ApplicationMembersTest {
           release: m1
           versions: [{id: v2, release: m2, services: [hello]}, {id: v1, release: m1}]
         """
-            .formatted(ApplicationVersion.ANNOTATION, version, pin),
+            .formatted(ResourceAnnotations.APPLICATION_VERSION, version, pin),
         Agent.class);
   }
 

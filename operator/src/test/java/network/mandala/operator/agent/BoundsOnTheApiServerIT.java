@@ -20,11 +20,11 @@ import java.util.Optional;
 import java.util.UUID;
 import network.mandala.accounting.money.Satoshis;
 import network.mandala.agent.volume.AgentClaim;
-import network.mandala.crds.agent.AgentActivity;
 import network.mandala.crds.agent.AgentCondition;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.DatabaseState;
 import network.mandala.crds.condition.StatusConditions;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.crds.testing.Kubectl;
@@ -123,7 +123,7 @@ class BoundsOnTheApiServerIT {
                 .get()
                 .getMetadata()
                 .getAnnotations())
-        .containsKey(AgentActivity.BLOCKED);
+        .containsKey(ObjectAnnotations.BLOCKED);
     assertThat(push("spam", "1", "x")).isEqualTo(403);
 
     set("spam", "block", null);

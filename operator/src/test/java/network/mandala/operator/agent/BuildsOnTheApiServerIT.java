@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import network.mandala.crds.agent.AgentCondition;
 import network.mandala.crds.agent.AgentReason;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectSpec;
 import network.mandala.crds.project.Quota;
@@ -279,7 +280,7 @@ class BuildsOnTheApiServerIT {
         .v1()
         .jobs()
         .inNamespace(tenant.namespace())
-        .withLabel(Labels.AGENT, agent)
+        .withLabel(LabelKeys.AGENT, agent)
         .list()
         .getItems()
         .stream()

@@ -10,7 +10,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.Map;
 import java.util.stream.Stream;
-import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -47,8 +47,8 @@ class CostOwnerMetricsTest {
     return new ObjectMetaBuilder()
         .withName(name)
         .withNamespace("ns")
-        .addToLabels(PodLabels.COMPONENT, component)
-        .addToLabels(agent.isEmpty() ? Map.of() : Map.of(PodLabels.AGENT, agent))
+        .addToLabels(LabelKeys.COMPONENT, component)
+        .addToLabels(agent.isEmpty() ? Map.of() : Map.of(LabelKeys.AGENT, agent))
         .build();
   }
 

@@ -21,11 +21,11 @@ import network.mandala.crds.agent.DatabaseState;
 import network.mandala.crds.agent.DatabaseStatus;
 import network.mandala.crds.agent.Release;
 import network.mandala.crds.agent.ReleaseState;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.crds.project.ProjectSpec;
 import network.mandala.crds.project.Quota;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.crds.testing.Kubectl;
-import network.mandala.operator.agent.release.PodCredentials;
 import network.mandala.operator.reconcile.Conditions;
 import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.testing.TestOperator;
@@ -291,7 +291,7 @@ class DatabasesOnTheApiServerIT {
                   .satisfies(
                       pod ->
                           assertThat(pod.getMetadata().getAnnotations())
-                              .containsKey(PodCredentials.PASSWORDS));
+                              .containsKey(ObjectAnnotations.PASSWORDS));
             });
     var after = secret("rotates-redis").getData();
     serveUntilReady("rotates");
@@ -461,7 +461,7 @@ class DatabasesOnTheApiServerIT {
 
     run("unbound", spec.formatted("20Gi"));
 
-    assertThat(new AgentClaim(claim.get()).annotation(AgentClaim.GROWTH_FAILURE)).isEmpty();
+    assertThat(new AgentClaim(claim.get()).annotation(ObjectAnnotations.GROWTH_FAILURE)).isEmpty();
   }
 
   @Test

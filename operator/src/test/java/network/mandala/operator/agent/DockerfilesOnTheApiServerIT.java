@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import network.mandala.crds.agent.AgentReason;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.testing.AgentControllers;
@@ -56,7 +57,7 @@ class DockerfilesOnTheApiServerIT {
     var client = api.client();
     assertThat(client.namespaces().withName(BUILDS).get().getMetadata().getLabels())
         .containsEntry("pod-security.kubernetes.io/enforce", "baseline")
-        .containsEntry(Labels.PROJECT, "dockerfiles");
+        .containsEntry(LabelKeys.PROJECT, "dockerfiles");
     assertThat(client.network().v1().networkPolicies().inNamespace(BUILDS).list().getItems())
         .map(policy -> policy.getMetadata().getName())
         .containsExactlyInAnyOrder("default-deny", "builds");
@@ -167,7 +168,7 @@ class DockerfilesOnTheApiServerIT {
             .v1()
             .jobs()
             .inNamespace(BUILDS)
-            .withLabel(Labels.AGENT, agent)
+            .withLabel(LabelKeys.AGENT, agent)
             .list()
             .getItems());
   }
@@ -177,7 +178,7 @@ class DockerfilesOnTheApiServerIT {
         api.client()
             .secrets()
             .inNamespace(BUILDS)
-            .withLabel(Labels.AGENT, agent)
+            .withLabel(LabelKeys.AGENT, agent)
             .list()
             .getItems());
   }

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.testing.PodReports;
 import org.awaitility.Awaitility;
@@ -38,7 +39,7 @@ final class FakeKubelet {
     return client
         .pods()
         .inNamespace(namespace)
-        .withLabels(Map.of(Labels.AGENT, agent, Labels.COMPONENT, component))
+        .withLabels(Map.of(LabelKeys.AGENT, agent, LabelKeys.COMPONENT, component))
         .list()
         .getItems()
         .stream()

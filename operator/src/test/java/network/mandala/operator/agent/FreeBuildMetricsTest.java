@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.fixtures.Clocks;
 import org.junit.jupiter.api.Test;
 
@@ -54,7 +55,7 @@ class FreeBuildMetricsTest {
         .withNewMetadata()
         .withNamespace("ns")
         .withName(name)
-        .addToLabels(PodLabels.COMPONENT, component)
+        .addToLabels(LabelKeys.COMPONENT, component)
         .endMetadata()
         .withNewStatus()
         .withPhase("Failed")

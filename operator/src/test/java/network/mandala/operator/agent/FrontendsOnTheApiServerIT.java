@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import network.mandala.crds.agent.AgentCondition;
 import network.mandala.crds.agent.AgentReason;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.operator.agent.observed.LiveDeployment;
 import network.mandala.operator.reconcile.Labels;
@@ -113,7 +114,7 @@ class FrontendsOnTheApiServerIT {
                 .v1()
                 .jobs()
                 .inNamespace(tenant.namespace())
-                .withLabel(Labels.AGENT, "site")
+                .withLabel(LabelKeys.AGENT, "site")
                 .list()
                 .getItems()
                 .getFirst()

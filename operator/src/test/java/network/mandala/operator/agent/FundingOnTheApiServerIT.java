@@ -30,9 +30,9 @@ import network.mandala.accounting.price.PriceListJson;
 import network.mandala.accounting.usage.Meter;
 import network.mandala.accounting.usage.MeterItem;
 import network.mandala.crds.agent.Access;
-import network.mandala.crds.agent.AgentActivity;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.condition.StatusConditions;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.crds.project.Contacts;
 import network.mandala.crds.project.Funding;
 import network.mandala.crds.project.Project;
@@ -239,9 +239,9 @@ class FundingOnTheApiServerIT {
   private static void theLeaseDescribesThe402Page(Tenant tenant) {
     var lease = api.client().leases().inNamespace(tenant.namespace()).withName("hello").get();
     assertThat(lease.getMetadata().getAnnotations())
-        .containsEntry(AgentActivity.UNPAID, "dry")
-        .containsEntry(AgentActivity.TOP_UP_URL, "https://pay.example.org/dry");
-    assertThat(lease.getMetadata().getAnnotations().get(AgentActivity.HOSTS).split(" "))
+        .containsEntry(ObjectAnnotations.UNPAID, "dry")
+        .containsEntry(ObjectAnnotations.TOP_UP_URL, "https://pay.example.org/dry");
+    assertThat(lease.getMetadata().getAnnotations().get(ObjectAnnotations.HOSTS).split(" "))
         .contains("hello.dry.example.org", "frontend.dry.example.org");
   }
 
@@ -321,7 +321,7 @@ class FundingOnTheApiServerIT {
                 .get()
                 .getMetadata()
                 .getAnnotations())
-        .containsKey(AgentActivity.LIMIT_REACHED);
+        .containsKey(ObjectAnnotations.LIMIT_REACHED);
     assertThat(tenant.children("hello")).contains("PersistentVolumeClaim/hello-data");
 
     ledger

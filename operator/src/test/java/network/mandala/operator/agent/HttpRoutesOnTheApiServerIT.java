@@ -20,10 +20,10 @@ import java.util.Map;
 import java.util.Set;
 import network.mandala.crds.agent.AgentCondition;
 import network.mandala.crds.agent.AgentReason;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.fixtures.StubServer;
 import network.mandala.operator.chart.Helm;
-import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.testing.TestOperator;
 import network.mandala.operator.testing.Writes;
 import org.awaitility.core.ThrowingRunnable;
@@ -267,7 +267,7 @@ class HttpRoutesOnTheApiServerIT {
         .client()
         .resources(HTTPRoute.class)
         .inNamespace(tenant.namespace())
-        .withLabel(Labels.AGENT, agent)
+        .withLabel(LabelKeys.AGENT, agent)
         .list()
         .getItems()
         .stream()

@@ -11,6 +11,7 @@ import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.agent.Release;
 import network.mandala.crds.agent.ReleaseState;
 import network.mandala.crds.condition.StatusConditions;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.operator.agent.plan.AgentPlan;
 import network.mandala.operator.agent.plan.BuildStep;
 import network.mandala.operator.agent.status.AgentStatuses;
@@ -76,8 +77,8 @@ class LostNodeTest {
     var agent = asking("databases: {redis: {}}");
     var pod = evicted(lost(APod.ofBuild()));
     pod.getMetadata().setName("hello-redis-0");
-    pod.getMetadata().getLabels().put(Labels.COMPONENT, Labels.COMPONENT_DATABASE);
-    pod.getMetadata().getLabels().put(Labels.DATABASE, "redis");
+    pod.getMetadata().getLabels().put(LabelKeys.COMPONENT, Labels.COMPONENT_DATABASE);
+    pod.getMetadata().getLabels().put(LabelKeys.DATABASE, "redis");
 
     assertThat(ready(agent.with(pod)).getMessage()).contains(CAUSE, "Redis waits");
   }

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Random;
-import network.mandala.agent.volume.AgentClaim;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.crds.testing.Kubectl;
 import network.mandala.crds.testing.Programs;
@@ -100,7 +100,7 @@ class MeasureVolumesIT {
   }
 
   private static String usedMib(String claim) {
-    return claim(claim).getMetadata().getAnnotations().get(AgentClaim.USED_MIB);
+    return claim(claim).getMetadata().getAnnotations().get(ObjectAnnotations.USED_MIB);
   }
 
   private static PersistentVolumeClaim claim(String name) {

@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.util.List;
 import java.util.Map;
-import network.mandala.operator.reconcile.Labels;
+import network.mandala.crds.metadata.LabelKeys;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -50,7 +50,7 @@ class ModelKeysTest {
     var secret =
         new SecretBuilder()
             .withNewMetadata()
-            .addToLabels(Labels.AGENT, "hello")
+            .addToLabels(LabelKeys.AGENT, "hello")
             .addToAnnotations("mandala.network/model-key", keyId)
             .endMetadata()
             .build();

@@ -16,13 +16,13 @@ import java.util.Optional;
 import java.util.UUID;
 import network.mandala.accounting.money.Satoshis;
 import network.mandala.crds.condition.StatusConditions;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectSpec;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.crds.testing.TestResources;
 import network.mandala.kubernetes.FieldManager;
-import network.mandala.kubernetes.tenant.FirstDeposit;
 import network.mandala.ledger.testing.MySqlServer;
 import network.mandala.operator.project.ProjectGate;
 import network.mandala.operator.reconcile.WorkloadKind;
@@ -156,7 +156,7 @@ class NewProjectsOnTheApiServerIT {
     project.setMetadata(
         new ObjectMetaBuilder()
             .withName(name)
-            .addToAnnotations(FirstDeposit.SATOSHIS, "900")
+            .addToAnnotations(ResourceAnnotations.FIRST_DEPOSIT_SATOSHIS, "900")
             .build());
     project.setSpec(ProjectSpec.standard());
     API.client().resource(project).create();

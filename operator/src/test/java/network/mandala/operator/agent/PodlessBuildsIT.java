@@ -13,12 +13,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.agent.AgentReason;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.http.Json;
-import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.registry.Access;
 import network.mandala.operator.registry.RegistryGrants;
 import network.mandala.operator.registry.TokenKey;
@@ -141,7 +141,7 @@ class PodlessBuildsIT {
     tenant.awaitReason(agent, AgentReason.BUILDING);
     var jobs = api.client().batch().v1().jobs().inNamespace(tenant.namespace());
     var pod =
-        jobs.withLabel(Labels.AGENT, agent).list().getItems().getFirst().getSpec().getTemplate();
+        jobs.withLabel(LabelKeys.AGENT, agent).list().getItems().getFirst().getSpec().getTemplate();
     var tag =
         pod.getSpec().getInitContainers().stream()
             .flatMap(step -> step.getEnv().stream())
@@ -167,7 +167,7 @@ class PodlessBuildsIT {
 
   private static void change(String agent, String plan) throws IOException {
     var source = pushSource(agent, "second");
-    tenant.annotate(agent, AgentAnnotations.PLAN, source + " " + plan);
+    tenant.annotate(agent, ResourceAnnotations.PLAN, source + " " + plan);
     tenant.apply(agent, spec(source));
   }
 

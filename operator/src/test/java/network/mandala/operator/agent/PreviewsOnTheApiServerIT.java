@@ -14,7 +14,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.Access;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.agent.AgentAnnotations;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.ProjectSpec;
 import network.mandala.crds.project.Quota;
 import network.mandala.crds.testing.ApiServer;
@@ -22,7 +23,6 @@ import network.mandala.http.Json;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.kubernetes.tenant.OneOff;
 import network.mandala.operator.agent.observed.AgentNames;
-import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.testing.AgentControllers;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
@@ -88,17 +88,17 @@ class PreviewsOnTheApiServerIT {
             });
     labels.addAll(podLabels("whole"));
     labels.addAll(podLabels("fetched"));
-    assertThat(labels).allSatisfy(pod -> assertThat(pod).containsEntry(Labels.FORK, "true"));
+    assertThat(labels).allSatisfy(pod -> assertThat(pod).containsEntry(LabelKeys.FORK, "true"));
   }
 
   @Test
   void aFrontendOutsideTheFenceIsReplacedEvenIfItsSuccessorNeverGetsReady() {
     tenant.run("older", "{source: {image: a}, %s}".formatted(FRONTEND));
-    assertThat(podLabels("older")).isNotEmpty().noneMatch(pod -> pod.containsKey(Labels.FORK));
+    assertThat(podLabels("older")).isNotEmpty().noneMatch(pod -> pod.containsKey(LabelKeys.FORK));
     var before = frontend("older").getMetadata().getUid();
 
     FieldManager.CLI.merge(
-        agent("older"), Map.of("metadata", Map.of("labels", Map.of(Labels.FORK, "true"))));
+        agent("older"), Map.of("metadata", Map.of("labels", Map.of(LabelKeys.FORK, "true"))));
     tenant.apply("older", "{source: {image: a}, env: {A: b}, %s}".formatted(FRONTEND));
 
     soon()
@@ -106,7 +106,7 @@ class PreviewsOnTheApiServerIT {
             () -> {
               assertThat(components("older")).contains("frontend");
               assertThat(frontend("older").getMetadata().getUid()).isNotEqualTo(before);
-              assertThat(podLabels("older")).allMatch(pod -> pod.containsKey(Labels.FORK));
+              assertThat(podLabels("older")).allMatch(pod -> pod.containsKey(LabelKeys.FORK));
             });
   }
 
@@ -138,7 +138,7 @@ class PreviewsOnTheApiServerIT {
     tenant.apply("main", main.formatted(""));
     tenant.apply("main-web", "{source: {image: a}}");
     FieldManager.CLI.merge(
-        agent("main-web"), Map.of("metadata", Map.of("labels", Map.of(Labels.PARENT, "main"))));
+        agent("main-web"), Map.of("metadata", Map.of("labels", Map.of(LabelKeys.PARENT, "main"))));
 
     tenant.apply("main", main.formatted(", visibility: Private"));
 
@@ -182,7 +182,9 @@ class PreviewsOnTheApiServerIT {
 
   private static void record(String name, String origin) {
     tenant.annotate(
-        name, AgentAnnotations.PULL_REQUEST + 7, origin + " refs/pull/7/head " + Instant.EPOCH);
+        name,
+        ResourceAnnotations.PULL_REQUEST_PREFIX + 7,
+        origin + " refs/pull/7/head " + Instant.EPOCH);
   }
 
   private static void create(String name, String spec) {
@@ -194,13 +196,13 @@ class PreviewsOnTheApiServerIT {
             metadata: {name: %s, labels: {%s: 'true'}}
             spec: %s
             """
-                .formatted(name, Labels.FORK, spec))
+                .formatted(name, LabelKeys.FORK, spec))
         .inNamespace(tenant.namespace())
         .create();
   }
 
   private static List<String> components(String agent) {
-    return podLabels(agent).stream().map(pod -> pod.get(Labels.COMPONENT)).toList();
+    return podLabels(agent).stream().map(pod -> pod.get(LabelKeys.COMPONENT)).toList();
   }
 
   /** Those of each pod template in the objects of an agent. */
@@ -215,7 +217,7 @@ class PreviewsOnTheApiServerIT {
             kind ->
                 kind
                     .inNamespace(tenant.namespace())
-                    .withLabel(Labels.AGENT, agent)
+                    .withLabel(LabelKeys.AGENT, agent)
                     .list()
                     .getItems()
                     .stream())

@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPRoute;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressTLS;
 import java.util.List;
-import network.mandala.crds.agent.AgentActivity;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectSpec;
 import network.mandala.kubernetes.tenant.ProjectAddress;
@@ -121,7 +121,7 @@ class ReadableAddressTest {
 
   private static String[] hostsOfLease(AnAgent agent) {
     return Labels.annotation(
-            AgentRoutes.activator(agent.observed()).getFirst(), AgentActivity.HOSTS)
+            AgentRoutes.activator(agent.observed()).getFirst(), ObjectAnnotations.HOSTS)
         .split(" ", -1);
   }
 

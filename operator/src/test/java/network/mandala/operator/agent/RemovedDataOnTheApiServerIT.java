@@ -21,6 +21,7 @@ import network.mandala.crds.agent.DatabaseRequest;
 import network.mandala.crds.agent.DatabaseRequestState;
 import network.mandala.crds.agent.DatabaseStatus;
 import network.mandala.crds.condition.StatusConditions;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectSpec;
 import network.mandala.crds.project.Quota;
@@ -198,7 +199,7 @@ class RemovedDataOnTheApiServerIT {
           claim(name),
           Map.of(
               "metadata",
-              Map.of("annotations", Map.of(AgentClaim.KEPT_UNTIL, "2020-01-01T00:00:00Z"))));
+              Map.of("annotations", Map.of(ObjectAnnotations.KEPT_UNTIL, "2020-01-01T00:00:00Z"))));
     }
 
     await()
@@ -234,8 +235,8 @@ class RemovedDataOnTheApiServerIT {
             Map.of(
                 "annotations",
                 Map.of(
-                    AgentClaim.REMOVED_AT, "2020-01-01T00:00:00Z",
-                    AgentClaim.KEPT_UNTIL, "2020-01-08T00:00:00Z"))));
+                    ObjectAnnotations.REMOVED_AT, "2020-01-01T00:00:00Z",
+                    ObjectAnnotations.KEPT_UNTIL, "2020-01-08T00:00:00Z"))));
     var soonest = Instant.now().plus(Duration.ofDays(7)).minusSeconds(1);
 
     ProjectBlock.lift(API.client(), FieldManager.CLI, "unblocked");
@@ -372,9 +373,9 @@ class RemovedDataOnTheApiServerIT {
             Map.of(
                 "annotations",
                 Map.of(
-                    AgentClaim.REMOVED_AT,
+                    ObjectAnnotations.REMOVED_AT,
                     "2020-01-01T00:00:00Z",
-                    AgentClaim.RETURNS_TO,
+                    ObjectAnnotations.RETURNS_TO,
                     "nobody"))));
     run("twice", STORED);
     run("twice", PLAIN);

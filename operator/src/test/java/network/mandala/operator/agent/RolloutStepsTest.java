@@ -6,7 +6,8 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.utils.Serialization;
-import network.mandala.operator.agent.observed.LiveDeployment;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.reconcile.Labels;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,7 +35,7 @@ class RolloutStepsTest {
     var pod =
         new PodBuilder()
             .withNewMetadata()
-            .addToLabels(Labels.COMPONENT, component)
+            .addToLabels(LabelKeys.COMPONENT, component)
             .endMetadata()
             .build();
 
@@ -42,7 +43,7 @@ class RolloutStepsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({Labels.DESIRED_HASH + ", true", "other, false"})
+  @CsvSource({ObjectAnnotations.DESIRED_HASH + ", true", "other, false"})
   void aNewChildWaitsOnlyIfWeWroteIt(String annotation, boolean waits) {
     var secret =
         new SecretBuilder()
@@ -65,8 +66,8 @@ class RolloutStepsTest {
     var pod =
         new PodBuilder()
             .withNewMetadata()
-            .addToLabels(Labels.COMPONENT, Labels.COMPONENT_AGENT)
-            .addToLabels(LiveDeployment.RELEASE, release)
+            .addToLabels(LabelKeys.COMPONENT, Labels.COMPONENT_AGENT)
+            .addToLabels(LabelKeys.RELEASE, release)
             .endMetadata()
             .build();
 
@@ -81,7 +82,7 @@ class RolloutStepsTest {
         spec: {replicas: 1, template: {}}
         status: {observedGeneration: %1$s, replicas: %4$s, updatedReplicas: 1, availableReplicas: %5$s}
         """
-            .formatted(words[0], Labels.DESIRED_HASH, words[1], words[2], words[3]),
+            .formatted(words[0], ObjectAnnotations.DESIRED_HASH, words[1], words[2], words[3]),
         Deployment.class);
   }
 }

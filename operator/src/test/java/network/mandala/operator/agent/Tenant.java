@@ -31,6 +31,7 @@ import network.mandala.crds.agent.AgentCondition;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.condition.StatusConditions;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectCondition;
@@ -334,7 +335,7 @@ final class Tenant {
             operation ->
                 operation
                     .inNamespace(namespace())
-                    .withLabel(Labels.AGENT, agent)
+                    .withLabel(LabelKeys.AGENT, agent)
                     .list()
                     .getItems()
                     .stream())

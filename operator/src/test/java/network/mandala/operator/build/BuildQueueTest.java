@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import network.mandala.crds.metadata.LabelKeys;
 import org.junit.jupiter.api.Test;
 
 class BuildQueueTest {
@@ -99,7 +100,7 @@ class BuildQueueTest {
             .withNamespace(namespace)
             .withUid("uid-" + queue.size())
             .withCreationTimestamp("2026-03-01T12:00:0%dZ".formatted(second))
-            .addToLabels(BuildQueue.QUEUE, BuildQueue.DOCKERFILES)
+            .addToLabels(LabelKeys.QUEUE, BuildQueue.DOCKERFILES)
             .endMetadata()
             .withNewSpec()
             .withSuspend(suspended)

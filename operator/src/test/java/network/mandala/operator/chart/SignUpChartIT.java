@@ -16,11 +16,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectSpec;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.kubernetes.FieldManager;
-import network.mandala.kubernetes.tenant.FirstDeposit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -87,7 +87,7 @@ class SignUpChartIT {
     project.setMetadata(
         new ObjectMetaBuilder()
             .withName("unpaid")
-            .addToAnnotations(FirstDeposit.SATOSHIS, "900")
+            .addToAnnotations(ResourceAnnotations.FIRST_DEPOSIT_SATOSHIS, "900")
             .build());
     project.setSpec(ProjectSpec.standard());
     API.client().resource(project).create();
@@ -100,7 +100,11 @@ class SignUpChartIT {
             () ->
                 FieldManager.BRIDGE.merge(
                     unpaid,
-                    Map.of("metadata", Map.of("annotations", Map.of(FirstDeposit.SATOSHIS, "1")))))
+                    Map.of(
+                        "metadata",
+                        Map.of(
+                            "annotations",
+                            Map.of(ResourceAnnotations.FIRST_DEPOSIT_SATOSHIS, "1")))))
         .hasMessageContaining("only the provider");
     assertThatThrownBy(
             () ->

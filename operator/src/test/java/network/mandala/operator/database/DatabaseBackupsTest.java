@@ -20,6 +20,7 @@ import network.mandala.crds.agent.DatabaseRequest;
 import network.mandala.crds.agent.DatabaseRequestState;
 import network.mandala.crds.agent.DatabaseState;
 import network.mandala.crds.agent.DatabaseStatus;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -234,7 +235,8 @@ class DatabaseBackupsTest {
   @Test
   void aVolumeThatCouldNotGrowIsTriedAgainAndHoldsNoMoreThanIsBilled() {
     var input =
-        withVolume(DatabaseBackup.standard(), "1Gi", Map.of(AgentClaim.GROWTH_FAILURE, "quota"));
+        withVolume(
+            DatabaseBackup.standard(), "1Gi", Map.of(ObjectAnnotations.GROWTH_FAILURE, "quota"));
 
     assertThat(volumeSize(of(List.of()), input)).isEqualTo("5Gi");
     assertThat(DatabaseVolume.roomForBackups(input).getValue()).isEqualTo("" + (1L << 30));

@@ -6,12 +6,12 @@ import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Block;
 import network.mandala.crds.project.Funding;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectSpec;
 import network.mandala.crds.project.ProjectStatus;
-import network.mandala.kubernetes.tenant.RestoreAnnotations;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -67,7 +67,7 @@ class ReclaimPeriodTest {
   })
   void thePeriodStartsAgainAfterARestore(String restoredAt, Instant reclaimAt) {
     var project = new Project();
-    project.getMetadata().setAnnotations(Map.of(RestoreAnnotations.RESTORED_AT, restoredAt));
+    project.getMetadata().setAnnotations(Map.of(ResourceAnnotations.RESTORED_AT, restoredAt));
     project.setSpec(ProjectSpec.standard());
     var unblocked =
         new ConditionBuilder()

@@ -18,12 +18,12 @@ import network.mandala.crds.job.InferenceJobCondition;
 import network.mandala.crds.job.InferenceJobReason;
 import network.mandala.crds.job.InferenceJobSpec;
 import network.mandala.crds.job.InferenceJobStatus;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectSpec;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.ledger.Ledger;
-import network.mandala.operator.reconcile.Labels;
 import network.mandala.tenant.api.Jobs;
 import network.mandala.tenant.api.ProjectApi;
 import network.mandala.tenant.service.TenantService;
@@ -117,7 +117,7 @@ final class JobTenant {
                 client
                     .pods()
                     .inNamespace(namespace())
-                    .withLabel(Labels.JOB, job)
+                    .withLabel(LabelKeys.JOB, job)
                     .list()
                     .getItems()
                     .stream()

@@ -9,13 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Egress;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.crds.testing.Kubectl;
 import network.mandala.operator.chart.Helm;
 import network.mandala.operator.config.OperatorConfig;
 import network.mandala.operator.project.PolicyEvaluator.Peer;
-import network.mandala.operator.reconcile.Labels;
 import network.mandala.runtime.config.ConfigReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -117,6 +117,6 @@ class ClusterValuesIT {
     reader.failIfAnyProblem();
     return new PolicyEvaluator(
         ProjectPolicies.desired("demo", Egress.INTERNET, settings),
-        Map.of(Labels.COMPONENT, component));
+        Map.of(LabelKeys.COMPONENT, component));
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.time.Instant;
 import network.mandala.crds.condition.StatusConditions;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Block;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectSpec;
@@ -21,7 +22,7 @@ class DepositStatusTest {
         new ObjectMetaBuilder()
             .withName("a".repeat(32))
             .withGeneration(1L)
-            .addToAnnotations(FirstDeposit.SATOSHIS, "900")
+            .addToAnnotations(ResourceAnnotations.FIRST_DEPOSIT_SATOSHIS, "900")
             .build());
 
     assertThat(readyReasonWith(new Block("spam"))).isEqualTo("Blocked");

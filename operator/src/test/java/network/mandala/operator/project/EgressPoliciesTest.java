@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Egress;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.operator.config.OperatorConfig;
@@ -18,13 +19,13 @@ class EgressPoliciesTest {
       OperatorConfig.read(new ConfigReader("{registry: {host: registry.example.org}}", Map.of()));
   private static final Peer INTERNET = Peer.host("203.0.113.7");
   private static final Peer INGRESS = Peer.pod(CONFIG.ingress().namespace(), "traefik");
-  private static final Peer AGENT = pod(Map.of(Labels.EGRESS, Labels.RESTRICTED));
-  private static final Peer PROXY = pod(Map.of(Labels.EGRESS, Labels.PROXY));
+  private static final Peer AGENT = pod(Map.of(LabelKeys.EGRESS, Labels.RESTRICTED));
+  private static final Peer PROXY = pod(Map.of(LabelKeys.EGRESS, Labels.PROXY));
   private static final Peer FORK =
-      pod(Map.of(Labels.EGRESS, Labels.RESTRICTED, Labels.FORK, "true"));
+      pod(Map.of(LabelKeys.EGRESS, Labels.RESTRICTED, LabelKeys.FORK, "true"));
   private static final Peer FORK_PROXY =
-      pod(Map.of(Labels.EGRESS, Labels.PROXY, Labels.FORK, "true"));
-  private static final Peer DATABASE = pod(Map.of(Labels.COMPONENT, Labels.COMPONENT_DATABASE));
+      pod(Map.of(LabelKeys.EGRESS, Labels.PROXY, LabelKeys.FORK, "true"));
+  private static final Peer DATABASE = pod(Map.of(LabelKeys.COMPONENT, Labels.COMPONENT_DATABASE));
 
   @Test
   void aRestrictedPodReachesItsSideOfTheProjectAndOnePortOfItsProxies() {

@@ -6,9 +6,9 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Egress;
 import network.mandala.operator.config.OperatorConfig;
-import network.mandala.operator.reconcile.Labels;
 import network.mandala.runtime.config.ConfigReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,8 +33,8 @@ class ForkPolicyTest {
           DATABASE,
           BACKUP,
           BUILD,
-          with(DATABASE, Labels.PASSWORDLESS),
-          with(BACKUP, Labels.BUCKET),
+          with(DATABASE, LabelKeys.PASSWORDLESS),
+          with(BACKUP, LabelKeys.BUCKET),
           component("frontend"),
           component("release"),
           component("one-off"),
@@ -62,7 +62,7 @@ class ForkPolicyTest {
   void aForkAndItsBackupsReachItsDatabases() {
     for (var client : List.of(AGENT, BACKUP, component("one-off"), component("release"))) {
       assertThat(connects(fork(client), fork(DATABASE))).isTrue();
-      assertThat(connects(fork(client), fork(with(DATABASE, Labels.PASSWORDLESS)))).isTrue();
+      assertThat(connects(fork(client), fork(with(DATABASE, LabelKeys.PASSWORDLESS)))).isTrue();
       assertThat(connects(client, DATABASE)).isTrue();
     }
     assertThat(connects(AGENT, fork(AGENT))).isTrue();
@@ -94,11 +94,11 @@ class ForkPolicyTest {
   }
 
   private static Map<String, String> component(String name) {
-    return Map.of(Labels.COMPONENT, name);
+    return Map.of(LabelKeys.COMPONENT, name);
   }
 
   private static Map<String, String> fork(Map<String, String> pod) {
-    return with(pod, Labels.FORK);
+    return with(pod, LabelKeys.FORK);
   }
 
   private static Map<String, String> with(Map<String, String> pod, String label) {

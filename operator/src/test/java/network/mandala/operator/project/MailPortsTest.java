@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Isolation;
 import network.mandala.crds.project.Mail;
 import network.mandala.crds.project.ProjectSpec;
@@ -26,10 +27,10 @@ class MailPortsTest {
 
     for (var labels :
         List.of(
-            Map.of(Labels.COMPONENT, "agent"),
-            Map.of(Labels.COMPONENT, Labels.COMPONENT_BUILD),
-            Map.of(Labels.FORK, "true"),
-            Map.of(Labels.COMPONENT, Labels.COMPONENT_DATABASE_JOB, Labels.BUCKET, "true"))) {
+            Map.of(LabelKeys.COMPONENT, "agent"),
+            Map.of(LabelKeys.COMPONENT, Labels.COMPONENT_BUILD),
+            Map.of(LabelKeys.FORK, "true"),
+            Map.of(LabelKeys.COMPONENT, Labels.COMPONENT_DATABASE_JOB, LabelKeys.BUCKET, "true"))) {
       var pod = new PolicyEvaluator(policies, labels);
       assertThat(List.of(25, 465, 587))
           .allMatch(port -> pod.reaches(INTERNET, "TCP", port) == isOpen);

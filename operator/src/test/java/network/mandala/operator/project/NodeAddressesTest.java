@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.NodeBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Egress;
 import network.mandala.operator.config.OperatorConfig;
 import network.mandala.operator.project.PolicyEvaluator.Peer;
@@ -19,10 +20,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class NodeAddressesTest {
   private static final List<Map<String, String>> PODS =
       List.of(
-          Map.of(Labels.COMPONENT, "agent"),
-          Map.of(Labels.COMPONENT, Labels.COMPONENT_BUILD),
-          Map.of(Labels.FORK, "true"),
-          Map.of(Labels.COMPONENT, Labels.COMPONENT_DATABASE_JOB, Labels.BUCKET, "true"));
+          Map.of(LabelKeys.COMPONENT, "agent"),
+          Map.of(LabelKeys.COMPONENT, Labels.COMPONENT_BUILD),
+          Map.of(LabelKeys.FORK, "true"),
+          Map.of(LabelKeys.COMPONENT, Labels.COMPONENT_DATABASE_JOB, LabelKeys.BUCKET, "true"));
   private static final List<Peer> NODES = List.of(Peer.host("203.0.113.7"), Peer.host("3fff::7"));
 
   @ParameterizedTest

@@ -10,12 +10,13 @@ import java.util.List;
 import java.util.Map;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.job.InferenceJob;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.runner.Runner;
 import network.mandala.crds.spore.Spore;
 import org.junit.jupiter.api.Test;
 
 class ForkLabelTest {
-  private static final Map<String, String> FORK = Map.of(Labels.FORK, "true");
+  private static final Map<String, String> FORK = Map.of(LabelKeys.FORK, "true");
 
   @Test
   void theDeploymentOfAForkIsReplacedOnlyUntilItHasTheLabel() {

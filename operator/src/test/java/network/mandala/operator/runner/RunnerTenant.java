@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import network.mandala.crds.condition.StatusConditions;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectCondition;
@@ -147,7 +148,7 @@ final class RunnerTenant {
     return client
         .pods()
         .inNamespace(namespace())
-        .withLabels(Map.of(Labels.RUNNER, name, Labels.COMPONENT, component))
+        .withLabels(Map.of(LabelKeys.RUNNER, name, LabelKeys.COMPONENT, component))
         .list()
         .getItems();
   }
@@ -160,14 +161,14 @@ final class RunnerTenant {
                 .v1()
                 .jobs()
                 .inNamespace(namespace())
-                .withLabel(Labels.RUNNER, name)
+                .withLabel(LabelKeys.RUNNER, name)
                 .list()
                 .getItems()
                 .stream(),
             client
                 .secrets()
                 .inNamespace(namespace())
-                .withLabel(Labels.RUNNER, name)
+                .withLabel(LabelKeys.RUNNER, name)
                 .list()
                 .getItems()
                 .stream())

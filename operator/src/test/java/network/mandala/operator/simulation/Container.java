@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.operator.reconcile.Labels;
 
 /**
@@ -38,7 +39,7 @@ record Container(
   }
 
   String agent() {
-    return Store.label(pod, Labels.AGENT);
+    return Store.label(pod, LabelKeys.AGENT);
   }
 
   /** The name of its Job, Deployment or StatefulSet. */
@@ -47,7 +48,7 @@ record Container(
   }
 
   Role role() {
-    return switch (Store.label(pod, Labels.COMPONENT)) {
+    return switch (Store.label(pod, LabelKeys.COMPONENT)) {
       case Labels.COMPONENT_AGENT -> Role.PROGRAM;
       case PodLabels.COMPONENT_EGRESS -> Role.PROXY;
       case Labels.COMPONENT_DATABASE -> Role.SERVER;

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import network.mandala.crds.agent.AgentEgress;
 import network.mandala.crds.agent.AgentSpec;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.http.Json;
 import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.simulation.Container.Role;
@@ -28,7 +29,7 @@ record EgressChecks(Invariants invariants, Store store, People people, Kubelet k
                         || (!name.equals(People.AGENT)
                             && ((egress != null && egress.hosts().equals(wanted.hosts()))
                                 || !(main.get().at("/spec/source").has("git")
-                                    && !Store.label(agent, Labels.PARENT).isEmpty()))
+                                    && !Store.label(agent, LabelKeys.PARENT).isEmpty()))
                             && hidesAsMuch(egress, wanted)),
                     Rule.EGRESS_STAYS,
                     "%s has %s, not %s",
@@ -43,7 +44,7 @@ record EgressChecks(Invariants invariants, Store store, People people, Kubelet k
     boolean hides = !egress.secrets().isEmpty();
     for (var program : running(name, Role.PROGRAM)) {
       invariants.require(
-          Store.label(program.pod(), Labels.EGRESS).equals(Labels.RESTRICTED)
+          Store.label(program.pod(), LabelKeys.EGRESS).equals(Labels.RESTRICTED)
               && !(hides && program.variables().containsKey("TOKEN")),
           Rule.EGRESS_STAYS,
           "%s is open, or has the secret",

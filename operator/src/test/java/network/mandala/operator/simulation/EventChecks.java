@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 import network.mandala.agent.volume.AgentClaim;
 import network.mandala.crds.agent.Access;
 import network.mandala.crds.agent.Agent;
-import network.mandala.operator.agent.observed.LiveDeployment;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.simulation.Invariants.Rule;
 import network.mandala.operator.simulation.Step.Action;
 
@@ -121,7 +122,7 @@ final class EventChecks {
   }
 
   private boolean hasReleaseCommand(Container program) {
-    var revision = program.agent() + "-" + Store.label(program.pod(), LiveDeployment.RELEASE);
+    var revision = program.agent() + "-" + Store.label(program.pod(), LabelKeys.RELEASE);
     return store
         .find("controllerrevisions", revision)
         .filter(found -> found.path("data").has("releaseCommand"))
@@ -232,7 +233,7 @@ final class EventChecks {
   }
 
   private void checkDeletion(JsonNode claim) {
-    var until = Store.annotation(claim, AgentClaim.KEPT_UNTIL);
+    var until = Store.annotation(claim, ObjectAnnotations.KEPT_UNTIL);
     var used = lastUse.getOrDefault(Store.uid(claim), Instant.EPOCH);
     boolean hasExpired =
         !until.isEmpty()
@@ -242,7 +243,7 @@ final class EventChecks {
                 > 0;
     invariants.require(
         hasExpired
-            || Store.annotation(claim, AgentClaim.REQUEST).equals(AgentClaim.PURGE)
+            || Store.annotation(claim, ObjectAnnotations.REQUEST).equals(AgentClaim.PURGE)
             || Store.name(claim).contains("-pr-")
             || people.wasDryFor(People.RECLAIM_AFTER, Store.createdAt(claim)),
         Rule.DATA_STAYS,

@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.http.Json;
-import network.mandala.operator.reconcile.Labels;
 
 /** Runs pods. What a program does is the {@link Step.Fault} of the step that pushed it. */
 final class Kubelet {
@@ -265,7 +265,7 @@ final class Kubelet {
     } catch (NoSuchElementException _) {
       return Optional.empty();
     }
-    var agent = Store.label(pod, Labels.AGENT);
+    var agent = Store.label(pod, LabelKeys.AGENT);
     running.values().stream()
         .filter(other -> other.is(Container.Role.SERVER) && other.agent().equals(agent))
         .filter(server -> passwords.containsKey(server.owner()))

@@ -17,9 +17,9 @@ import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import network.mandala.accounting.money.Satoshis;
 import network.mandala.agent.application.ApplicationVersion;
-import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.agent.AgentEgress;
 import network.mandala.crds.agent.Previews;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.http.Json;
 import network.mandala.kubernetes.FieldManager;
@@ -201,7 +201,7 @@ final class People {
       case PULL_REQUEST -> {
         requireRepository();
         var request = step.opensPullRequest() ? "branch refs/pull/7/head " + clock.instant() : null;
-        var annotations = Json.object().put(AgentAnnotations.PULL_REQUEST + 7, request);
+        var annotations = Json.object().put(ResourceAnnotations.PULL_REQUEST_PREFIX + 7, request);
         patch(Map.of("metadata", Map.of("annotations", annotations)));
       }
       case SET_VARIABLE -> set(Map.of("MODE", step.value()), Map.of());

@@ -8,12 +8,11 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import network.mandala.crds.agent.Access;
-import network.mandala.crds.agent.AgentActivity;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.http.Json;
-import network.mandala.operator.agent.observed.LiveDeployment;
-import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.simulation.Invariants.Rule;
 import network.mandala.operator.simulation.Step.Action;
 
@@ -55,7 +54,7 @@ final class SettledChecks {
           .find("ingresses", Store.name(agent))
           .ifPresent(route -> checkRoute(route, access(agent)));
       store
-          .find("agents", Store.label(agent, Labels.PARENT))
+          .find("agents", Store.label(agent, LabelKeys.PARENT))
           .filter(parent -> parent.at("/spec/source").has("git"))
           .ifPresent(
               parent ->
@@ -97,7 +96,7 @@ final class SettledChecks {
                 .allMatch(service -> service.get("name").asText().endsWith("-door"))
             && store
                 .find("leases", Store.name(ingress))
-                .filter(lease -> !Store.annotation(lease, AgentActivity.ACCESS).isEmpty())
+                .filter(lease -> !Store.annotation(lease, ObjectAnnotations.ACCESS).isEmpty())
                 .isPresent();
     invariants.require(
         access == Access.PUBLIC || (access == Access.MEMBERS && checksCallers),
@@ -153,7 +152,8 @@ final class SettledChecks {
             || store.list("jobs").stream()
                 .filter(job -> !Workloads.isOver(job))
                 .anyMatch(
-                    job -> Store.label(job, Labels.COMPONENT).equals(PodLabels.COMPONENT_RELEASE)),
+                    job ->
+                        Store.label(job, LabelKeys.COMPONENT).equals(PodLabels.COMPONENT_RELEASE)),
         Rule.SETTING_STAYS,
         "%s still has %s",
         server,
@@ -266,7 +266,7 @@ final class SettledChecks {
 
   boolean serves(JsonNode agent, String release) {
     return serving(agent).stream()
-        .anyMatch(pod -> Store.label(pod.pod(), LiveDeployment.RELEASE).equals(release));
+        .anyMatch(pod -> Store.label(pod.pod(), LabelKeys.RELEASE).equals(release));
   }
 
   List<Container> serving(JsonNode agent) {

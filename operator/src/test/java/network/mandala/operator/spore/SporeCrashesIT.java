@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.TrustedSigner;
 import network.mandala.crds.spore.Colour;
 import network.mandala.crds.spore.SporeCondition;
@@ -13,7 +14,6 @@ import network.mandala.crds.spore.SporeState;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.fixtures.Ports;
 import network.mandala.operator.reconcile.Conditions;
-import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.testing.TestKeys;
 import network.mandala.operator.testing.TestOperator;
 import network.mandala.operator.testing.TestPrograms;
@@ -83,7 +83,7 @@ class SporeCrashesIT {
       var status = tenant.get("app").getStatus();
       assertThat(status.activeColour()).isEqualTo(max % 2 == 0 ? Colour.GREEN : Colour.BLUE);
       assertThat(tenant.service("app").getSpec().getSelector())
-          .containsEntry(Labels.COLOUR, ColorSet.word(status.activeColour()));
+          .containsEntry(LabelKeys.COLOUR, ColorSet.word(status.activeColour()));
       assertThat(tenant.pods("app", status.activeColour())).as("after %d", max).hasSize(1);
       assertThat(tenant.deployment("app", ColorSet.opposite(status.activeColour()))).isNull();
       assertThat(status.history()).hasSize(2);

@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.List;
 import network.mandala.crds.condition.StatusConditions;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectCondition;
@@ -22,7 +23,6 @@ import network.mandala.crds.spore.Spore;
 import network.mandala.crds.spore.SporeCondition;
 import network.mandala.crds.spore.SporeReason;
 import network.mandala.crds.spore.SporeSpec;
-import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.testing.PlayedPods;
 
 /** Somebody with a project who applies Spores, and the kubelet of their pods. */
@@ -131,7 +131,7 @@ final class SporeTenant {
     return client
         .pods()
         .inNamespace(namespace())
-        .withLabel(Labels.SPORE, name)
+        .withLabel(LabelKeys.SPORE, name)
         .list()
         .getItems()
         .stream()
@@ -142,7 +142,7 @@ final class SporeTenant {
   List<Pod> pods(String name, Colour color) {
     return pods(name).stream()
         .filter(
-            pod -> ColorSet.word(color).equals(pod.getMetadata().getLabels().get(Labels.COLOUR)))
+            pod -> ColorSet.word(color).equals(pod.getMetadata().getLabels().get(LabelKeys.COLOUR)))
         .toList();
   }
 
@@ -161,7 +161,7 @@ final class SporeTenant {
 
   /** The colour that its Service leads to. */
   String selected(String name) {
-    return service(name).getSpec().getSelector().get(Labels.COLOUR);
+    return service(name).getSpec().getSelector().get(LabelKeys.COLOUR);
   }
 
   void serveOnce(Pod pod) {

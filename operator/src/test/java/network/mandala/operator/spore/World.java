@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.PodSecurity;
 import network.mandala.crds.project.ProjectSpec;
 import network.mandala.crds.project.TrustedSigner;
@@ -187,8 +188,8 @@ final class World {
   World ready(Colour color) {
     var deployment = find(color);
     if (deployment != null
-        && !Labels.annotation(deployment, Labels.RELEASE).equals(readyRelease.get(color))) {
-      readyRelease.put(color, Labels.annotation(deployment, Labels.RELEASE));
+        && !Labels.annotation(deployment, LabelKeys.RELEASE).equals(readyRelease.get(color))) {
+      readyRelease.put(color, Labels.annotation(deployment, LabelKeys.RELEASE));
       readySince.put(color, now);
       count(deployment);
     }
@@ -203,7 +204,7 @@ final class World {
     var deployment = find(color);
     return deployment != null
         && replicas.getOrDefault(color, 1) > 0
-        && Labels.annotation(deployment, Labels.RELEASE).equals(readyRelease.get(color));
+        && Labels.annotation(deployment, LabelKeys.RELEASE).equals(readyRelease.get(color));
   }
 
   int replicas(Colour color) {
@@ -213,7 +214,8 @@ final class World {
   Deployment find(Colour color) {
     return deployments.stream()
         .filter(
-            each -> ColorSet.word(color).equals(each.getMetadata().getLabels().get(Labels.COLOUR)))
+            each ->
+                ColorSet.word(color).equals(each.getMetadata().getLabels().get(LabelKeys.COLOUR)))
         .findFirst()
         .orElse(null);
   }
@@ -229,8 +231,8 @@ final class World {
             .anyMatch(
                 old ->
                     old.getMetadata().getName().equals(deployment.getMetadata().getName())
-                        && Labels.annotation(old, Labels.RELEASE)
-                            .equals(Labels.annotation(deployment, Labels.RELEASE)));
+                        && Labels.annotation(old, LabelKeys.RELEASE)
+                            .equals(Labels.annotation(deployment, LabelKeys.RELEASE)));
     if (!same) {
       readyRelease.remove(color(deployment));
     }
@@ -298,7 +300,7 @@ final class World {
 
   private static Colour color(Deployment deployment) {
     return ColorSet.word(Colour.BLUE)
-            .equals(deployment.getMetadata().getLabels().get(Labels.COLOUR))
+            .equals(deployment.getMetadata().getLabels().get(LabelKeys.COLOUR))
         ? Colour.BLUE
         : Colour.GREEN;
   }

@@ -6,7 +6,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import network.mandala.access.AccessPolicy;
-import network.mandala.crds.agent.AgentActivity;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
 
 /**
  * An agent that scales to zero, has session affinity, is protected or is unfunded, read from its
@@ -36,17 +37,17 @@ public record ScaledToZeroAgent(
     var metadata = lease.getMetadata();
     return new ScaledToZeroAgent(
         metadata.getNamespace(),
-        metadata.getLabels().getOrDefault(AgentActivity.AGENT, metadata.getName()),
+        metadata.getLabels().getOrDefault(LabelKeys.AGENT, metadata.getName()),
         metadata.getName(),
         idle(lease),
         Unpaid.of(lease),
-        annotation(lease, AgentActivity.SESSION_AFFINITY).isPresent(),
-        annotation(lease, AgentActivity.BLOCKED).isPresent(),
-        annotation(lease, AgentActivity.ACCESS).map(AccessPolicy::parse).orElse(null));
+        annotation(lease, ObjectAnnotations.SESSION_AFFINITY).isPresent(),
+        annotation(lease, ObjectAnnotations.BLOCKED).isPresent(),
+        annotation(lease, ObjectAnnotations.ACCESS).map(AccessPolicy::parse).orElse(null));
   }
 
   static boolean hasAccess(Lease lease) {
-    return annotation(lease, AgentActivity.ACCESS).isPresent();
+    return annotation(lease, ObjectAnnotations.ACCESS).isPresent();
   }
 
   private static Duration idle(Lease lease) {
@@ -56,17 +57,17 @@ public record ScaledToZeroAgent(
 
   /** The hosts that lead to the agent of a Lease. */
   static List<String> hosts(Lease lease) {
-    return annotation(lease, AgentActivity.HOSTS)
+    return annotation(lease, ObjectAnnotations.HOSTS)
         .map(hosts -> List.of(hosts.split(" ")))
         .orElse(List.of());
   }
 
   /** The earliest time at which the operator ends its pods; empty when it stays awake. */
   static Optional<Instant> sleepsAt(Lease lease) {
-    if (annotation(lease, AgentActivity.ASLEEP).isPresent()) {
+    if (annotation(lease, ObjectAnnotations.ASLEEP).isPresent()) {
       return Optional.of(Instant.EPOCH);
     }
-    if (annotation(lease, AgentActivity.STAYS_AWAKE).isPresent()) {
+    if (annotation(lease, ObjectAnnotations.STAYS_AWAKE).isPresent()) {
       return Optional.empty();
     }
     var asked = reported(lease);

@@ -23,6 +23,7 @@ import java.util.concurrent.ExecutionException;
 import network.mandala.activator.caller.Callers;
 import network.mandala.activator.endpoint.Endpoints;
 import network.mandala.crds.agent.AgentActivity;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.proxy.Endpoint;
 
 /**
@@ -68,7 +69,7 @@ public final class SleepingAgentCache implements AutoCloseable, Activity.Reports
         client
             .leases()
             .inAnyNamespace()
-            .withLabel(AgentActivity.LABEL, AgentActivity.YES)
+            .withLabel(LabelKeys.ACTIVITY, AgentActivity.YES)
             .runnableInformer(0)
             .addIndexers(Map.of(BY_HOST, ScaledToZeroAgent::hosts));
     this.slices =
@@ -77,7 +78,7 @@ public final class SleepingAgentCache implements AutoCloseable, Activity.Reports
             .v1()
             .endpointSlices()
             .inAnyNamespace()
-            .withLabel(AgentActivity.LABEL, AgentActivity.YES)
+            .withLabel(LabelKeys.ACTIVITY, AgentActivity.YES)
             .withLabels(Endpoints.OF_PODS)
             .runnableInformer(0)
             .addIndexers(

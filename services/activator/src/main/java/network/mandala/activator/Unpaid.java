@@ -2,7 +2,7 @@ package network.mandala.activator;
 
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import java.util.regex.Pattern;
-import network.mandala.crds.agent.AgentActivity;
+import network.mandala.crds.metadata.ObjectAnnotations;
 
 /**
  * Details for the 402 page of an unfunded project. They are public, so the operator writes nothing
@@ -27,18 +27,18 @@ record Unpaid(String project, String topUpUrl, String topUpText, String address,
   /** Null for an agent whose project pays. */
   static Unpaid of(Lease lease) {
     var annotations = lease.getMetadata().getAnnotations();
-    var project = annotations == null ? null : annotations.get(AgentActivity.UNPAID);
-    if (project != null && annotations.containsKey(AgentActivity.LIMIT_REACHED)) {
+    var project = annotations == null ? null : annotations.get(ObjectAnnotations.UNPAID);
+    if (project != null && annotations.containsKey(ObjectAnnotations.LIMIT_REACHED)) {
       return new Unpaid(project, "", LimitPage.TEXT);
     }
     return project == null
         ? null
         : new Unpaid(
             project,
-            annotations.getOrDefault(AgentActivity.TOP_UP_URL, ""),
-            annotations.getOrDefault(AgentActivity.TOP_UP_TEXT, ""),
-            annotations.getOrDefault(AgentActivity.TOP_UP_ADDRESS, ""),
-            annotations.getOrDefault(AgentActivity.TOP_UP_BRIDGE, ""));
+            annotations.getOrDefault(ObjectAnnotations.TOP_UP_URL, ""),
+            annotations.getOrDefault(ObjectAnnotations.TOP_UP_TEXT, ""),
+            annotations.getOrDefault(ObjectAnnotations.TOP_UP_ADDRESS, ""),
+            annotations.getOrDefault(ObjectAnnotations.TOP_UP_BRIDGE, ""));
   }
 
   boolean isLimitReached() {

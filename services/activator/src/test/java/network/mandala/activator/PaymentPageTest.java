@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import network.mandala.crds.agent.AgentActivity;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.proxy.ProxyServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,22 +115,22 @@ class PaymentPageTest {
     var lease = new LeaseBuilder().withNewMetadata().endMetadata().build();
     assertThat(Unpaid.of(lease)).isNull();
 
-    lease.getMetadata().setAnnotations(Map.of(AgentActivity.UNPAID, "demo"));
+    lease.getMetadata().setAnnotations(Map.of(ObjectAnnotations.UNPAID, "demo"));
     assertThat(Unpaid.of(lease)).isEqualTo(new Unpaid("demo", "", ""));
 
     lease
         .getMetadata()
         .setAnnotations(
             Map.of(
-                AgentActivity.UNPAID,
+                ObjectAnnotations.UNPAID,
                 "demo",
-                AgentActivity.TOP_UP_URL,
+                ObjectAnnotations.TOP_UP_URL,
                 "https://p/",
-                AgentActivity.TOP_UP_TEXT,
+                ObjectAnnotations.TOP_UP_TEXT,
                 "Pay.",
-                AgentActivity.TOP_UP_ADDRESS,
+                ObjectAnnotations.TOP_UP_ADDRESS,
                 ADDRESS,
-                AgentActivity.TOP_UP_BRIDGE,
+                ObjectAnnotations.TOP_UP_BRIDGE,
                 "https://b"));
     assertThat(Unpaid.of(lease))
         .isEqualTo(new Unpaid("demo", "https://p/", "Pay.", ADDRESS, "https://b"));
@@ -142,11 +143,11 @@ class PaymentPageTest {
             .withNewMetadata()
             .withAnnotations(
                 Map.of(
-                    AgentActivity.UNPAID,
+                    ObjectAnnotations.UNPAID,
                     "demo",
-                    AgentActivity.LIMIT_REACHED,
+                    ObjectAnnotations.LIMIT_REACHED,
                     AgentActivity.YES,
-                    AgentActivity.TOP_UP_URL,
+                    ObjectAnnotations.TOP_UP_URL,
                     "https://pay.example/"))
             .endMetadata()
             .build();

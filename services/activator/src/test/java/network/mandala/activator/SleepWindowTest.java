@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Map;
 import network.mandala.crds.agent.AgentActivity;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,7 +33,7 @@ class SleepWindowTest {
   @CsvSource({"19, true", "20, false"})
   void itStaysOpenWhileTheOperatorSaysSoButNotForEver(int seconds, boolean open) {
     var lease = asked(0);
-    lease.getMetadata().setAnnotations(Map.of(AgentActivity.ASLEEP, AgentActivity.YES));
+    lease.getMetadata().setAnnotations(Map.of(ObjectAnnotations.ASLEEP, AgentActivity.YES));
 
     window.observe(lease, NOW);
     window.observe(lease, NOW.plusSeconds(seconds));
@@ -43,7 +44,7 @@ class SleepWindowTest {
   @Test
   void anAgentThatStaysAwakeHasNone() {
     var lease = asked(999);
-    lease.getMetadata().setAnnotations(Map.of(AgentActivity.STAYS_AWAKE, AgentActivity.YES));
+    lease.getMetadata().setAnnotations(Map.of(ObjectAnnotations.STAYS_AWAKE, AgentActivity.YES));
 
     window.observe(lease, NOW);
 

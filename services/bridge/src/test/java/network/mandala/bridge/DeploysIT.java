@@ -24,8 +24,8 @@ import network.mandala.bridge.testing.ApiTenant;
 import network.mandala.bridge.testing.RunningBridge;
 import network.mandala.bridge.testing.Tarball;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.agent.AgentAnnotations;
-import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.http.HttpClients;
 import network.mandala.http.Json;
@@ -158,7 +158,7 @@ class DeploysIT {
                 .withNewMetadata()
                 .withName("bot-r00000001")
                 .withNamespace(tenant.namespace())
-                .addToLabels(PodLabels.AGENT, "bot")
+                .addToLabels(LabelKeys.AGENT, "bot")
                 .endMetadata()
                 .withRevision(1L)
                 .withData(Map.of("resources", Map.of("memory", "2Gi")))
@@ -543,7 +543,8 @@ class DeploysIT {
     assertThat(tenant.call("variable.list", "{'agent': 'bot'}").findValuesAsText("name"))
         .containsExactly("NEW");
     assertThat(agent.at("/metadata/generation").asLong()).isEqualTo(2);
-    assertThat(agent.at("/metadata/annotations").path(AgentAnnotations.PUSHED_GENERATION).asText())
+    assertThat(
+            agent.at("/metadata/annotations").path(ResourceAnnotations.PUSHED_GENERATION).asText())
         .isEqualTo("2");
     assertThat(tenant.refused("variable.set", change, 409)).contains("has changed");
   }

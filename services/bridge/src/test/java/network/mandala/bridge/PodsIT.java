@@ -12,6 +12,7 @@ import network.mandala.bridge.testing.RunningBridge;
 import network.mandala.bridge.testing.RunningBridge.Person;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.ledger.testing.MySqlServer;
@@ -175,7 +176,7 @@ class PodsIT {
             .withNewMetadata()
             .withNamespace(namespace)
             .withName(name)
-            .withLabels(Map.of(PodLabels.AGENT, "agent", PodLabels.COMPONENT, component))
+            .withLabels(Map.of(LabelKeys.AGENT, "agent", LabelKeys.COMPONENT, component))
             .endMetadata()
             .withNewSpec()
             .withAutomountServiceAccountToken(false)

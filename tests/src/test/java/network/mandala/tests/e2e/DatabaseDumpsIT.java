@@ -9,8 +9,8 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Namespaces;
-import network.mandala.kubernetes.tenant.OneOff;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -90,7 +90,7 @@ class DatabaseDumpsIT {
         TestCluster.client()
             .pods()
             .inNamespace(Namespaces.ofProject(tenant.project()))
-            .withLabel(OneOff.LABEL)
+            .withLabel(LabelKeys.ONE_OFF)
             .delete();
         TestCluster.await().until(() -> !tunnel.isAlive());
         assertThat(output).content().contains("the tunnel was cut off");

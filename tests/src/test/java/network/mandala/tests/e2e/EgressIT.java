@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.http.Json;
 import org.junit.jupiter.api.Test;
@@ -191,7 +191,7 @@ class EgressIT {
     return TestCluster.client()
         .pods()
         .inNamespace(namespace)
-        .withLabels(Map.of(PodLabels.AGENT, agent, PodLabels.COMPONENT, component))
+        .withLabels(Map.of(LabelKeys.AGENT, agent, LabelKeys.COMPONENT, component))
         .list()
         .getItems()
         .stream()

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,7 +54,7 @@ class FreeBuildIT {
 
   private static List<Pod> measuredBuilds() {
     var pods = TestCluster.client().pods().inNamespace(PROJECT.namespace());
-    return pods.withLabel(PodLabels.COMPONENT, PodLabels.COMPONENT_BUILD).list().getItems().stream()
+    return pods.withLabel(LabelKeys.COMPONENT, PodLabels.COMPONENT_BUILD).list().getItems().stream()
         .filter(FreeBuildIT::runsTheBuildScript)
         .filter(
             pod -> pods.resource(pod).inContainer("dependencies").getLog().contains("\nmeasured"))

@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import network.mandala.crds.Api;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Project;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -132,7 +133,7 @@ final class TestProject implements BeforeAllCallback, AfterAllCallback {
 
   /** Applies what the admission webhook would reject, as if it were away. */
   void applyUnchecked(String agent, String spec) {
-    apply(agent, spec, Map.of(Api.ADMISSION_ANNOTATION, Api.ADMISSION_WARN));
+    apply(agent, spec, Map.of(ResourceAnnotations.ADMISSION, Api.ADMISSION_WARN));
   }
 
   private void apply(String agent, String spec, Map<String, String> annotations) {

@@ -2,6 +2,7 @@ package network.mandala.webhook.review;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import network.mandala.crds.Api;
+import network.mandala.crds.metadata.ResourceAnnotations;
 
 /**
  * Decides on one write. Caches are enough to admit it; a rejection is confirmed by live reads.
@@ -31,7 +32,7 @@ public final class Reviewer {
   private Findings review(HasMetadata object, HasMetadata before, ClusterView cluster) {
     var findings = Checks.run(object, before, installation, cluster);
     var metadata = object.getMetadata();
-    if (Api.ADMISSION_WARN.equals(metadata.getAnnotations().get(Api.ADMISSION_ANNOTATION))
+    if (Api.ADMISSION_WARN.equals(metadata.getAnnotations().get(ResourceAnnotations.ADMISSION))
         || (before == null && metadata.getLabels().containsKey(RESTORED))) {
       findings.tolerate(_ -> true);
     } else if (before != null && !findings.violations().isEmpty()) {

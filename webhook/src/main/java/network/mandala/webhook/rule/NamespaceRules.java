@@ -2,14 +2,13 @@ package network.mandala.webhook.rule;
 
 import io.fabric8.kubernetes.api.model.Namespace;
 import java.util.Optional;
-import network.mandala.crds.Api;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Namespaces;
 
 /** Workloads live in the namespace of a Project, and a Project takes nobody else's namespace. */
 public final class NamespaceRules {
   private static final String MANAGED_BY = "app.kubernetes.io/managed-by";
   private static final String MANDALA = "mandala";
-  private static final String PROJECT = Api.GROUP + "/project";
 
   private NamespaceRules() {}
 
@@ -32,7 +31,7 @@ public final class NamespaceRules {
     var labels = namespace.getMetadata().getLabels();
     return labels != null
         && MANDALA.equals(labels.get(MANAGED_BY))
-        && project.equals(labels.get(PROJECT));
+        && project.equals(labels.get(LabelKeys.PROJECT));
   }
 
   /** The console's host would be the parent of such a project's hosts. */
@@ -49,6 +48,7 @@ public final class NamespaceRules {
     return new Violation(
         "metadata.name",
         "Namespace %s exists and does not belong to this project. Delete it, or rename the project. To adopt it, add the labels %s=%s and %s=%s; it will then be deleted with the project."
-            .formatted(Namespaces.ofProject(project), MANAGED_BY, MANDALA, PROJECT, project));
+            .formatted(
+                Namespaces.ofProject(project), MANAGED_BY, MANDALA, LabelKeys.PROJECT, project));
   }
 }

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import network.mandala.agent.volume.AgentClaim;
-import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.kubernetes.tenant.LogArchive;
 import network.mandala.kubernetes.tenant.ProjectCopy;
 import network.mandala.terminal.Failure;
@@ -151,12 +151,12 @@ final class BackupMerge {
   }
 
   private static boolean isRemoved(SavedObject claim) {
-    return !claim.annotation(AgentClaim.REMOVED_AT).isEmpty();
+    return !claim.annotation(ObjectAnnotations.REMOVED_AT).isEmpty();
   }
 
   /** True also for a claim that is no agent's. */
   private boolean hasAgent(SavedObject claim) {
-    var agent = claim.label(PodLabels.AGENT);
+    var agent = claim.label(LabelKeys.AGENT);
     return agent.isEmpty()
         || chosenByName.containsKey(
             "%s %s/%s".formatted(ResourceKind.AGENT.kind(), claim.namespace(), agent));
@@ -213,7 +213,7 @@ final class BackupMerge {
   }
 
   private static boolean belongsToNoWorkload(SavedObject object) {
-    return object.label(PodLabels.AGENT).isEmpty()
+    return object.label(LabelKeys.AGENT).isEmpty()
         && object.owners().stream().allMatch(owner -> is(ResourceKind.PROJECT, owner));
   }
 

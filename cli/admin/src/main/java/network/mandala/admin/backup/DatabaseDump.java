@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import java.util.Optional;
 import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.kubernetes.database.DatabaseScript;
 
 /** Saves a running database with its own tools, in a pod beside the server. Pure. */
@@ -17,8 +18,8 @@ record DatabaseDump(String engine, PodSpec server) {
   /** Empty unless this is the pod of a database server. */
   static Optional<DatabaseDump> of(Pod pod) {
     var labels = pod.getMetadata().getLabels();
-    return Optional.ofNullable(labels.get(PodLabels.DATABASE))
-        .filter(_ -> PodLabels.COMPONENT_DATABASE.equals(labels.get(PodLabels.COMPONENT)))
+    return Optional.ofNullable(labels.get(LabelKeys.DATABASE))
+        .filter(_ -> PodLabels.COMPONENT_DATABASE.equals(labels.get(LabelKeys.COMPONENT)))
         .map(engine -> new DatabaseDump(engine, pod.getSpec()));
   }
 

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.runtime.config.KeyHistory;
 import network.mandala.tenant.kubeconfig.LedgerAccess;
 
@@ -20,9 +21,6 @@ record IdentityKeys(KubernetesClient client, String namespace) {
 
   /** The keys from before rotations are saved under their purpose with this suffix. */
   private static final String HISTORY_SUFFIX = "-" + KeyHistory.FIELD;
-
-  /** The chart puts this annotation on the Secrets that it generates. */
-  private static final String GENERATED = "mandala.network/override-value";
 
   private static final Map<String, String> ENABLED_BY =
       Map.of(
@@ -58,7 +56,10 @@ record IdentityKeys(KubernetesClient client, String namespace) {
                 "the backup has a %s key, and this installation has none: install with %s=true"
                     .formatted(purpose, ENABLED_BY.getOrDefault(purpose, purpose)));
           } else if (!key.equals(secret.getData().get(fieldOf(name)))
-              && !secret.getMetadata().getAnnotations().containsKey(GENERATED)) {
+              && !secret
+                  .getMetadata()
+                  .getAnnotations()
+                  .containsKey(ObjectAnnotations.OVERRIDE_VALUE)) {
             obstacles.add(
                 "your own Secret %s has another key than the backup: copy \"%s\" from %s into it, as %s"
                     .formatted(

@@ -9,10 +9,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.Access;
-import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.agent.AgentEgress;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.agent.DatabaseAnnotations;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import network.mandala.tenant.api.request.AccessChoice;
 
@@ -112,7 +112,7 @@ record NewerSettings(SavedObject object, List<String> notes) {
   private static void copyAccess(List<String> fields, ObjectNode from, ObjectNode to) {
     if (!to.at("/spec/visibility").equals(from.at("/spec/visibility"))) {
       // It holds --no-public, from which the next push derives the visibility.
-      copyAnnotations(AgentAnnotations.APPLICATION::equals, from, to);
+      copyAnnotations(ResourceAnnotations.APPLICATION::equals, from, to);
     }
     copy(fields, from, to);
   }
@@ -140,8 +140,8 @@ record NewerSettings(SavedObject object, List<String> notes) {
     }
     copyAnnotations(
         key ->
-            key.startsWith(AgentAnnotations.PULL_REQUEST)
-                || key.equals(AgentAnnotations.PULL_REQUESTS_OF),
+            key.startsWith(ResourceAnnotations.PULL_REQUEST_PREFIX)
+                || key.equals(ResourceAnnotations.PULL_REQUESTS_OF),
         newer,
         agent);
   }

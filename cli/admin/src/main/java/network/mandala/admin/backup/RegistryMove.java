@@ -11,7 +11,8 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import network.mandala.crds.agent.AgentAnnotations;
+import network.mandala.crds.metadata.ObjectAnnotations;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.registry.Digest;
 
 /**
@@ -27,7 +28,7 @@ record RegistryMove(String from, String to) {
 
   /** They list the fields that the operator wrote into a spec, each with a hash of its value. */
   static final List<String> PLANNED_FIELDS =
-      List.of("mandala.network/git-fields", "mandala.network/parent-fields");
+      List.of(ResourceAnnotations.GIT_FIELDS, ResourceAnnotations.PARENT_FIELDS);
 
   private static final int PLANNED_HASH_DIGITS = 8;
 
@@ -37,7 +38,7 @@ record RegistryMove(String from, String to) {
       case PROJECT -> List.of("/status/registry/host");
       case AGENT ->
           List.of(
-              annotation(AgentAnnotations.DEPLOYMENT_SOURCE),
+              annotation(ResourceAnnotations.DEPLOYMENT_SOURCE),
               "/spec/source/artifact",
               "/spec/source/image",
               "/spec/build/builder",
@@ -54,8 +55,8 @@ record RegistryMove(String from, String to) {
       case INFERENCE_JOB -> List.of("/spec/program/image", "/status/output/artifact");
       case REVISION ->
           List.of(
-              annotation("mandala.network/source"),
-              annotation("mandala.network/bundle"),
+              annotation(ObjectAnnotations.SOURCE),
+              annotation(ObjectAnnotations.BUNDLE),
               "/data/image",
               "/data/frontendImage",
               "/data/bundle/image");

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
 import network.mandala.http.Json;
@@ -150,7 +151,7 @@ final class ResourceExport {
       case CONFIG_MAP ->
           inProject
               && !name.equals("kube-root-ca.crt")
-              && !metadata.path("labels").has("mandala.network/sign-in");
+              && !metadata.path("labels").has(LabelKeys.SIGN_IN);
       case SERVICE_ACCOUNT -> inProject && !name.equals("default");
       case AGENT, SPORE, RUNNER, INFERENCE_JOB, REVISION, CLAIM, ROLE, ROLE_BINDING -> inProject;
     };

@@ -22,9 +22,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import network.mandala.agent.volume.AgentClaim;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.kubernetes.tenant.RestoreAnnotations;
@@ -80,8 +81,9 @@ final class ResourceImport {
     for (var saved : plan.objects()) {
       if (saved.kind() == ResourceKind.CLAIM
           && newUids.containsKey(saved.uid())
-          && !saved.label(PodLabels.AGENT).isEmpty()) {
-        var id = Collections.singletonMap(AgentClaim.DATA_ID, volumes.dataId(saved).orElse(null));
+          && !saved.label(LabelKeys.AGENT).isEmpty()) {
+        var id =
+            Collections.singletonMap(ObjectAnnotations.DATA_ID, volumes.dataId(saved).orElse(null));
         FieldManager.CLI.merge(
             client.persistentVolumeClaims().inNamespace(saved.namespace()).withName(saved.name()),
             Map.of("metadata", Map.of("annotations", id)));
@@ -168,7 +170,7 @@ final class ResourceImport {
             .convertValue(saved.json().get("metadata"), ObjectMeta.class));
     live.withObject("/metadata/annotations")
         .put(
-            RestoreAnnotations.FIRST_CREATED,
+            ResourceAnnotations.FIRST_CREATED,
             RestoreAnnotations.firstCreatedValue(
                 live.at("/metadata/uid").asText(), RestoreAnnotations.firstCreated(original)));
     return live;
@@ -176,7 +178,7 @@ final class ResourceImport {
 
   /** An Agent names them by UID, and is created before them. */
   private void followDiscardedClaims(SavedObject saved) {
-    var discarded = saved.annotation(AgentClaim.DISCARDED);
+    var discarded = saved.annotation(ResourceAnnotations.DISCARDED_CLAIMS);
     var renamed =
         UID.matcher(discarded).replaceAll(uid -> newUids.getOrDefault(uid.group(), uid.group()));
     if (saved.kind() == ResourceKind.AGENT
@@ -184,7 +186,9 @@ final class ResourceImport {
         && !renamed.equals(discarded)) {
       FieldManager.CLI.merge(
           client.resources(Agent.class).inNamespace(saved.namespace()).withName(saved.name()),
-          Map.of("metadata", Map.of("annotations", Map.of(AgentClaim.DISCARDED, renamed))));
+          Map.of(
+              "metadata",
+              Map.of("annotations", Map.of(ResourceAnnotations.DISCARDED_CLAIMS, renamed))));
     }
   }
 

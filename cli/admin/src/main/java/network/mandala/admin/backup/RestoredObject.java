@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import network.mandala.agent.volume.AgentClaim;
-import network.mandala.crds.agent.AgentAnnotations;
+import network.mandala.crds.metadata.ObjectAnnotations;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import network.mandala.tenant.service.MemberRecords;
 
@@ -53,16 +53,17 @@ record RestoredObject(ObjectNode object, JsonNode status, JsonNode managedFields
     }
     if (kind == ResourceKind.AGENT
         && metadata.get("annotations") instanceof ObjectNode annotations
-        && annotations.has(AgentAnnotations.PUSHED_GENERATION)) {
-      boolean current = annotations.get(AgentAnnotations.PUSHED_GENERATION).asLong() == generation;
-      annotations.put(AgentAnnotations.PUSHED_GENERATION, current ? "1" : "0");
+        && annotations.has(ResourceAnnotations.PUSHED_GENERATION)) {
+      boolean current =
+          annotations.get(ResourceAnnotations.PUSHED_GENERATION).asLong() == generation;
+      annotations.put(ResourceAnnotations.PUSHED_GENERATION, current ? "1" : "0");
     }
     if (kind == ResourceKind.PROJECT
         && metadata.get("annotations") instanceof ObjectNode annotations
-        && annotations.has(MemberRecords.ANNOTATION)) {
+        && annotations.has(ResourceAnnotations.MEMBERS)) {
       annotations.put(
-          MemberRecords.ANNOTATION,
-          MemberRecords.withoutLinks(annotations.get(MemberRecords.ANNOTATION).asText()));
+          ResourceAnnotations.MEMBERS,
+          MemberRecords.withoutLinks(annotations.get(ResourceAnnotations.MEMBERS).asText()));
     }
     if (!kind.isCustom() || !(status instanceof ObjectNode kept)) {
       return new RestoredObject(object, Json.PLAIN.missingNode(), managedFields);
@@ -102,7 +103,7 @@ record RestoredObject(ObjectNode object, JsonNode status, JsonNode managedFields
     if (!(metadata.get("annotations") instanceof ObjectNode annotations)) {
       return;
     }
-    Optional.ofNullable(newUids.get(annotations.path(AgentClaim.RETURNS_TO).asText()))
-        .ifPresent(uid -> annotations.put(AgentClaim.RETURNS_TO, uid));
+    Optional.ofNullable(newUids.get(annotations.path(ObjectAnnotations.RETURNS_TO).asText()))
+        .ifPresent(uid -> annotations.put(ObjectAnnotations.RETURNS_TO, uid));
   }
 }

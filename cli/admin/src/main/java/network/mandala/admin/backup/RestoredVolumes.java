@@ -3,7 +3,7 @@ package network.mandala.admin.backup;
 import java.util.List;
 import java.util.Optional;
 import network.mandala.admin.backup.BackupManifest.Volume;
-import network.mandala.agent.volume.AgentClaim;
+import network.mandala.crds.metadata.ObjectAnnotations;
 
 /** The volumes whose data a restore writes. Pure. */
 record RestoredVolumes(List<Volume> volumes) {
@@ -20,11 +20,11 @@ record RestoredVolumes(List<Volume> volumes) {
   }
 
   /**
-   * The value of {@link AgentClaim#DATA_ID}, by which the operator knows the data that a release
-   * command has migrated. Empty if the claim does not get its data back.
+   * The value of {@link ObjectAnnotations#DATA_ID}, by which the operator knows the data that a
+   * release command has migrated. Empty if the claim does not get its data back.
    */
   Optional<String> dataId(SavedObject claim) {
-    var saved = claim.annotation(AgentClaim.DATA_ID);
+    var saved = claim.annotation(ObjectAnnotations.DATA_ID);
     return volumes.stream()
         .filter(it -> it.namespace().equals(claim.namespace()) && it.claim().equals(claim.name()))
         .findFirst()

@@ -9,12 +9,12 @@ import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
-import network.mandala.agent.volume.AgentClaim;
+import network.mandala.crds.metadata.ObjectAnnotations;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Project;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.kubernetes.tenant.LogArchive;
 import network.mandala.kubernetes.tenant.ProjectBlock;
-import network.mandala.kubernetes.tenant.RestoreAnnotations;
 
 /**
  * The stored times from which a period runs toward a deletion. Tenants can neither pay nor save
@@ -33,7 +33,7 @@ final class StoredTimes {
    */
   static void restartPeriods(KubernetesClient client, Instant now) {
     var annotations =
-        Map.of(RestoreAnnotations.RESTORED_AT, now.truncatedTo(ChronoUnit.SECONDS).toString());
+        Map.of(ResourceAnnotations.RESTORED_AT, now.truncatedTo(ChronoUnit.SECONDS).toString());
     for (var project : client.resources(Project.class).list().getItems()) {
       RESTORE.merge(
           client.resource(project), Map.of("metadata", Map.of("annotations", annotations)));
@@ -56,7 +56,7 @@ final class StoredTimes {
     } else if (kind == ResourceKind.AGENT) {
       object.at("/status/domains").forEach(domain -> postpone(domain, "missingSince", age));
     } else if (kind == ResourceKind.CLAIM) {
-      postpone(object.at("/metadata/annotations"), AgentClaim.KEPT_UNTIL, age);
+      postpone(object.at("/metadata/annotations"), ObjectAnnotations.KEPT_UNTIL, age);
     } else if (kind == ResourceKind.CONFIG_MAP
         && object.at("/metadata/name").asText().equals(LogArchive.NAME)) {
       postponeLogs(object.path("binaryData"), "", age);

@@ -17,8 +17,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import network.mandala.admin.backup.BackupManifest.Volume;
-import network.mandala.agent.volume.AgentClaim;
-import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
 import network.mandala.kubernetes.FieldManager;
@@ -161,7 +161,7 @@ record VolumeBackup(KubernetesClient client, String image, BackupFolder folder) 
   /** MongoDB's Jobs mount its data and its backups, so local volumes must be made on one node. */
   private Pod withRelatedClaims(Pod pod, PersistentVolumeClaim claim) {
     var labels = claim.getMetadata().getLabels();
-    if (!"mongo".equals(labels.get(PodLabels.DATABASE))) {
+    if (!"mongo".equals(labels.get(LabelKeys.DATABASE))) {
       return pod;
     }
     var spec = pod.edit().editSpec();
@@ -170,7 +170,7 @@ record VolumeBackup(KubernetesClient client, String image, BackupFolder folder) 
             .persistentVolumeClaims()
             .inNamespace(claim.getMetadata().getNamespace())
             .withLabels(
-                Map.of(PodLabels.DATABASE, "mongo", PodLabels.AGENT, labels.get(PodLabels.AGENT)))
+                Map.of(LabelKeys.DATABASE, "mongo", LabelKeys.AGENT, labels.get(LabelKeys.AGENT)))
             .list()
             .getItems();
     for (var other : related) {
@@ -185,7 +185,7 @@ record VolumeBackup(KubernetesClient client, String image, BackupFolder folder) 
   }
 
   void restore(Volume volume) throws IOException, InterruptedException {
-    client.pods().inNamespace(volume.namespace()).withLabel(VolumePod.LABEL).delete();
+    client.pods().inNamespace(volume.namespace()).withLabel(LabelKeys.VOLUME_COPY).delete();
     var desired =
         VolumePod.desired(
             volume.namespace(), volume.claim(), image, volume.user(), null, VolumePod.Access.WRITE);
@@ -193,7 +193,8 @@ record VolumeBackup(KubernetesClient client, String image, BackupFolder folder) 
         client.persistentVolumeClaims().inNamespace(volume.namespace()).withName(volume.claim());
     if (volume.dump()) {
       FieldManager.CLI.merge(
-          claim, Map.of("metadata", Map.of("annotations", Map.of(AgentClaim.IMPORT, "true"))));
+          claim,
+          Map.of("metadata", Map.of("annotations", Map.of(ObjectAnnotations.IMPORT_DUMP, "true"))));
     }
     try (var pod =
             start(
@@ -218,7 +219,7 @@ record VolumeBackup(KubernetesClient client, String image, BackupFolder folder) 
     client
         .pods()
         .inNamespace(desired.getMetadata().getNamespace())
-        .withLabel(VolumePod.LABEL)
+        .withLabel(LabelKeys.VOLUME_COPY)
         .withField("status.phase", "Succeeded")
         .list()
         .getItems()

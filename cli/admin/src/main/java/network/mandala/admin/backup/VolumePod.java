@@ -8,10 +8,10 @@ import io.fabric8.kubernetes.api.model.PreferredSchedulingTerm;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.List;
 import java.util.Map;
+import network.mandala.crds.metadata.LabelKeys;
 
 /** The pod that mounts a tenant's volume while it is copied. Pure. */
 final class VolumePod {
-  static final String LABEL = "mandala.network/volume-copy";
   static final String MOUNT = "/volume";
 
   /** Ends the pod if the command line is killed. */
@@ -33,7 +33,7 @@ final class VolumePod {
         .withNewMetadata()
         .withGenerateName("mandala-volume-copy-")
         .withNamespace(namespace)
-        .addToLabels(LABEL, "true")
+        .addToLabels(LabelKeys.VOLUME_COPY, "true")
         .endMetadata()
         .withNewSpec()
         .withNodeName(node)

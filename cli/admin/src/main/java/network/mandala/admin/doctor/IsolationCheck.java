@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import network.mandala.crds.agent.PodLabels;
 import network.mandala.crds.agent.Visibility;
+import network.mandala.crds.metadata.LabelKeys;
 
 /**
  * Starts an agent on the node of a neighbor, and lets it try the {@link ForbiddenTargets}. The
@@ -84,7 +84,7 @@ record IsolationCheck(KubernetesClient client, String namespace, Tenant neighbor
   }
 
   private Pod neighborsPod() {
-    var pods = client.pods().inNamespace(neighbor.namespace()).withLabel(PodLabels.AGENT, PEER);
+    var pods = client.pods().inNamespace(neighbor.namespace()).withLabel(LabelKeys.AGENT, PEER);
     return pods.list().getItems().stream()
         .filter(Readiness::isPodReady)
         .findFirst()
@@ -118,7 +118,7 @@ record IsolationCheck(KubernetesClient client, String namespace, Tenant neighbor
                 .endMetadata()
                 .withNewSpec()
                 .withNewPodSelector()
-                .withMatchLabels(Map.of(PodLabels.AGENT, agent))
+                .withMatchLabels(Map.of(LabelKeys.AGENT, agent))
                 .endPodSelector()
                 .withPolicyTypes("Egress")
                 .withEgress(rule)

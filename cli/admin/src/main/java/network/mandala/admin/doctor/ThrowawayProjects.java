@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
-import network.mandala.crds.Api;
 import network.mandala.crds.condition.StatusConditions;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Project;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.ledger.project.DoctorProjects;
@@ -23,8 +24,6 @@ import network.mandala.runtime.Pause;
  * killed run's projects from those of one that still works. Thread-safe.
  */
 final class ThrowawayProjects {
-  static final String LABEL = Api.GROUP + "/doctor";
-  private static final String HEARTBEAT = Api.GROUP + "/doctor-heartbeat";
   private static final int MISSED_BEATS = 4;
 
   private final KubernetesClient client;
@@ -46,7 +45,8 @@ final class ThrowawayProjects {
       throw new CheckFailed("Interrupted.", "Run it again.");
     }
     var name = DoctorProjects.PREFIX + "%08x".formatted(ThreadLocalRandom.current().nextInt());
-    var metadata = Map.of("name", name, "labels", Map.of(LABEL, "true"), "ownerReferences", owners);
+    var metadata =
+        Map.of("name", name, "labels", Map.of(LabelKeys.DOCTOR, "true"), "ownerReferences", owners);
     // Before the request, whose answer may be lost.
     own.add(name);
     client
@@ -65,7 +65,10 @@ final class ThrowawayProjects {
         FieldManager.CLI.merge(
             client.resources(Project.class).withName(name),
             Map.of(
-                "metadata", Map.of("annotations", Map.of(HEARTBEAT, clock.instant().toString()))));
+                "metadata",
+                Map.of(
+                    "annotations",
+                    Map.of(ResourceAnnotations.DOCTOR_HEARTBEAT, clock.instant().toString()))));
       } catch (KubernetesClientException reportedByTheChecks) {
         // The next beat tries again.
       }
@@ -90,8 +93,8 @@ final class ThrowawayProjects {
   private static boolean hasSameBeat(Project earlier, Project later) {
     return earlier.getMetadata().getUid().equals(later.getMetadata().getUid())
         && Objects.equals(
-            earlier.getMetadata().getAnnotations().get(HEARTBEAT),
-            later.getMetadata().getAnnotations().get(HEARTBEAT));
+            earlier.getMetadata().getAnnotations().get(ResourceAnnotations.DOCTOR_HEARTBEAT),
+            later.getMetadata().getAnnotations().get(ResourceAnnotations.DOCTOR_HEARTBEAT));
   }
 
   /** The operator removes all that a project holds, also after this process has ended. */
@@ -137,7 +140,7 @@ final class ThrowawayProjects {
   }
 
   private List<Project> labeled() {
-    return client.resources(Project.class).withLabel(LABEL).list().getItems().stream()
+    return client.resources(Project.class).withLabel(LabelKeys.DOCTOR).list().getItems().stream()
         .filter(project -> project.getMetadata().getName().startsWith(DoctorProjects.PREFIX))
         .toList();
   }

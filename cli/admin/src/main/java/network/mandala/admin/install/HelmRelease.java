@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import network.mandala.admin.helm.InstalledDigest;
 import network.mandala.admin.preflight.ChartValues;
 import network.mandala.admin.rollback.FieldPolicy;
 import network.mandala.cli.process.Program;
 import network.mandala.cli.process.ProgramRunner;
 import network.mandala.cluster.Cluster;
 import network.mandala.cluster.ClusterFacts;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.terminal.file.Checkout;
 
 /** Installs the chart with Helm, as a provider does by hand. */
@@ -78,7 +78,7 @@ final class HelmRelease {
         && namespace.getMetadata().getAnnotations() != null
         && values
             .digest(chart())
-            .equals(namespace.getMetadata().getAnnotations().get(InstalledDigest.ANNOTATION));
+            .equals(namespace.getMetadata().getAnnotations().get(ObjectAnnotations.INSTALLED));
   }
 
   /**
@@ -157,7 +157,7 @@ final class HelmRelease {
                 .withNewMetadata()
                 .withName(NAMESPACE)
                 .addToLabels("pod-security.kubernetes.io/enforce", "restricted")
-                .addToAnnotations(InstalledDigest.ANNOTATION, installed)
+                .addToAnnotations(ObjectAnnotations.INSTALLED, installed)
                 .endMetadata()
                 .build())
         .serverSideApply();

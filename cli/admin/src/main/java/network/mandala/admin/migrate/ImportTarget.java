@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import network.mandala.accounting.money.Satoshis;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Isolation;
 import network.mandala.crds.project.PodSecurity;
 import network.mandala.crds.project.Project;
@@ -24,8 +25,8 @@ import network.mandala.ledger.Ledger;
  * write before that can be repeated.
  */
 final class ImportTarget {
-  private static final String MARK = "mandala.network/import";
-  private static final String MARK_PATH = "/metadata/annotations/" + MARK.replace("/", "~1");
+  private static final String MARK_PATH =
+      "/metadata/annotations/" + ResourceAnnotations.IMPORT.replace("/", "~1");
   private static final String STARTED = "started";
   private static final String COMPLETE = "complete";
   private static final String KEY_SECRET = "mandala-bridge-key";
@@ -63,7 +64,10 @@ final class ImportTarget {
     if (project.isMarkedForDeletion()) {
       return State.DELETED;
     }
-    return switch (project.getMetadata().getAnnotations().getOrDefault(MARK, "")) {
+    return switch (project
+        .getMetadata()
+        .getAnnotations()
+        .getOrDefault(ResourceAnnotations.IMPORT, "")) {
       case STARTED -> State.STARTED;
       case COMPLETE -> State.COMPLETE;
       default -> State.FOREIGN;
@@ -82,7 +86,10 @@ final class ImportTarget {
   void start(SourceProject source, PodSecurity podSecurity) {
     var project = new Project();
     project.setMetadata(
-        new ObjectMetaBuilder().withName(source.id()).addToAnnotations(MARK, STARTED).build());
+        new ObjectMetaBuilder()
+            .withName(source.id())
+            .addToAnnotations(ResourceAnnotations.IMPORT, STARTED)
+            .build());
     var isolation = new Isolation(podSecurity, null, null);
     project.setSpec(
         new ProjectSpec(source.name(), source.network(), null, null, null, isolation, null, null));

@@ -14,6 +14,7 @@ import network.mandala.accounting.usage.MeterItem;
 import network.mandala.agent.volume.AgentClaim;
 import network.mandala.crds.agent.DatabaseBackup;
 import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.ProjectReason;
 
 /**
@@ -88,7 +89,7 @@ record Obstacle(String kind, String name, String uses, String remedy) {
   static Optional<Obstacle> of(Job job) {
     var metadata = job.getMetadata();
     var name = metadata.getNamespace() + "/" + metadata.getName();
-    var component = metadata.getLabels().getOrDefault(PodLabels.COMPONENT, "");
+    var component = metadata.getLabels().getOrDefault(LabelKeys.COMPONENT, "");
     boolean hasEnded =
         job.getStatus() != null
             && job.getStatus().getConditions().stream()

@@ -6,7 +6,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.tenant.kubeconfig.LedgerAccess;
 import network.mandala.terminal.Failure;
 
@@ -28,13 +28,13 @@ record ObstacleSearch(KubernetesClient client, List<UnsupportedFields> unsupport
           .v1()
           .jobs()
           .inAnyNamespace()
-          .withLabel(PodLabels.AGENT)
+          .withLabel(LabelKeys.AGENT)
           .list()
           .getItems()
           .forEach(job -> Obstacle.of(job).ifPresent(found::add));
     }
     if (level < Obstacle.KEEPS_OLD_DATA) {
-      var claims = client.persistentVolumeClaims().inAnyNamespace().withLabel(PodLabels.AGENT);
+      var claims = client.persistentVolumeClaims().inAnyNamespace().withLabel(LabelKeys.AGENT);
       claims.list().getItems().stream()
           .filter(claim -> !claim.isMarkedForDeletion())
           .forEach(claim -> Obstacle.of(claim).ifPresent(found::add));

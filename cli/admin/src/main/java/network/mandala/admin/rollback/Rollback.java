@@ -19,11 +19,11 @@ import network.mandala.admin.rotation.WaitingPayments;
 import network.mandala.cli.console.Table;
 import network.mandala.cli.process.ProgramRunner;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Project;
 import network.mandala.http.Json;
 import network.mandala.kubernetes.schema.Addition;
 import network.mandala.kubernetes.schema.CrdSchema;
-import network.mandala.kubernetes.tenant.ProjectAddress;
 import network.mandala.terminal.Console;
 import network.mandala.terminal.Failure;
 import network.mandala.terminal.file.Checkout;
@@ -150,7 +150,10 @@ public record Rollback(Checkout home, KubernetesClient client, String namespace,
             .stream()
             .filter(
                 project ->
-                    project.getMetadata().getAnnotations().containsKey(ProjectAddress.ANNOTATION))
+                    project
+                        .getMetadata()
+                        .getAnnotations()
+                        .containsKey(ResourceAnnotations.ADDRESSES))
             .count();
     if (count > 0) {
       console.progress(

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.kubernetes.schema.CrdSchema;
 import network.mandala.terminal.Failure;
 
@@ -48,7 +49,7 @@ record StoredChart(JsonNode chart) {
 
   /** Its compatibility level. The first three releases state none, and two of them behave alike. */
   int level() {
-    var stated = chart.at("/metadata/annotations").path("mandala.network/compatibility-level");
+    var stated = chart.at("/metadata/annotations").path(ObjectAnnotations.COMPATIBILITY_LEVEL);
     if (!stated.isMissingNode()) {
       return stated.asInt();
     }

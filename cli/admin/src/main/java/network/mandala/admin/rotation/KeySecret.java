@@ -9,14 +9,11 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.terminal.Failure;
 
 /** A key's Secret, with the record of its rotation. Pure. */
 record KeySecret(Secret secret) {
-  /** The last step that was written, from 1. Absent unless a rotation is unfinished. */
-  private static final String STEP = "mandala.network/rotation-step";
-
-  private static final String ROTATED_AT = "mandala.network/rotated-at";
 
   String name() {
     return secret.getMetadata().getName();
@@ -34,17 +31,18 @@ record KeySecret(Secret secret) {
 
   /** 0 unless a rotation is unfinished. */
   int step() {
-    var step = annotation(STEP).orElse("0");
+    var step = annotation(ObjectAnnotations.ROTATION_STEP).orElse("0");
     if (!step.matches("[0-9]")) {
       throw new Failure(
-          "Secret %s has an invalid annotation %s: remove it".formatted(name(), STEP));
+          "Secret %s has an invalid annotation %s: remove it"
+              .formatted(name(), ObjectAnnotations.ROTATION_STEP));
     }
     return Integer.parseInt(step);
   }
 
   /** When a step was last written. */
   Optional<String> rotatedAt() {
-    return annotation(ROTATED_AT);
+    return annotation(ObjectAnnotations.ROTATED_AT);
   }
 
   /** Differs with each write of a step, and reveals nothing of the key. */
@@ -54,14 +52,14 @@ record KeySecret(Secret secret) {
 
   /** Why the command must leave it alone. */
   Optional<String> obstacle() {
-    if (annotation("mandala.network/override-value").isEmpty()) {
+    if (annotation(ObjectAnnotations.OVERRIDE_VALUE).isEmpty()) {
       return Optional.of("the key is in a Secret of your own, and its source would overwrite it");
     }
-    if (annotation("mandala.network/offline-rendering").isPresent()) {
+    if (annotation(ObjectAnnotations.OFFLINE_RENDERING).isPresent()) {
       return Optional.of(
           "the chart was rendered without cluster access, and the next sync would put the old key back");
     }
-    if (annotation("mandala.network/rotatable").isEmpty()) {
+    if (annotation(ObjectAnnotations.ROTATABLE).isEmpty()) {
       return Optional.of("the installed release cannot use rotated keys; upgrade it first");
     }
     return Optional.empty();
@@ -75,8 +73,8 @@ record KeySecret(Secret secret) {
     return new SecretBuilder(secret)
         .withData(encoded)
         .editMetadata()
-        .addToAnnotations(STEP, String.valueOf(step))
-        .addToAnnotations(ROTATED_AT, now.toString())
+        .addToAnnotations(ObjectAnnotations.ROTATION_STEP, String.valueOf(step))
+        .addToAnnotations(ObjectAnnotations.ROTATED_AT, now.toString())
         .endMetadata()
         .build();
   }
@@ -84,7 +82,7 @@ record KeySecret(Secret secret) {
   Secret finished() {
     return new SecretBuilder(secret)
         .editMetadata()
-        .removeFromAnnotations(STEP)
+        .removeFromAnnotations(ObjectAnnotations.ROTATION_STEP)
         .endMetadata()
         .build();
   }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import network.mandala.crds.agent.PodLabels;
 import network.mandala.crds.job.InferenceJob;
 import network.mandala.crds.job.JobPhase;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.terminal.Console;
 import network.mandala.terminal.Failure;
 
@@ -72,8 +73,8 @@ record RunningWork(KubernetesClient client) {
     return client
         .pods()
         .inAnyNamespace()
-        .withLabel("mandala.network/project")
-        .withLabel(PodLabels.COMPONENT, PodLabels.COMPONENT_BUILD)
+        .withLabel(LabelKeys.PROJECT)
+        .withLabel(LabelKeys.COMPONENT, PodLabels.COMPONENT_BUILD)
         .withoutField("status.phase", "Failed")
         .withoutField("status.phase", "Succeeded")
         .list()

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.terminal.Failure;
 
 /** The installation's Deployments that read a Secret. They do so only at startup. */
@@ -36,8 +37,8 @@ record SecretReaders(KubernetesClient client, String namespace, String secret) {
   /** Replaces their pods, once for each revision, and waits until only new ones serve. */
   void restart(String revision, Duration timeout) {
     var patch =
-        "{\"spec\":{\"template\":{\"metadata\":{\"annotations\":{\"mandala.network/%s-rotation\":\"%s\"}}}}}"
-            .formatted(secret, revision);
+        "{\"spec\":{\"template\":{\"metadata\":{\"annotations\":{\"%s\":\"%s\"}}}}}"
+            .formatted(ObjectAnnotations.SECRET_ROTATION.formatted(secret), revision);
     var restarting = new ArrayList<String>();
     for (var name : names()) {
       if (!isRolledOut(deployment(name).patch(PatchContext.of(PatchType.JSON_MERGE), patch))) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.http.Json;
 
 /**
@@ -31,9 +32,6 @@ record K3sSurvey(
 
   private static final String HOSTNAME = "kubernetes.io/hostname";
   private static final String HELM = "/apis/helm.cattle.io/v1/namespaces/kube-system/";
-
-  /** In the values that cluster/k3s/traefik.yaml has. */
-  private static final String OUR_VALUES = "mandala.network/settings";
 
   private static final Pattern VERSION = Pattern.compile("v1\\.(\\d{1,3})\\b");
 
@@ -89,7 +87,7 @@ record K3sSurvey(
       obstacles.add(
           "K3s has no Traefik: start it without --disable=traefik, or use mandala install");
     }
-    if (!traefikValues.isBlank() && !traefikValues.contains(OUR_VALUES)) {
+    if (!traefikValues.isBlank() && !traefikValues.contains(ObjectAnnotations.SETTINGS)) {
       obstacles.add(
           "the HelmChartConfig traefik in kube-system has values of yours: move them from spec.valuesContent to spec.valuesSecrets, or use mandala install");
     }

@@ -15,12 +15,12 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import network.mandala.cli.CommandRun;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.crds.testing.TestResources;
 import network.mandala.http.Json;
 import network.mandala.identity.fedai.Ed25519PrivateKey;
 import network.mandala.identity.job.JobReceipt;
-import network.mandala.kubernetes.tenant.RestoreAnnotations;
 import network.mandala.registry.Progress;
 import network.mandala.registry.Reference;
 import network.mandala.registry.artifact.ArtifactStore;
@@ -125,7 +125,7 @@ class RegistryMoveIT {
     var metadata = live.withObject("/metadata").retain("annotations");
     metadata
         .withObjectProperty("annotations")
-        .remove(List.of(RestoreAnnotations.FIRST_CREATED, RestoreAnnotations.RESTORED_AT));
+        .remove(List.of(ResourceAnnotations.FIRST_CREATED, ResourceAnnotations.RESTORED_AT));
     if (ResourceKind.of(live) == ResourceKind.SECRET) {
       var data = live.withObject("/data");
       data.deepCopy().forEachEntry((key, value) -> data.put(key, decode(value.asText())));

@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
-import network.mandala.tenant.service.MemberRecords;
 import org.junit.jupiter.api.Test;
 
 class RestoredLinksTest {
@@ -18,7 +18,7 @@ class RestoredLinksTest {
     saved
         .withObject("/metadata/annotations")
         .put(
-            MemberRecords.ANNOTATION,
+            ResourceAnnotations.MEMBERS,
             Json.text(
                 Map.of(
                     "labels",

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import network.mandala.cli.CommandRun;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.crds.testing.RunningProgram;
 import network.mandala.fixtures.Ports;
@@ -228,7 +229,7 @@ class ScheduledBackupIT {
           API.client()
               .pods()
               .inNamespace(namespace)
-              .withLabel(VolumePod.LABEL)
+              .withLabel(LabelKeys.VOLUME_COPY)
               .withoutField("metadata.name", "shop");
       await()
           .atMost(PATIENCE)

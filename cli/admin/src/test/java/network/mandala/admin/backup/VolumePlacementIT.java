@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import network.mandala.admin.backup.BackupManifest.Volume;
-import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.http.Json;
 import org.junit.jupiter.api.BeforeAll;
@@ -119,7 +119,7 @@ class VolumePlacementIT {
         metadata: {name: %s, namespace: %s, labels: {%s: %s, %s: %s}}
         spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
         """
-            .formatted(name, NAMESPACE, PodLabels.AGENT, agent, PodLabels.DATABASE, database));
+            .formatted(name, NAMESPACE, LabelKeys.AGENT, agent, LabelKeys.DATABASE, database));
   }
 
   private static void create(String yaml) {

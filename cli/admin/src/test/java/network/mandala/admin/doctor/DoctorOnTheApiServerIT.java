@@ -30,6 +30,7 @@ import java.util.Objects;
 import network.mandala.accounting.money.Satoshis;
 import network.mandala.cli.Main;
 import network.mandala.crds.agent.Visibility;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.crds.testing.Programs;
@@ -95,7 +96,7 @@ class DoctorOnTheApiServerIT {
         .patch(PatchContext.of(PatchType.JSON_MERGE), Json.text(Map.of("stringData", access)));
     var url = "http://127.0.0.1:%d/".formatted(ingress.port());
     operator = new PlayedOperator(API.client(), MYSQL.ledger(), host, url);
-    API.client().resource(project("shop", Map.of(ThrowawayProjects.LABEL, "true"))).create();
+    API.client().resource(project("shop", Map.of(LabelKeys.DOCTOR, "true"))).create();
   }
 
   @AfterEach

@@ -27,11 +27,11 @@ import network.mandala.cli.Main;
 import network.mandala.cli.connection.Target;
 import network.mandala.cli.payment.Payee;
 import network.mandala.cli.payment.Provider;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.identity.bsv.WalletKey;
 import network.mandala.kubernetes.FieldManager;
-import network.mandala.kubernetes.tenant.FirstDeposit;
 import network.mandala.ledger.deposit.JdbiDeposits;
 import network.mandala.ledger.testing.MySqlServer;
 import network.mandala.terminal.Console;
@@ -206,7 +206,9 @@ class PaymentCommandsIT {
     var to = provider.createProject("c9", "second");
     FieldManager.CLI.merge(
         api.client().resources(Project.class).withName(from),
-        Map.of("metadata", Map.of("annotations", Map.of(FirstDeposit.SATOSHIS, "900"))));
+        Map.of(
+            "metadata",
+            Map.of("annotations", Map.of(ResourceAnnotations.FIRST_DEPOSIT_SATOSHIS, "900"))));
     provider.asProvider("ledger credit --reason paid " + from + " 1000").ok();
 
     assertThat(provider.asKey("c9", "project transfer first second -y").ok())

@@ -16,6 +16,7 @@ import network.mandala.accounting.usage.MeterItem;
 import network.mandala.crds.agent.PodLabels;
 import network.mandala.crds.agent.ReleaseCommandRun;
 import network.mandala.crds.agent.ReleaseCommandState;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.http.Json;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,7 +38,7 @@ class ObstacleTest {
     var job =
         new JobBuilder()
             .withNewMetadata()
-            .addToLabels(PodLabels.COMPONENT, component)
+            .addToLabels(LabelKeys.COMPONENT, component)
             .endMetadata()
             .withNewSpec()
             .withSuspend(suspended)
@@ -53,7 +54,7 @@ class ObstacleTest {
     var job =
         new JobBuilder()
             .withNewMetadata()
-            .addToLabels(PodLabels.COMPONENT, PodLabels.COMPONENT_RELEASE)
+            .addToLabels(LabelKeys.COMPONENT, PodLabels.COMPONENT_RELEASE)
             .endMetadata()
             .withNewSpec()
             .endSpec()
@@ -112,7 +113,7 @@ class ObstacleTest {
         new PersistentVolumeClaimBuilder()
             .withNewMetadata()
             .withName(name)
-            .withLabels(Map.of(PodLabels.AGENT, "shop", PodLabels.DATABASE, "mysql"))
+            .withLabels(Map.of(LabelKeys.AGENT, "shop", LabelKeys.DATABASE, "mysql"))
             .endMetadata()
             .withNewSpec()
             .withNewResources()

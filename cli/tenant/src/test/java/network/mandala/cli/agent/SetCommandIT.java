@@ -16,12 +16,12 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import network.mandala.agent.spec.SpecPath;
-import network.mandala.agent.volume.AgentClaim;
 import network.mandala.bridge.testing.SwallowingRegistry;
 import network.mandala.cli.CommandRun;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentEgress;
-import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.testing.ApiServer;
@@ -200,7 +200,8 @@ class SetCommandIT {
     assertThat(values("databases.postgres.memory")).containsExactly("1Gi");
 
     set("--unset databases.postgres --delete-data").ok();
-    assertThat(shop().getMetadata().getAnnotations().get(AgentClaim.DISCARDED)).isNotEmpty();
+    assertThat(shop().getMetadata().getAnnotations().get(ResourceAnnotations.DISCARDED_CLAIMS))
+        .isNotEmpty();
     push(REDIS).ok();
     assertThat(values("databases.postgres")).containsExactly("");
   }
@@ -444,7 +445,7 @@ class SetCommandIT {
         metadata: {name: %s, labels: {%s: shop, %s: %s}}
         spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: %s}}}
         """
-            .formatted(name, PodLabels.AGENT, PodLabels.DATABASE, engine, size);
+            .formatted(name, LabelKeys.AGENT, LabelKeys.DATABASE, engine, size);
     api.client()
         .resource(Serialization.unmarshal(yaml, PersistentVolumeClaim.class))
         .inNamespace(namespace)

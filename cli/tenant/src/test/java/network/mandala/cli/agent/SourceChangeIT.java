@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import network.mandala.agent.spec.SetFields;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSource;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.crds.testing.TestResources;
 import network.mandala.kubernetes.FieldManager;
@@ -182,7 +183,7 @@ class SourceChangeIT {
         agent(),
         fields(
             "{metadata: {annotations: {%s: healthCheck.startupSeconds}}, spec: {healthCheck: {startupSeconds: 600}}}"
-                .formatted(SetFields.ANNOTATION)));
+                .formatted(ResourceAnnotations.SET_FIELDS)));
 
     var pushed = push("source: {image: 'shop:1'}");
 

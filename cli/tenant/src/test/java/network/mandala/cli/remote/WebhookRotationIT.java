@@ -17,7 +17,7 @@ import java.util.UUID;
 import network.mandala.bridge.testing.RunningBridge;
 import network.mandala.crds.agent.Access;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.agent.AgentAnnotations;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.http.Json;
@@ -50,7 +50,7 @@ class WebhookRotationIT {
       {"object_kind": "merge_request", "project": {"default_branch": "main"}, "object_attributes":
         {"iid": 7, "state": "opened", "target_branch": "main", "source_project_id": 1, "target_project_id": 1}}
       """;
-  private static final String RECORD = AgentAnnotations.PULL_REQUEST + 7;
+  private static final String RECORD = ResourceAnnotations.PULL_REQUEST_PREFIX + 7;
 
   private static RunningBridge bridge;
   private static BridgeClient client;

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.AgentReason;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.operator.agent.observed.LiveDeployment;
 import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.agent.release.ReleaseContent;
@@ -60,7 +61,7 @@ public final class LateStart {
   private static Stream<Pod> pods(Observed observed, Target target) {
     return observed.podsOf(Labels.COMPONENT_AGENT).stream()
         .filter(PodProblem::isActive)
-        .filter(pod -> target.podsId().equals(Labels.label(pod, LiveDeployment.RELEASE)));
+        .filter(pod -> target.podsId().equals(Labels.label(pod, LabelKeys.RELEASE)));
   }
 
   /** Explains a pod that has used up its time without starting the program. */

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.operator.agent.observed.LiveDeployment;
 import network.mandala.operator.agent.observed.Symptoms;
 import network.mandala.operator.agent.workload.AgentPod;
@@ -41,7 +42,7 @@ public final class SymptomReader {
     var release = LiveDeployment.podsOf(deployment);
     try {
       return pods.stream()
-          .filter(pod -> release.equals(pod.getMetadata().getLabels().get(LiveDeployment.RELEASE)))
+          .filter(pod -> release.equals(pod.getMetadata().getLabels().get(LabelKeys.RELEASE)))
           .filter(pod -> isOverdue(pod, now))
           .findFirst()
           .map(pod -> Symptoms.parse(release, probeFailure(pod), log(pod)))

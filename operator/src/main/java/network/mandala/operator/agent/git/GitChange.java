@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 import network.mandala.agent.application.Applications;
 import network.mandala.crds.agent.Access;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.agent.AgentAnnotations;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.reconcile.Labels;
@@ -68,8 +69,9 @@ public sealed interface GitChange {
     var git = parent.getSpec().source().git();
     var keys = parent.getMetadata().getAnnotations().keySet();
     return git != null
-            && !keys.contains(AgentAnnotations.PULL_REQUESTS_OF)
-            && keys.stream().anyMatch(key -> key.startsWith(AgentAnnotations.PULL_REQUEST))
+            && !keys.contains(ResourceAnnotations.PULL_REQUESTS_OF)
+            && keys.stream()
+                .anyMatch(key -> key.startsWith(ResourceAnnotations.PULL_REQUEST_PREFIX))
         ? Stream.of(new BindPullRequests(git.url()))
         : Stream.empty();
   }
@@ -85,7 +87,8 @@ public sealed interface GitChange {
       // One of another origin has had the project's secrets or a stranger's code, so it goes first.
       if (live.filter(
               child ->
-                  Preview.is(child) && preview.fork() == Labels.label(child, Labels.FORK).isEmpty())
+                  Preview.is(child)
+                      && preview.fork() == Labels.label(child, LabelKeys.FORK).isEmpty())
           .isEmpty()) {
         live.ifPresent(unwanted::remove);
         if (live.map(Json.PLAIN::<ObjectNode>valueToTree)

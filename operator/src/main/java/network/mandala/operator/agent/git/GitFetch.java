@@ -11,10 +11,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.agent.AgentCondition;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.GitStatus;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import network.mandala.operator.agent.diagnosis.QuotaDiagnosis;
 import network.mandala.operator.agent.observed.Observed;
@@ -167,7 +168,7 @@ public record GitFetch(Observed observed, ObjectNode request) {
   }
 
   private String options() {
-    return Labels.annotation(observed.agent(), AgentAnnotations.APPLICATION);
+    return Labels.annotation(observed.agent(), ResourceAnnotations.APPLICATION);
   }
 
   private boolean isRequested() {
@@ -196,8 +197,8 @@ public record GitFetch(Observed observed, ObjectNode request) {
     // No plan depends on them, and the variable that holds this input has 128 KiB.
     spec.remove("files");
     moreVariables.forEach(spec.withObjectProperty("secretEnv")::putObject);
-    input.put("preview", !Labels.label(observed.agent(), Labels.PREVIEW).isEmpty());
-    var parentRules = Labels.annotation(observed.agent(), Preview.PARENT_RULES);
+    input.put("preview", !Labels.label(observed.agent(), LabelKeys.PREVIEW).isEmpty());
+    var parentRules = Labels.annotation(observed.agent(), ResourceAnnotations.PARENT_RULES);
     if (parentRules.matches("[1-9]")) {
       input.put("parentRules", Integer.parseInt(parentRules));
     }
@@ -219,7 +220,7 @@ public record GitFetch(Observed observed, ObjectNode request) {
             .names()
             .metadata(jobName())
             .edit()
-            .addToLabels(Labels.COMPONENT, Labels.COMPONENT_BUILD)
+            .addToLabels(LabelKeys.COMPONENT, Labels.COMPONENT_BUILD)
             .build(),
         Json.text(input),
         source.git().secret(),

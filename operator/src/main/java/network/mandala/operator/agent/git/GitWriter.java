@@ -16,8 +16,9 @@ import java.util.stream.Stream;
 import network.mandala.agent.spec.NightlyBackups;
 import network.mandala.agent.volume.AgentClaim;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.agent.AgentReason;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.operator.agent.observed.Observed;
@@ -59,7 +60,7 @@ public record GitWriter(KubernetesClient client) {
                   client.resource(parent),
                   Map.of(
                       "metadata",
-                      Map.of("annotations", Map.of(AgentAnnotations.PULL_REQUESTS_OF, url))));
+                      Map.of("annotations", Map.of(ResourceAnnotations.PULL_REQUESTS_OF, url))));
       case GitChange.WritePreview preview ->
           refusal(() -> writePreview(parent, preview))
               .ifPresent(why -> log.warn("No preview {}: {}", preview.name(), why));
@@ -71,13 +72,15 @@ public record GitWriter(KubernetesClient client) {
     var agent = PlannedAccess.inherit(child(parent, preview.name()), preview.spec());
     agent
         .withObject("/metadata/labels")
-        .put(Labels.PREVIEW, preview.name())
-        .put(Labels.FORK, preview.fork() ? "true" : null)
+        .put(LabelKeys.PREVIEW, preview.name())
+        .put(LabelKeys.FORK, preview.fork() ? "true" : null)
         .removeNulls();
     agent
         .withObject("/metadata/annotations")
-        .put(Preview.PARENT_RULES, Preview.rulesOf(parent))
-        .put(AgentAnnotations.APPLICATION, Labels.annotation(parent, AgentAnnotations.APPLICATION));
+        .put(ResourceAnnotations.PARENT_RULES, Preview.rulesOf(parent))
+        .put(
+            ResourceAnnotations.APPLICATION,
+            Labels.annotation(parent, ResourceAnnotations.APPLICATION));
     write(agent, false);
   }
 
@@ -123,7 +126,7 @@ public record GitWriter(KubernetesClient client) {
 
   /** A preview's data is not worth keeping. */
   private List<String> addBackups(Observed observed, JsonNode service) {
-    if (!Labels.label(observed.agent(), Labels.PREVIEW).isEmpty()
+    if (!Labels.label(observed.agent(), LabelKeys.PREVIEW).isEmpty()
         || !(observed.project() instanceof ProjectGate.Open project)
         || !(service.path("spec") instanceof ObjectNode spec)) {
       return List.of();
@@ -189,7 +192,8 @@ public record GitWriter(KubernetesClient client) {
     if (existing
         .filter(
             agent ->
-                !nameOf(parent).equals(agent.at("/metadata/labels").path(Labels.PARENT).asText()))
+                !nameOf(parent)
+                    .equals(agent.at("/metadata/labels").path(LabelKeys.PARENT).asText()))
         .isPresent()) {
       throw new UserFixableException(
           AgentReason.FETCH_FAILED.word(),
@@ -214,8 +218,8 @@ public record GitWriter(KubernetesClient client) {
         .put("kind", parent.getKind())
         .put("name", nameOf(parent))
         .put("uid", parent.getMetadata().getUid());
-    var labels = metadata.withObjectProperty("labels").put(Labels.PARENT, nameOf(parent));
-    Stream.of(Labels.PREVIEW, Labels.FORK)
+    var labels = metadata.withObjectProperty("labels").put(LabelKeys.PARENT, nameOf(parent));
+    Stream.of(LabelKeys.PREVIEW, LabelKeys.FORK)
         .filter(label -> !Labels.label(parent, label).isEmpty())
         .forEach(label -> labels.put(label, Labels.label(parent, label)));
     return agent;

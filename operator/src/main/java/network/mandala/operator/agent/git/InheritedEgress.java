@@ -8,13 +8,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.AgentEgress;
 import network.mandala.crds.agent.EgressSecret;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import network.mandala.operator.reconcile.Hashes;
 
 /** A service or preview gets its parent's secrets, so it gets its parent's limits too. Pure. */
 final class InheritedEgress {
-  /** Has the hash of each rule for a secret that a child shares with its parent. */
-  private static final String ANNOTATION = "mandala.network/parent-secret-rules";
 
   private InheritedEgress() {}
 
@@ -60,7 +59,9 @@ final class InheritedEgress {
     }
     var shared = ofParent == null ? "" : shared(child, ofParent);
     if (!shared.equals(recorded(child))) {
-      child.withObject("/metadata/annotations").put(ANNOTATION, shared);
+      child
+          .withObject("/metadata/annotations")
+          .put(ResourceAnnotations.PARENT_SECRET_RULES, shared);
     }
   }
 
@@ -72,7 +73,7 @@ final class InheritedEgress {
   }
 
   private static String recorded(JsonNode child) {
-    return child.at("/metadata/annotations").path(ANNOTATION).asText();
+    return child.at("/metadata/annotations").path(ResourceAnnotations.PARENT_SECRET_RULES).asText();
   }
 
   private static String hash(EgressSecret rule) {

@@ -19,6 +19,7 @@ import network.mandala.agent.spec.PlannedEntries;
 import network.mandala.agent.spec.SetFields;
 import network.mandala.agent.spec.SourcePlan;
 import network.mandala.crds.agent.AgentSpec;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import network.mandala.operator.reconcile.Hashes;
 
@@ -28,10 +29,10 @@ import network.mandala.operator.reconcile.Hashes;
  */
 record PlannedFields(String annotation) {
   /** From the agent's own repository. */
-  static final PlannedFields OF_REPOSITORY = new PlannedFields(PlannedEntries.OF_REPOSITORY);
+  static final PlannedFields OF_REPOSITORY = new PlannedFields(ResourceAnnotations.GIT_FIELDS);
 
   /** From the agent that it is a service or a preview of. */
-  static final PlannedFields OF_PARENT = new PlannedFields(PlannedEntries.OF_PARENT);
+  static final PlannedFields OF_PARENT = new PlannedFields(ResourceAnnotations.PARENT_FIELDS);
 
   private static final Map<String, JsonNode> DEFAULTS = withDefaults(Json.object());
 
@@ -97,7 +98,7 @@ record PlannedFields(String annotation) {
     if (!set.paths().isEmpty()) {
       result
           .withObject("/metadata/annotations")
-          .put(SetFields.ANNOTATION, desired.set().annotation());
+          .put(ResourceAnnotations.SET_FIELDS, desired.set().annotation());
     }
     return annotated(result, owned, set);
   }

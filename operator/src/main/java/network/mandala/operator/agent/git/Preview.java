@@ -16,22 +16,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.Access;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.agent.Previews;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import network.mandala.operator.agent.release.Releases;
 import network.mandala.operator.reconcile.Labels;
 
 /** The Agent of an open pull request: the parent's settings, with empty data of its own. Pure. */
 record Preview(String name, boolean fork, ObjectNode spec) {
-  /** This annotation tells a preview by which edition of the rules to read its files. */
-  static final String PARENT_RULES = "mandala.network/parent-rules";
 
   private static final int MOST = 10;
   private static final int LONGEST_NAME = 40;
   private static final Pattern REQUEST =
       Pattern.compile(
-          Pattern.quote(AgentAnnotations.PULL_REQUEST)
+          Pattern.quote(ResourceAnnotations.PULL_REQUEST_PREFIX)
               + "([0-9]{1,9})=(branch|fork) (\\S+) (\\S+)");
 
   /** With these, the migrations of a pull request would run on the real data. */
@@ -45,7 +44,7 @@ record Preview(String name, boolean fork, ObjectNode spec) {
 
   /** Whether it is the main agent of a preview. */
   static boolean is(Agent agent) {
-    return Labels.label(agent, Labels.PREVIEW).equals(agent.getMetadata().getName());
+    return Labels.label(agent, LabelKeys.PREVIEW).equals(agent.getMetadata().getName());
   }
 
   static List<Preview> of(Agent parent) {
@@ -78,7 +77,9 @@ record Preview(String name, boolean fork, ObjectNode spec) {
       return List.of();
     }
     var annotations = parent.getMetadata().getAnnotations();
-    if (!annotations.getOrDefault(AgentAnnotations.PULL_REQUESTS_OF, git.url()).equals(git.url())) {
+    if (!annotations
+        .getOrDefault(ResourceAnnotations.PULL_REQUESTS_OF, git.url())
+        .equals(git.url())) {
       return List.of();
     }
     return annotations.entrySet().stream()

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import network.mandala.agent.spec.DeployedAgent;
-import network.mandala.agent.spec.PlannedEntries;
 import network.mandala.agent.spec.SetFields;
 import network.mandala.agent.spec.SpecPath;
 import network.mandala.agent.volume.DataPart;
@@ -16,6 +15,7 @@ import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.agent.GitStatus;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.reconcile.Problem;
@@ -91,7 +91,7 @@ public final class ReplacedAgent {
   /** A push that returns to a repository also leaves no artifact, but it keeps the annotation. */
   static boolean lacksPlan(Agent agent) {
     return agent.getSpec().source().artifact() == null
-        && !Labels.annotation(agent, PlannedEntries.OF_REPOSITORY).contains("source/artifact=");
+        && !Labels.annotation(agent, ResourceAnnotations.GIT_FIELDS).contains("source/artifact=");
   }
 
   /**
@@ -112,7 +112,7 @@ public final class ReplacedAgent {
 
   private static boolean hasPlannedFields(Agent agent) {
     var annotations = agent.getMetadata().getAnnotations();
-    return annotations != null && annotations.containsKey(PlannedEntries.OF_REPOSITORY);
+    return annotations != null && annotations.containsKey(ResourceAnnotations.GIT_FIELDS);
   }
 
   private static Optional<GitStatus> git(Agent agent) {

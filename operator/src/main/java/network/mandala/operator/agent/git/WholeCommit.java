@@ -11,6 +11,8 @@ import network.mandala.agent.application.NamedVolume;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.AgentSpec;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.reconcile.Labels;
@@ -32,7 +34,7 @@ record WholeCommit(Observed observed, ApplicationChange change, ApplicationVersi
     // A preview's data is not worth keeping.
     var volumes =
         services.stream()
-            .filter(_ -> Labels.label(observed.agent(), Labels.PREVIEW).isEmpty())
+            .filter(_ -> Labels.label(observed.agent(), LabelKeys.PREVIEW).isEmpty())
             .flatMap(
                 service ->
                     NamedVolume.in(service.path("name").asText(), service.path("volumeNames"))
@@ -62,12 +64,12 @@ record WholeCommit(Observed observed, ApplicationChange change, ApplicationVersi
   ObjectNode annotated(ObjectNode agent) {
     var name = agent.at("/metadata/name").asText();
     var annotations = agent.withObject("/metadata/annotations");
-    annotations.put(ApplicationVersion.ANNOTATION, version.annotation());
+    annotations.put(ResourceAnnotations.APPLICATION_VERSION, version.annotation());
     NamedVolume.annotationOf(
             named(name, change.deployed()).orElse(null),
             change.volumes().stream().filter(volume -> volume.agent().equals(name)).toList(),
             NamedVolume.namesOf(change.volumes()))
-        .ifPresent(names -> annotations.put(NamedVolume.ANNOTATION, names));
+        .ifPresent(names -> annotations.put(ResourceAnnotations.VOLUME_NAMES, names));
     return agent;
   }
 
@@ -85,7 +87,7 @@ record WholeCommit(Observed observed, ApplicationChange change, ApplicationVersi
 
   private String noteOnLeft(Agent service) {
     var name = service.getMetadata().getName();
-    if (Labels.label(service, Labels.PARENT).isEmpty()) {
+    if (Labels.label(service, LabelKeys.PARENT).isEmpty()) {
       // It is from the push of a folder, so no commit changes it.
       return ApplicationChange.noteOnLeft(service);
     }

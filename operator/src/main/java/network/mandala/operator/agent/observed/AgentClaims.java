@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import network.mandala.agent.volume.AgentClaim;
-import network.mandala.operator.reconcile.Labels;
+import network.mandala.crds.metadata.ObjectAnnotations;
 
 /** Chooses which claims an agent uses, among those that its name has had. Pure. */
 public record AgentClaims(String agentUid, List<AgentClaim> all) {
@@ -43,10 +43,10 @@ public record AgentClaims(String agentUid, List<AgentClaim> all) {
 
   private boolean returns(AgentClaim claim) {
     return !claim.isRequested(AgentClaim.PURGE)
-        && claim.annotation(AgentClaim.REPLACED_BY).isEmpty()
-        && (claim.annotation(Labels.RETAIN).isPresent()
+        && claim.annotation(ObjectAnnotations.REPLACED_BY).isEmpty()
+        && (claim.annotation(ObjectAnnotations.RETAIN).isPresent()
             || claim
-                .annotation(AgentClaim.RETURNS_TO)
+                .annotation(ObjectAnnotations.RETURNS_TO)
                 .filter(uid -> uid.equals(agentUid))
                 .isPresent());
   }

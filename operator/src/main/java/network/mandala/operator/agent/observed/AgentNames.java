@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.kubernetes.tenant.ProjectAddress;
 import network.mandala.operator.config.OperatorConfig;
@@ -36,7 +37,7 @@ public record AgentNames(
 
   /** Selects the pods of a component, in every release. */
   public Map<String, String> selector(String component) {
-    return new TreeMap<>(Map.of(Labels.AGENT, name, Labels.COMPONENT, component));
+    return new TreeMap<>(Map.of(LabelKeys.AGENT, name, LabelKeys.COMPONENT, component));
   }
 
   /** A host name below the project's main address. */

@@ -5,25 +5,21 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentCondition;
 import java.util.Optional;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.reconcile.Conditions;
 import network.mandala.operator.reconcile.Deployments;
 
 /** Reads the state of live Deployments. */
 public final class LiveDeployment {
 
-  /** Label of pods, or annotation of their Deployment: the release that they run. */
-  public static final String RELEASE = "mandala.network/release";
-
-  /** Pod annotation: the value of {@code spec.restartedAt} at creation. */
-  public static final String RESTARTED_AT = "mandala.network/restarted-at";
-
   private LiveDeployment() {}
 
   /** The release that the pods of a Deployment run; empty when it is not one of ours. */
   public static String releaseOf(Deployment deployment) {
     var annotations = deployment.getMetadata().getAnnotations();
-    if (annotations != null && annotations.containsKey(RELEASE)) {
-      return annotations.get(RELEASE);
+    if (annotations != null && annotations.containsKey(LabelKeys.RELEASE)) {
+      return annotations.get(LabelKeys.RELEASE);
     }
     return podsOf(deployment);
   }
@@ -33,7 +29,7 @@ public final class LiveDeployment {
     var template = deployment.getSpec().getTemplate().getMetadata();
     return template == null || template.getLabels() == null
         ? ""
-        : template.getLabels().getOrDefault(RELEASE, "");
+        : template.getLabels().getOrDefault(LabelKeys.RELEASE, "");
   }
 
   public static String imageOf(Deployment deployment) {
@@ -56,7 +52,7 @@ public final class LiveDeployment {
   private static String restartOf(ObjectMeta metadata) {
     return metadata == null || metadata.getAnnotations() == null
         ? null
-        : metadata.getAnnotations().get(RESTARTED_AT);
+        : metadata.getAnnotations().get(ObjectAnnotations.RESTARTED_AT);
   }
 
   /**

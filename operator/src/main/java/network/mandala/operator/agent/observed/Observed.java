@@ -21,10 +21,11 @@ import network.mandala.agent.application.Applications;
 import network.mandala.agent.volume.AgentClaim;
 import network.mandala.crds.agent.Access;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.agent.DomainStatus;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.identity.HexId;
 import network.mandala.operator.certificate.ProvidedNames;
 import network.mandala.operator.project.ProjectGate;
@@ -185,7 +186,7 @@ public record Observed(
 
   /** Whether it runs the code of a stranger's pull request. */
   public boolean isFork() {
-    return !Labels.label(agent, Labels.FORK).isEmpty();
+    return !Labels.label(agent, LabelKeys.FORK).isEmpty();
   }
 
   /** Whether its routes are HTTPRoutes instead of Ingresses. */
@@ -223,10 +224,10 @@ public record Observed(
     var annotations = agent.getMetadata().getAnnotations();
     if (annotations == null
         || !String.valueOf(agent.getMetadata().getGeneration())
-            .equals(annotations.get(AgentAnnotations.PUSHED_GENERATION))) {
+            .equals(annotations.get(ResourceAnnotations.PUSHED_GENERATION))) {
       return null;
     }
-    var who = annotations.get(AgentAnnotations.PUSHED_BY);
+    var who = annotations.get(ResourceAnnotations.PUSHED_BY);
     return who == null || who.length() <= LONGEST_NAME ? who : who.substring(0, LONGEST_NAME);
   }
 
@@ -237,10 +238,10 @@ public record Observed(
     var about = source.image() == null ? source.artifact() : source.image();
     if (annotations == null
         || about == null
-        || !about.equals(annotations.get(AgentAnnotations.DEPLOYMENT_SOURCE))) {
+        || !about.equals(annotations.get(ResourceAnnotations.DEPLOYMENT_SOURCE))) {
       return null;
     }
-    var deployment = annotations.get(AgentAnnotations.DEPLOYMENT);
+    var deployment = annotations.get(ResourceAnnotations.DEPLOYMENT);
     return deployment != null && HexId.isValid(deployment) ? deployment : null;
   }
 
@@ -261,20 +262,20 @@ public record Observed(
 
   public List<Pod> podsOf(String component) {
     return pods.stream()
-        .filter(pod -> component.equals(pod.getMetadata().getLabels().get(Labels.COMPONENT)))
+        .filter(pod -> component.equals(pod.getMetadata().getLabels().get(LabelKeys.COMPONENT)))
         .toList();
   }
 
   /** The agent's own pods that carry this release label. */
   public Stream<Pod> podsOfRelease(String podsId) {
     return podsOf(Labels.COMPONENT_AGENT).stream()
-        .filter(pod -> podsId.equals(pod.getMetadata().getLabels().get(LiveDeployment.RELEASE)));
+        .filter(pod -> podsId.equals(pod.getMetadata().getLabels().get(LabelKeys.RELEASE)));
   }
 
   /** The release that the CronJob runs; empty if there is none. */
   public String scheduledRelease() {
     return schedule == null || schedule.getMetadata().getAnnotations() == null
         ? ""
-        : schedule.getMetadata().getAnnotations().getOrDefault(LiveDeployment.RELEASE, "");
+        : schedule.getMetadata().getAnnotations().getOrDefault(LabelKeys.RELEASE, "");
   }
 }

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import network.mandala.access.AccessPolicy;
 import network.mandala.crds.agent.Access;
-import network.mandala.crds.agent.AgentActivity;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.AgentSpec;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.reconcile.Problem;
@@ -38,8 +38,8 @@ public final class AgentAccess {
   /** Whether the Lease says that the agent is behind the proxy, or has just left it. */
   public static boolean knowsProxy(Lease lease) {
     return lease != null
-        && !(Labels.annotation(lease, AgentActivity.ACCESS).isEmpty()
-            && Labels.annotation(lease, AgentActivity.ACCESS_ENDED).isEmpty());
+        && !(Labels.annotation(lease, ObjectAnnotations.ACCESS).isEmpty()
+            && Labels.annotation(lease, ObjectAnnotations.ACCESS_ENDED).isEmpty());
   }
 
   /** The pods of forks cannot reach the activator, so they call each other directly. */
@@ -66,7 +66,7 @@ public final class AgentAccess {
   static String livePolicy(Observed observed) {
     return observed.activity() == null
         ? ""
-        : Labels.annotation(observed.activity(), AgentActivity.ACCESS);
+        : Labels.annotation(observed.activity(), ObjectAnnotations.ACCESS);
   }
 
   /** Whether it may have routes at all. */

@@ -17,6 +17,8 @@ import network.mandala.crds.agent.Database;
 import network.mandala.crds.agent.DatabaseState;
 import network.mandala.crds.agent.DatabaseStatus;
 import network.mandala.crds.agent.Retain;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.agent.diagnosis.QuotaDiagnosis;
 import network.mandala.operator.agent.observed.LiveDeployment;
 import network.mandala.operator.agent.observed.Observed;
@@ -69,7 +71,7 @@ public final class AgentDatabases {
       Observed observed, DatabaseInput input, StatefulSet desired) {
     var work = new DatabaseWork(observed, input.engine());
     if (work.server().filter(DatabaseStatefulSet::isRolledOut).isPresent() && work.isInUse()) {
-      desired.getMetadata().getAnnotations().put(Labels.CREATE_ONCE, "true");
+      desired.getMetadata().getAnnotations().put(ObjectAnnotations.CREATE_ONCE, "true");
     }
     return desired;
   }
@@ -204,7 +206,7 @@ public final class AgentDatabases {
     return PostgresVersion.choose(
         database.version(),
         volume(observed, DatabaseEngine.POSTGRES)
-            .flatMap(claim -> new AgentClaim(claim).annotation(AgentClaim.VERSION))
+            .flatMap(claim -> new AgentClaim(claim).annotation(ObjectAnnotations.DATABASE_VERSION))
             .map(Integer::valueOf),
         server(observed, DatabaseEngine.POSTGRES)
             .map(
@@ -220,7 +222,10 @@ public final class AgentDatabases {
     return new DatabaseInput.Claims(
         volumes.nameFor(data),
         volumes.nameFor(backups),
-        volumes.find(data).flatMap(claim -> claim.annotation(AgentClaim.IMPORT)).isPresent(),
+        volumes
+            .find(data)
+            .flatMap(claim -> claim.annotation(ObjectAnnotations.IMPORT_DUMP))
+            .isPresent(),
         volumes.find(backups).orElse(null));
   }
 
@@ -299,7 +304,7 @@ public final class AgentDatabases {
 
   private static List<Pod> pods(Observed observed, String component, DatabaseEngine engine) {
     return observed.podsOf(component).stream()
-        .filter(pod -> engine.word().equals(pod.getMetadata().getLabels().get(Labels.DATABASE)))
+        .filter(pod -> engine.word().equals(pod.getMetadata().getLabels().get(LabelKeys.DATABASE)))
         .toList();
   }
 
@@ -309,7 +314,7 @@ public final class AgentDatabases {
 
   private static Retain retain(PersistentVolumeClaim claim) {
     var annotations = claim.getMetadata().getAnnotations();
-    return annotations != null && annotations.containsKey(Labels.RETAIN)
+    return annotations != null && annotations.containsKey(ObjectAnnotations.RETAIN)
         ? Retain.KEEP
         : Retain.DELETE;
   }

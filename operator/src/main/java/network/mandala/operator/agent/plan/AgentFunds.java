@@ -2,8 +2,8 @@ package network.mandala.operator.agent.plan;
 
 import java.util.Map;
 import java.util.Optional;
-import network.mandala.crds.agent.AgentActivity;
 import network.mandala.crds.agent.AgentReason;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.funding.ProjectFunds;
 import network.mandala.operator.project.ProjectGate;
@@ -43,8 +43,8 @@ public final class AgentFunds {
     return observed.project() instanceof ProjectGate.Open open
             && open.funds().depositAddress() != null
         ? Map.of(
-            AgentActivity.TOP_UP_ADDRESS, open.funds().depositAddress(),
-            AgentActivity.TOP_UP_BRIDGE, observed.settings().bridgeUrl())
+            ObjectAnnotations.TOP_UP_ADDRESS, open.funds().depositAddress(),
+            ObjectAnnotations.TOP_UP_BRIDGE, observed.settings().bridgeUrl())
         : Map.of();
   }
 

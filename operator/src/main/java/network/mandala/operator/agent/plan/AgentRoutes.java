@@ -13,6 +13,8 @@ import network.mandala.crds.agent.AgentActivity;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.agent.SessionAffinity;
 import network.mandala.crds.agent.Sleep;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.agent.domain.AgentHosts;
 import network.mandala.operator.agent.domain.FrontendHosts;
 import network.mandala.operator.agent.observed.LiveDeployment;
@@ -41,7 +43,7 @@ public final class AgentRoutes {
     var service = AgentService.desired(observed.names(), target.content().ports());
     if (leadsToPods(observed)) {
       // Its EndpointSlices inherit the label, and the activator watches no others.
-      service.getMetadata().getLabels().put(AgentActivity.LABEL, AgentActivity.YES);
+      service.getMetadata().getLabels().put(LabelKeys.ACTIVITY, AgentActivity.YES);
     }
     return service;
   }
@@ -110,7 +112,7 @@ public final class AgentRoutes {
   /** Sleep was taken out of the spec while it slept: requests are held until a pod is ready. */
   private static boolean isLeavingSleep(Observed observed) {
     return observed.activity() != null
-        && !observed.activity().getMetadata().getAnnotations().containsKey(AgentActivity.UNPAID)
+        && !observed.activity().getMetadata().getAnnotations().containsKey(ObjectAnnotations.UNPAID)
         && observed.deployment() != null
         && LiveDeployment.readyPods(observed.deployment()) == 0;
   }
@@ -150,7 +152,10 @@ public final class AgentRoutes {
         .filter(Lease.class::isInstance)
         .forEach(
             lease ->
-                lease.getMetadata().getAnnotations().put(AgentActivity.ASLEEP, AgentActivity.YES));
+                lease
+                    .getMetadata()
+                    .getAnnotations()
+                    .put(ObjectAnnotations.ASLEEP, AgentActivity.YES));
     return objects;
   }
 
@@ -167,30 +172,30 @@ public final class AgentRoutes {
     if (unpaid) {
       var funding = observed.settings().funding();
       if (AgentFunds.isLimited(observed)) {
-        annotations.put(AgentActivity.LIMIT_REACHED, AgentActivity.YES);
+        annotations.put(ObjectAnnotations.LIMIT_REACHED, AgentActivity.YES);
       }
-      annotations.put(AgentActivity.UNPAID, observed.projectName());
-      annotations.put(AgentActivity.TOP_UP_URL, funding.topUpUrlOf(observed.projectName()));
-      annotations.put(AgentActivity.TOP_UP_TEXT, funding.topUpText());
+      annotations.put(ObjectAnnotations.UNPAID, observed.projectName());
+      annotations.put(ObjectAnnotations.TOP_UP_URL, funding.topUpUrlOf(observed.projectName()));
+      annotations.put(ObjectAnnotations.TOP_UP_TEXT, funding.topUpText());
       annotations.putAll(AgentFunds.depositAnnotations(observed));
       if (observed.spec().frontend() != null) {
         hosts.addAll(FrontendHosts.routed(observed));
       }
     }
     if (observed.project() instanceof ProjectGate.Open open && open.funds().isBlocked()) {
-      annotations.put(AgentActivity.BLOCKED, AgentActivity.YES);
+      annotations.put(ObjectAnnotations.BLOCKED, AgentActivity.YES);
     }
     if (hasAffinity(observed.spec())) {
-      annotations.put(AgentActivity.SESSION_AFFINITY, AgentActivity.YES);
+      annotations.put(ObjectAnnotations.SESSION_AFFINITY, AgentActivity.YES);
     }
     if (!unpaid && !AgentReplicas.maySleep(observed)) {
-      annotations.put(AgentActivity.STAYS_AWAKE, AgentActivity.YES);
+      annotations.put(ObjectAnnotations.STAYS_AWAKE, AgentActivity.YES);
     }
     if (AgentAccess.usesProxy(observed)) {
-      annotations.put(AgentActivity.ACCESS, AgentAccess.desiredPolicy(observed));
+      annotations.put(ObjectAnnotations.ACCESS, AgentAccess.desiredPolicy(observed));
     }
     if (observed.isPublic()) {
-      annotations.put(AgentActivity.HOSTS, String.join(" ", hosts));
+      annotations.put(ObjectAnnotations.HOSTS, String.join(" ", hosts));
     }
     return annotations;
   }

@@ -6,8 +6,8 @@ import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.Objects;
 import java.util.Optional;
-import network.mandala.crds.agent.AgentActivity;
 import network.mandala.crds.agent.ReleaseState;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.agent.observed.LiveDeployment;
 import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.agent.release.Releases;
@@ -35,7 +35,7 @@ public final class AgentSleep {
     }
     var deployment = observed.deployment();
     return observed.activity() != null
-        && observed.activity().getMetadata().getAnnotations().containsKey(AgentActivity.ASLEEP)
+        && observed.activity().getMetadata().getAnnotations().containsKey(ObjectAnnotations.ASLEEP)
         && deployment != null
         && deployment.getStatus() != null
         && (LiveDeployment.orZero(deployment.getSpec().getReplicas()) == 0

@@ -7,7 +7,7 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import network.mandala.crds.agent.AgentActivity;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.agent.git.FetchHold;
 import network.mandala.operator.agent.observed.LiveDeployment;
 import network.mandala.operator.agent.observed.Observed;
@@ -45,7 +45,7 @@ public final class AgentTraffic {
                 .getFirst()
                 .getMetadata()
                 .getAnnotations()
-                .put(AgentActivity.ACCESS_ENDED, time.toString()));
+                .put(ObjectAnnotations.ACCESS_ENDED, time.toString()));
     if (!observed.isFork() && (AgentAccess.usesProxy(observed) || ended.isPresent())) {
       objects.add(
           ActivatorObjects.internalSlice(
@@ -67,7 +67,8 @@ public final class AgentTraffic {
     var lease = observed.activity();
     return AgentAccess.mayBeRouted(observed)
         ? fromOutside(
-            observed, lease != null && !Labels.annotation(lease, AgentActivity.ASLEEP).isEmpty())
+            observed,
+            lease != null && !Labels.annotation(lease, ObjectAnnotations.ASLEEP).isEmpty())
         : List.of();
   }
 
@@ -105,7 +106,8 @@ public final class AgentTraffic {
       return Optional.empty();
     }
     try {
-      var start = Instant.parse(Labels.annotation(observed.activity(), AgentActivity.ACCESS_ENDED));
+      var start =
+          Instant.parse(Labels.annotation(observed.activity(), ObjectAnnotations.ACCESS_ENDED));
       return Optional.of(start)
           .filter(_ -> now.isBefore(start.plus(OVERLAP)) || !hasReadyPods(observed));
     } catch (DateTimeParseException e) {

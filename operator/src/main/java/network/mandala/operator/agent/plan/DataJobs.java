@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.operator.agent.diagnosis.QuotaDiagnosis;
 import network.mandala.operator.agent.observed.LiveDeployment;
 import network.mandala.operator.agent.observed.Observed;
@@ -31,7 +32,7 @@ public final class DataJobs {
       "%s,%s in (%s,%s)"
           .formatted(
               Labels.AGENT_CHILDREN_SELECTOR,
-              Labels.COMPONENT,
+              LabelKeys.COMPONENT,
               PodLabels.COMPONENT_RELEASE,
               Labels.COMPONENT_DATABASE_JOB);
 
@@ -40,11 +41,11 @@ public final class DataJobs {
   /** Whether the Job or pod is one of them. */
   public static boolean includes(HasMetadata object) {
     return isReleaseCommand(object)
-        || Labels.COMPONENT_DATABASE_JOB.equals(Labels.label(object, Labels.COMPONENT));
+        || Labels.COMPONENT_DATABASE_JOB.equals(Labels.label(object, LabelKeys.COMPONENT));
   }
 
   static boolean isReleaseCommand(HasMetadata object) {
-    return PodLabels.COMPONENT_RELEASE.equals(Labels.label(object, Labels.COMPONENT));
+    return PodLabels.COMPONENT_RELEASE.equals(Labels.label(object, LabelKeys.COMPONENT));
   }
 
   static boolean isOpen(Job job) {
@@ -73,7 +74,7 @@ public final class DataJobs {
   }
 
   private static boolean isRestore(Observed observed, Job job) {
-    return DatabaseEngine.parse(Labels.label(job, Labels.DATABASE))
+    return DatabaseEngine.parse(Labels.label(job, LabelKeys.DATABASE))
         .filter(
             engine -> DatabaseBackups.isRestoreOf(DatabaseInput.name(observed.name(), engine), job))
         .isPresent();

@@ -10,8 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import network.mandala.agent.volume.AgentClaim;
 import network.mandala.crds.agent.DatabaseStatus;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.agent.release.DatabaseUse;
 import network.mandala.operator.database.DatabaseBackups;
@@ -144,7 +145,7 @@ public record DatabaseWork(Observed observed, DatabaseEngine engine) {
   }
 
   private boolean isOfDatabase(HasMetadata object) {
-    return engine.word().equals(Labels.label(object, Labels.DATABASE));
+    return engine.word().equals(Labels.label(object, LabelKeys.DATABASE));
   }
 
   DatabaseBackups backups() {
@@ -163,7 +164,7 @@ public record DatabaseWork(Observed observed, DatabaseEngine engine) {
     var volumes = observed.volumes();
     return volumes
         .find(DatabaseInput.name(observed.name(), engine))
-        .flatMap(claim -> claim.annotation(AgentClaim.BACKUPS_REFUSAL))
+        .flatMap(claim -> claim.annotation(ObjectAnnotations.BACKUPS_REFUSAL))
         .filter(_ -> volumes.find(DatabaseBackups.volumeOf(observed.name(), engine)).isEmpty());
   }
 
@@ -177,7 +178,7 @@ public record DatabaseWork(Observed observed, DatabaseEngine engine) {
         observed
             .volumes()
             .find(DatabaseBackups.volumeOf(observed.name(), engine))
-            .flatMap(claim -> claim.annotation(AgentClaim.DATABASE_STATUS))
+            .flatMap(claim -> claim.annotation(ObjectAnnotations.DATABASE_STATUS))
             .map(json -> Serialization.unmarshal(json, DatabaseStatus.class));
     if (current.isEmpty() || saved.isEmpty()) {
       return current.or(() -> saved).orElse(null);

@@ -11,6 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.agent.diagnosis.EgressDiagnosis;
 import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.agent.release.GeneratedSecrets;
@@ -104,7 +106,8 @@ public final class EgressPlan {
     var current = List.of("", proxy(observed).version());
     boolean isOutdated =
         livePods(observed, now)
-            .anyMatch(pod -> !current.contains(Labels.annotation(pod, EgressProxy.VERSION)));
+            .anyMatch(
+                pod -> !current.contains(Labels.annotation(pod, ObjectAnnotations.EGRESS_VERSION)));
     boolean isMissing =
         isAwake(observed, run, now)
             && observed.podsOf(PodLabels.COMPONENT_EGRESS).stream()
@@ -154,11 +157,12 @@ public final class EgressPlan {
                                     Labels.annotation(pod, RestrictedPods.annotation(secret))
                                         .isEmpty())
                     : !isRestricted(pod)
-                        && Labels.label(pod, Labels.COMPONENT).equals(Labels.COMPONENT_FRONTEND));
+                        && Labels.label(pod, LabelKeys.COMPONENT)
+                            .equals(Labels.COMPONENT_FRONTEND));
   }
 
   private static boolean isRestricted(Pod pod) {
-    return Labels.label(pod, Labels.EGRESS).equals(Labels.RESTRICTED);
+    return Labels.label(pod, LabelKeys.EGRESS).equals(Labels.RESTRICTED);
   }
 
   /** A pod on a lost node stays listed after its grace period. */

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import network.mandala.agent.volume.AgentClaim;
 import network.mandala.agent.volume.DataPart;
 import network.mandala.crds.agent.AgentReason;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.project.ProjectGate;
 import network.mandala.operator.reconcile.Problem;
@@ -54,7 +55,7 @@ public final class OverfullVolumes {
                             usedMib(claim),
                             claim.size(),
                             claim
-                                .annotation(AgentClaim.GROWTH_FAILURE)
+                                .annotation(ObjectAnnotations.GROWTH_FAILURE)
                                 .map(" and cannot grow (%s)"::formatted)
                                 .orElse(""),
                             remedy(claim, observed, project))));
@@ -76,7 +77,7 @@ public final class OverfullVolumes {
     }
     return "%s%s. The agent then resumes automatically."
         .formatted(
-            claim.annotation(AgentClaim.GROWTH_FAILURE).isPresent()
+            claim.annotation(ObjectAnnotations.GROWTH_FAILURE).isPresent()
                 ? "Ask the provider to let it grow"
                 : "Raise the size with %s or on the console's Data tab".formatted(set),
             isStorage ? ", or delete files with 'mandala agent run'" : "");
@@ -96,7 +97,7 @@ public final class OverfullVolumes {
 
   private static long usedMib(AgentClaim claim) {
     return claim
-        .annotation(AgentClaim.USED_MIB)
+        .annotation(ObjectAnnotations.USED_MIB)
         .filter(text -> text.matches("[0-9]{1,15}"))
         .map(Long::parseLong)
         .orElse(0L);

@@ -2,8 +2,8 @@ package network.mandala.operator.agent.plan;
 
 import java.util.List;
 import java.util.Objects;
-import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.agent.ReleaseChange;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.agent.release.Target;
 import network.mandala.operator.reconcile.Labels;
@@ -40,7 +40,7 @@ record ReleaseAuthorship(String author, ReleaseChange change) {
       return null;
     }
     var words =
-        Labels.annotation(observed.agent(), AgentAnnotations.SOURCE_PUSHED_BY).split(" ", 2);
+        Labels.annotation(observed.agent(), ResourceAnnotations.SOURCE_PUSHED_BY).split(" ", 2);
     return words.length == 2 && words[0].equals(source.artifact())
         ? words[1].substring(0, Math.min(words[1].length(), MAX_NAME_LENGTH))
         : observed.pushedBy();

@@ -8,6 +8,7 @@ import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.Release;
 import network.mandala.crds.agent.ReleaseState;
 import network.mandala.crds.condition.ConditionReason;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.operator.agent.diagnosis.AgentDiagnosis;
 import network.mandala.operator.agent.diagnosis.LateStart;
 import network.mandala.operator.agent.observed.LiveDeployment;
@@ -197,7 +198,7 @@ final class ReleaseProgress {
         && pods.stream()
             .allMatch(
                 pod ->
-                    target.podsId().equals(Labels.label(pod, LiveDeployment.RELEASE))
+                    target.podsId().equals(Labels.label(pod, LabelKeys.RELEASE))
                         && Objects.equals(
                             observed.spec().restartedAt(), LiveDeployment.restartOf(pod))
                         && Instant.parse(pod.getMetadata().getCreationTimestamp()).isBefore(limit));

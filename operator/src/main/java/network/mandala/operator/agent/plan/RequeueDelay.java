@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import network.mandala.crds.agent.AgentReason;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.kubernetes.tenant.OneOff;
 import network.mandala.operator.agent.domain.AgentHosts;
 import network.mandala.operator.agent.git.GitFetch;
@@ -99,7 +100,7 @@ public final class RequeueDelay {
     return PodCredentials.foreignSecrets(observed.name(), target.content()).stream()
         .map(observed.siblings().servers()::get)
         .anyMatch(
-            server -> server != null && !watched.contains(Labels.label(server, Labels.AGENT)));
+            server -> server != null && !watched.contains(Labels.label(server, LabelKeys.AGENT)));
   }
 
   /** Neither the operator's own writes nor the Jobs of other agents cause an event. */

@@ -4,21 +4,16 @@ import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevisionBuilder;
 import java.util.Map;
 import java.util.TreeMap;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.http.Json;
 import network.mandala.operator.agent.observed.AgentNames;
-import network.mandala.operator.agent.observed.LiveDeployment;
 import network.mandala.operator.reconcile.Hashes;
 
 /**
  * Stores a release in a ControllerRevision, so its pods can be recreated after the spec changes.
  */
 public final class AgentRevision {
-
-  /** Annotation: the artifact that the image was built from. */
-  private static final String SOURCE = "mandala.network/source";
-
-  /** Annotation: the key of the build that made the image. */
-  private static final String BUILD_KEY = "mandala.network/build-key";
 
   private AgentRevision() {}
 
@@ -30,10 +25,10 @@ public final class AgentRevision {
             .withRevision(1L)
             .withData(content.asMap())
             .build();
-    var annotations = new TreeMap<>(Map.of(LiveDeployment.RELEASE, target.id()));
+    var annotations = new TreeMap<>(Map.of(LabelKeys.RELEASE, target.id()));
     if (!target.source().isEmpty()) {
-      annotations.put(SOURCE, target.source());
-      annotations.put(BUILD_KEY, target.buildKey());
+      annotations.put(ObjectAnnotations.SOURCE, target.source());
+      annotations.put(ObjectAnnotations.BUILD_KEY, target.buildKey());
     }
     revision.getMetadata().setAnnotations(annotations);
     return revision;
@@ -41,7 +36,7 @@ public final class AgentRevision {
 
   /** Revisions of StatefulSets also have our labels, copied from the pod template. */
   public static boolean isRelease(ControllerRevision revision) {
-    return !annotation(revision, LiveDeployment.RELEASE).isEmpty();
+    return !annotation(revision, LabelKeys.RELEASE).isEmpty();
   }
 
   /** Decodes a release once for the cache, because each reconcile reads it a dozen times. */
@@ -62,12 +57,12 @@ public final class AgentRevision {
 
   public static Target read(ControllerRevision revision) {
     return new Target(
-        annotation(revision, LiveDeployment.RELEASE),
+        annotation(revision, LabelKeys.RELEASE),
         revision.getData() instanceof ReleaseContent decoded
             ? decoded
             : ReleaseContent.parse(revision.getData()),
-        annotation(revision, SOURCE),
-        annotation(revision, BUILD_KEY));
+        annotation(revision, ObjectAnnotations.SOURCE),
+        annotation(revision, ObjectAnnotations.BUILD_KEY));
   }
 
   private static String annotation(ControllerRevision revision, String key) {

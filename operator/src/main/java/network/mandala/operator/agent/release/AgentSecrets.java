@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.agent.GitSource;
 import network.mandala.crds.agent.SecretLabels;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.crds.reference.SecretKey;
 import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.reconcile.Labels;
@@ -39,7 +41,7 @@ public final class AgentSecrets {
   /** Whether a client made it for a variable. */
   public static boolean holdsVariable(Secret secret) {
     var labels = secret.getMetadata().getLabels();
-    return labels != null && SecretLabels.COMPONENT_SECRET.equals(labels.get(Labels.COMPONENT));
+    return labels != null && SecretLabels.COMPONENT_SECRET.equals(labels.get(LabelKeys.COMPONENT));
   }
 
   public static boolean isReference(EnvVar variable) {
@@ -75,7 +77,8 @@ public final class AgentSecrets {
             .toList();
     return observed.secrets().stream()
         .filter(secret -> holdsVariable(secret) && !secret.isMarkedForDeletion())
-        .filter(secret -> secret.getMetadata().getAnnotations().containsKey(Labels.RETAIN))
+        .filter(
+            secret -> secret.getMetadata().getAnnotations().containsKey(ObjectAnnotations.RETAIN))
         .filter(secret -> !wanted.contains(secret.getMetadata().getName()))
         .toList();
   }
@@ -101,7 +104,7 @@ public final class AgentSecrets {
     metadata.setUid(secret.getMetadata().getUid());
     if (files(observed.spec()).contains(metadata.getName())) {
       // So it gets no owner, by which an earlier operator would delete it with a bucket's key.
-      metadata.setAnnotations(Map.of(Labels.RETAIN, "true"));
+      metadata.setAnnotations(Map.of(ObjectAnnotations.RETAIN, "true"));
     }
     return new SecretBuilder().withMetadata(metadata).build();
   }
@@ -146,6 +149,6 @@ public final class AgentSecrets {
 
   private static boolean isRedacted(Secret secret) {
     return holdsVariable(secret)
-        || GeneratedSecrets.COMPONENT.equals(Labels.label(secret, Labels.COMPONENT));
+        || GeneratedSecrets.COMPONENT.equals(Labels.label(secret, LabelKeys.COMPONENT));
   }
 }

@@ -13,6 +13,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSpec;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.crds.reference.SecretKey;
 import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.reconcile.Hashes;
@@ -43,12 +45,12 @@ public final class GeneratedSecrets {
   private static Secret secret(Observed observed, String name) {
     return new SecretBuilder()
         .withNewMetadataLike(observed.names().metadata(key(observed.name(), name).name()))
-        .addToLabels(Labels.COMPONENT, COMPONENT)
+        .addToLabels(LabelKeys.COMPONENT, COMPONENT)
         .addToAnnotations(
-            Labels.label(observed.agent(), Labels.PREVIEW).isEmpty()
-                ? Map.of(Labels.RETAIN, "true")
+            Labels.label(observed.agent(), LabelKeys.PREVIEW).isEmpty()
+                ? Map.of(ObjectAnnotations.RETAIN, "true")
                 : Map.of())
-        .addToAnnotations(Labels.CREATE_ONCE, "true")
+        .addToAnnotations(ObjectAnnotations.CREATE_ONCE, "true")
         .endMetadata()
         .addToData(name, Base64.getEncoder().encodeToString(value(name).getBytes(UTF_8)))
         .build();

@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.agent.Runtime;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.operator.config.OperatorConfig.Images;
 import network.mandala.operator.reconcile.Problem;
 import network.mandala.webhook.rule.ImageName;
@@ -47,7 +47,9 @@ record LanguageImages(String base, String tools) {
     boolean isPlain = build == null || (build.command() == null && build.directory() == null);
     return isPlain
             && annotations != null
-            && spec.source().artifact().equals(annotations.get(AgentAnnotations.WITHOUT_COMPILERS))
+            && spec.source()
+                .artifact()
+                .equals(annotations.get(ResourceAnnotations.WITHOUT_COMPILERS))
         ? base
         : tools;
   }

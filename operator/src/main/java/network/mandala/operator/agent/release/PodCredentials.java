@@ -12,6 +12,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.ReleaseState;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.crds.reference.SecretKey;
 import network.mandala.operator.agent.observed.LiveDeployment;
 import network.mandala.operator.agent.observed.Observed;
@@ -28,8 +29,6 @@ import network.mandala.operator.reconcile.Hashes;
  * @param passwords changes whenever a database that it uses has started with a new password
  */
 public record PodCredentials(Map<String, SecretKey> secrets, String passwords) {
-  /** The pod annotation for {@link #passwords}. */
-  public static final String PASSWORDS = "mandala.network/passwords";
 
   /**
    * @param successorIsNear a newer release is being built or migrated. It brings the new secrets,
@@ -134,7 +133,9 @@ public record PodCredentials(Map<String, SecretKey> secrets, String passwords) {
     return Stream.ofNullable(deployment)
         .flatMap(live -> Stream.ofNullable(live.getSpec().getTemplate().getMetadata()))
         .flatMap(pod -> Stream.ofNullable(pod.getAnnotations()))
-        .flatMap(annotations -> Stream.of(annotations.getOrDefault(PASSWORDS, "").split(",")))
+        .flatMap(
+            annotations ->
+                Stream.of(annotations.getOrDefault(ObjectAnnotations.PASSWORDS, "").split(",")))
         .map(version -> version.split("=", 2))
         .filter(parts -> parts.length == 2)
         .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1], (first, _) -> first));

@@ -19,6 +19,7 @@ import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.agent.DatabaseAnnotations;
 import network.mandala.crds.agent.DatabaseState;
 import network.mandala.crds.agent.DatabaseStatus;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.reference.SecretKey;
 import network.mandala.operator.agent.observed.AgentNames;
 import network.mandala.operator.agent.observed.Observed;
@@ -262,12 +263,13 @@ public record References(Observed observed) {
 
   /** A preview sees only its own agents. */
   private Optional<Agent> agent(String name) {
-    var preview = Labels.label(observed.agent(), Labels.PREVIEW);
+    var preview = Labels.label(observed.agent(), LabelKeys.PREVIEW);
     return name.equals(observed.name())
         ? Optional.of(observed.agent())
         : Optional.ofNullable(observed.siblings().agents().get(name))
             .filter(
-                other -> preview.isEmpty() || preview.equals(Labels.label(other, Labels.PREVIEW)));
+                other ->
+                    preview.isEmpty() || preview.equals(Labels.label(other, LabelKeys.PREVIEW)));
   }
 
   private String owner(MatchResult reference) {

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
-import network.mandala.operator.agent.observed.LiveDeployment;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.reconcile.Labels;
 
@@ -27,7 +27,7 @@ public final class TerminatingPods {
                     pod ->
                         !target
                             .podsId()
-                            .equals(pod.getMetadata().getLabels().get(LiveDeployment.RELEASE))),
+                            .equals(pod.getMetadata().getLabels().get(LabelKeys.RELEASE))),
             observed.podsOf(Labels.COMPONENT_FRONTEND).stream())
         .filter(pod -> content.hasPort() && pod.isMarkedForDeletion())
         .map(pod -> Duration.between(now, deletedAt(pod).plus(ROUTE_LAG)))

@@ -19,6 +19,7 @@ import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.RunResult;
 import network.mandala.crds.agent.Schedule;
 import network.mandala.crds.agent.ScheduleStatus;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.operator.agent.diagnosis.EvictionDiagnosis;
 import network.mandala.operator.agent.diagnosis.PodDiagnosis;
 import network.mandala.operator.agent.diagnosis.QuotaDiagnosis;
@@ -50,7 +51,8 @@ public final class ScheduledRuns {
     return observed.jobs().stream()
         .filter(
             job ->
-                Labels.COMPONENT_AGENT.equals(job.getMetadata().getLabels().get(Labels.COMPONENT)))
+                Labels.COMPONENT_AGENT.equals(
+                    job.getMetadata().getLabels().get(LabelKeys.COMPONENT)))
         .toList();
   }
 

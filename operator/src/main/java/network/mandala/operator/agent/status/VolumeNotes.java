@@ -8,6 +8,7 @@ import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.agent.Database;
 import network.mandala.crds.agent.DatabaseBackup;
 import network.mandala.crds.agent.Storage;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.agent.observed.Observed;
 
 /** What a tenant should know about volumes, although the agent runs. Pure. */
@@ -64,13 +65,13 @@ final class VolumeNotes {
                         wanted.compareTo(claim.size()) < 0
                             ? "volumes cannot shrink"
                             : claim
-                                .annotation(AgentClaim.GROWTH_FAILURE)
+                                .annotation(ObjectAnnotations.GROWTH_FAILURE)
                                 .orElse("it has not grown yet")));
   }
 
   private static boolean mayStillGrow(AgentClaim claim, DatabaseBackup backup) {
     return claim.size().compareTo(Quantity.parse(backup.initialSize())) >= 0
         && claim.size().compareTo(Quantity.parse(backup.size())) < 0
-        && claim.annotation(AgentClaim.GROWTH_FAILURE).isEmpty();
+        && claim.annotation(ObjectAnnotations.GROWTH_FAILURE).isEmpty();
   }
 }

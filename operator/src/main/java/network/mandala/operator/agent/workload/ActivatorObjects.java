@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
 import java.util.List;
 import java.util.Map;
 import network.mandala.crds.agent.AgentActivity;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.operator.agent.observed.AgentNames;
 
 /**
@@ -35,7 +36,7 @@ public final class ActivatorObjects {
             .withLeaseDurationSeconds(idleSeconds)
             .endSpec()
             .build();
-    lease.getMetadata().getLabels().put(AgentActivity.LABEL, AgentActivity.YES);
+    lease.getMetadata().getLabels().put(LabelKeys.ACTIVITY, AgentActivity.YES);
     lease.getMetadata().setAnnotations(annotations);
     return lease;
   }

@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.CronJobBuilder;
 import java.util.Map;
 import java.util.TreeMap;
 import network.mandala.crds.agent.Overlap;
-import network.mandala.operator.agent.observed.LiveDeployment;
+import network.mandala.crds.metadata.LabelKeys;
 
 /** The CronJob of a scheduled agent. */
 public final class AgentCronJob {
@@ -23,7 +23,7 @@ public final class AgentCronJob {
     var target = pod.target();
     var schedule = target.content().schedule();
     var metadata = agent.metadata(agent.name());
-    metadata.setAnnotations(new TreeMap<>(Map.of(LiveDeployment.RELEASE, target.id())));
+    metadata.setAnnotations(new TreeMap<>(Map.of(LabelKeys.RELEASE, target.id())));
     return new CronJobBuilder()
         .withMetadata(metadata)
         .withNewSpec()

@@ -8,9 +8,9 @@ import io.fabric8.kubernetes.api.model.apps.DeploymentStrategy;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStrategyBuilder;
 import java.util.Map;
 import java.util.TreeMap;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.agent.observed.AgentNames;
-import network.mandala.operator.agent.observed.LiveDeployment;
-import network.mandala.operator.agent.release.PodCredentials;
 import network.mandala.operator.agent.release.ReleaseContent;
 import network.mandala.operator.agent.release.Target;
 import network.mandala.operator.reconcile.Labels;
@@ -60,11 +60,11 @@ public final class AgentDeployment {
   private static Map<String, String> annotations(AgentPod pod, String restartedAt) {
     var annotations = new TreeMap<String, String>();
     if (restartedAt != null) {
-      annotations.put(LiveDeployment.RESTARTED_AT, restartedAt);
+      annotations.put(ObjectAnnotations.RESTARTED_AT, restartedAt);
     }
     var passwords = pod.environment().credentials().passwords();
     if (!passwords.isEmpty()) {
-      annotations.put(PodCredentials.PASSWORDS, passwords);
+      annotations.put(ObjectAnnotations.PASSWORDS, passwords);
     }
     return annotations.isEmpty() ? null : annotations;
   }
@@ -73,7 +73,7 @@ public final class AgentDeployment {
   private static ObjectMeta metadata(AgentNames agent, Target target) {
     var metadata = agent.metadata(agent.name());
     if (!target.podsId().equals(target.id())) {
-      metadata.setAnnotations(new TreeMap<>(Map.of(LiveDeployment.RELEASE, target.id())));
+      metadata.setAnnotations(new TreeMap<>(Map.of(LabelKeys.RELEASE, target.id())));
     }
     return metadata;
   }

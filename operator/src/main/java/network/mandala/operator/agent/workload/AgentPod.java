@@ -17,11 +17,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.PodSecurity;
 import network.mandala.crds.reference.SecretKey;
 import network.mandala.operator.agent.observed.AgentNames;
 import network.mandala.operator.agent.observed.AgentSettings;
-import network.mandala.operator.agent.observed.LiveDeployment;
 import network.mandala.operator.agent.release.ReleaseContent;
 import network.mandala.operator.agent.release.Target;
 import network.mandala.operator.database.DatabaseEngine;
@@ -61,8 +61,8 @@ public record AgentPod(
 
   Map<String, String> labels() {
     var labels = Labels.ofAgent(agent.project(), agent.name());
-    labels.put(Labels.COMPONENT, Labels.COMPONENT_AGENT);
-    labels.put(LiveDeployment.RELEASE, target.podsId());
+    labels.put(LabelKeys.COMPONENT, Labels.COMPONENT_AGENT);
+    labels.put(LabelKeys.RELEASE, target.podsId());
     labels.putAll(accessLabels());
     return labels;
   }
@@ -72,7 +72,7 @@ public record AgentPod(
     var labels = new TreeMap<String, String>();
 
     if (target.content().callsModels()) {
-      labels.put(Labels.MODELS, "true");
+      labels.put(LabelKeys.MODELS, "true");
     }
     return labels;
   }

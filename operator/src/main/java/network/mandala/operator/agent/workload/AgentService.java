@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import network.mandala.crds.agent.AgentActivity;
 import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.operator.agent.observed.AgentNames;
 import network.mandala.operator.project.EgressPolicies;
 import network.mandala.operator.reconcile.Labels;
@@ -38,8 +39,8 @@ public final class AgentService {
     service.getSpec().getPorts().stream()
         .filter(port -> first.contains(port.getName()))
         .forEach(port -> port.setTargetPort(new IntOrString("activator")));
-    service.getMetadata().getLabels().put(AgentActivity.LABEL, AgentActivity.YES);
-    service.getMetadata().getLabels().put(AgentActivity.POD_PORT, ports.getFirst().toString());
+    service.getMetadata().getLabels().put(LabelKeys.ACTIVITY, AgentActivity.YES);
+    service.getMetadata().getLabels().put(LabelKeys.POD_PORT, ports.getFirst().toString());
     return service;
   }
 

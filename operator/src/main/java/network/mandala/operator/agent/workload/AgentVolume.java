@@ -5,8 +5,8 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import network.mandala.crds.agent.Retain;
 import network.mandala.crds.agent.Storage;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.agent.observed.AgentNames;
-import network.mandala.operator.reconcile.Labels;
 
 /** The claim of an agent's volume. */
 public final class AgentVolume {
@@ -24,7 +24,7 @@ public final class AgentVolume {
             .endResources()
             .endSpec();
     if (storage.retain() == Retain.KEEP) {
-      claim.editMetadata().addToAnnotations(Labels.RETAIN, "true").endMetadata();
+      claim.editMetadata().addToAnnotations(ObjectAnnotations.RETAIN, "true").endMetadata();
     }
     return claim.build();
   }

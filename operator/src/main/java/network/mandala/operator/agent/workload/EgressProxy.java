@@ -18,6 +18,8 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.crds.reference.SecretKey;
 import network.mandala.http.Json;
 import network.mandala.operator.agent.observed.AgentNames;
@@ -38,9 +40,6 @@ public record EgressProxy(
 
   public static final String CONTAINER = "egress";
 
-  /** The pod annotation for {@link #version}. */
-  public static final String VERSION = "mandala.network/egress-version";
-
   private static final String SEED = "MANDALA_AUTHORITY_SEED";
   private static final long USER = 65532;
 
@@ -51,7 +50,7 @@ public record EgressProxy(
     var authority =
         new SecretBuilder()
             .withNewMetadataLike(agent.metadata(name()))
-            .addToAnnotations(Labels.CREATE_ONCE, "true")
+            .addToAnnotations(ObjectAnnotations.CREATE_ONCE, "true")
             .endMetadata()
             .addToData(
                 SEED, Base64.getEncoder().encodeToString(seed.getBytes(StandardCharsets.US_ASCII)))
@@ -106,10 +105,10 @@ public record EgressProxy(
         .addNewIngress()
         .addNewFrom()
         .withNewPodSelector()
-        .addToMatchLabels(Labels.AGENT, agent.name())
-        .addToMatchLabels(Labels.EGRESS, Labels.RESTRICTED)
+        .addToMatchLabels(LabelKeys.AGENT, agent.name())
+        .addToMatchLabels(LabelKeys.EGRESS, Labels.RESTRICTED)
         .addNewMatchExpression()
-        .withKey(Labels.COMPONENT)
+        .withKey(LabelKeys.COMPONENT)
         .withOperator("NotIn")
         .withValues(Labels.COMPONENT_FRONTEND)
         .endMatchExpression()
@@ -123,8 +122,8 @@ public record EgressProxy(
   /** The old pod ends first, so a removed host closes even if no new pod can start. */
   private Deployment deployment(String runtimeClass, int replicas) {
     var labels = Labels.ofAgent(agent.project(), agent.name());
-    labels.put(Labels.COMPONENT, PodLabels.COMPONENT_EGRESS);
-    labels.put(Labels.EGRESS, Labels.PROXY);
+    labels.put(LabelKeys.COMPONENT, PodLabels.COMPONENT_EGRESS);
+    labels.put(LabelKeys.EGRESS, Labels.PROXY);
     return new DeploymentBuilder()
         .withMetadata(agent.metadata(name()))
         .withNewSpec()
@@ -140,7 +139,7 @@ public record EgressProxy(
         .withNewTemplate()
         .withNewMetadata()
         .withLabels(labels)
-        .addToAnnotations(VERSION, version())
+        .addToAnnotations(ObjectAnnotations.EGRESS_VERSION, version())
         .endMetadata()
         .withSpec(pod(runtimeClass))
         .endTemplate()

@@ -15,6 +15,8 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import java.util.Map;
 import java.util.TreeMap;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.crds.project.PodSecurity;
 import network.mandala.http.Json;
 import network.mandala.operator.agent.observed.AgentNames;
@@ -40,9 +42,6 @@ public record FrontendDeployment(
   public static final String MEMORY = "32Mi";
   public static final String MEMORY_LIMIT = "256Mi";
 
-  /** Pod annotation with the agent's URL, which the web server publishes. */
-  private static final String SITE = "mandala.network/site";
-
   private static final String SITE_FOLDER = "/etc/mandala/site";
   private static final int OLD_REPLICA_SETS = 1;
   private static final long GRACE_SECONDS = 30;
@@ -55,7 +54,7 @@ public record FrontendDeployment(
 
   public Deployment desired(int replicas) {
     var labels = Labels.ofAgent(agent.project(), agent.name());
-    labels.put(Labels.COMPONENT, Labels.COMPONENT_FRONTEND);
+    labels.put(LabelKeys.COMPONENT, Labels.COMPONENT_FRONTEND);
     return new DeploymentBuilder()
         .withMetadata(agent.metadata(agent.frontend()))
         .withNewSpec()
@@ -75,7 +74,7 @@ public record FrontendDeployment(
         .withNewTemplate()
         .withNewMetadata()
         .withLabels(labels)
-        .withAnnotations(new TreeMap<>(Map.of(SITE, site())))
+        .withAnnotations(new TreeMap<>(Map.of(ObjectAnnotations.SITE, site())))
         .endMetadata()
         .withSpec(pod())
         .endTemplate()
@@ -107,7 +106,7 @@ public record FrontendDeployment(
                     .addNewItem()
                     .withPath("mandala.json")
                     .withNewFieldRef()
-                    .withFieldPath("metadata.annotations['" + SITE + "']")
+                    .withFieldPath("metadata.annotations['" + ObjectAnnotations.SITE + "']")
                     .endFieldRef()
                     .endItem()
                     .endDownwardAPI()

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import java.util.List;
 import java.util.Map;
 import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.kubernetes.tenant.OneOff;
 import network.mandala.operator.agent.observed.AgentNames;
 import network.mandala.operator.reconcile.Labels;
@@ -54,8 +55,8 @@ public final class OneOffJob {
       AgentNames agent, OneOff request, PodSpec pod, Map<String, String> moreLabels) {
     var labels = Labels.ofAgent(agent.project(), agent.name());
     labels.putAll(moreLabels);
-    labels.put(Labels.COMPONENT, PodLabels.COMPONENT_ONE_OFF);
-    labels.put(OneOff.LABEL, request.id());
+    labels.put(LabelKeys.COMPONENT, PodLabels.COMPONENT_ONE_OFF);
+    labels.put(LabelKeys.ONE_OFF, request.id());
     return job(
         agent.metadata(OneOff.jobName(agent.name(), request.id())),
         labels,

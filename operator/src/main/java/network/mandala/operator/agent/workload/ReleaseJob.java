@@ -5,6 +5,7 @@ import java.util.List;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.agent.PodLabels;
 import network.mandala.crds.agent.Runtime;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.operator.agent.release.Target;
 import network.mandala.operator.reconcile.Hashes;
 import network.mandala.operator.reconcile.Labels;
@@ -25,7 +26,7 @@ public final class ReleaseJob {
     var agent = release.agent();
     var labels = Labels.ofAgent(agent.project(), agent.name());
     labels.putAll(release.accessLabels());
-    labels.put(Labels.COMPONENT, PodLabels.COMPONENT_RELEASE);
+    labels.put(LabelKeys.COMPONENT, PodLabels.COMPONENT_RELEASE);
     var command = release.target().content().releaseCommand().replace("$", "$$");
     var job =
         OneOffJob.job(

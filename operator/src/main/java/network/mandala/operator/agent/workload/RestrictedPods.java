@@ -21,6 +21,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.crds.reference.SecretKey;
 import network.mandala.operator.agent.release.HiddenSecret;
 import network.mandala.operator.build.BuildVariables;
@@ -47,12 +49,12 @@ public record RestrictedPods(EgressProxy proxy) {
             Labels.COMPONENT_FRONTEND,
             PodLabels.COMPONENT_RELEASE,
             PodLabels.COMPONENT_ONE_OFF)
-        .contains(pod.getLabels().getOrDefault(Labels.COMPONENT, ""));
+        .contains(pod.getLabels().getOrDefault(LabelKeys.COMPONENT, ""));
   }
 
   /** A pod from which the secret is hidden has its placeholder in this annotation. */
   public static String annotation(HiddenSecret secret) {
-    return "mandala.network/placeholder-" + Hashes.hex(secret.rule().name(), 8);
+    return ObjectAnnotations.PLACEHOLDER_PREFIX + Hashes.hex(secret.rule().name(), 8);
   }
 
   public static boolean runsProgram(PodSpec pod) {
@@ -62,7 +64,7 @@ public record RestrictedPods(EgressProxy proxy) {
   /** Changes the template. A frontend and a database's tools are told of no proxy. */
   public void restrict(PodTemplateSpec template) {
     template.setMetadata(
-        template.getMetadata().edit().addToLabels(Labels.EGRESS, Labels.RESTRICTED).build());
+        template.getMetadata().edit().addToLabels(LabelKeys.EGRESS, Labels.RESTRICTED).build());
     var pod = template.getSpec();
     if (!runsProgram(pod)) {
       return;

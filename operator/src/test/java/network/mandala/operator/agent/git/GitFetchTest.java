@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.agent.GitStatus;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import network.mandala.operator.agent.AnAgent;
 import org.junit.jupiter.api.Test;
@@ -77,7 +78,7 @@ class GitFetchTest {
     preview
         .agent()
         .getMetadata()
-        .setAnnotations(Map.of(Preview.PARENT_RULES, Preview.rulesOf(parent)));
+        .setAnnotations(Map.of(ResourceAnnotations.PARENT_RULES, Preview.rulesOf(parent)));
 
     var request = Json.PLAIN.readTree(GitFetch.of(preview).input(List.of()).request());
 

@@ -3,7 +3,7 @@ package network.mandala.operator.agent.git;
 import static network.mandala.operator.agent.AnAgent.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import network.mandala.crds.agent.AgentAnnotations;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.operator.agent.ARun;
 import network.mandala.operator.agent.AnAgent;
 import org.junit.jupiter.api.Test;
@@ -31,12 +31,12 @@ class GitLimitsTest {
     var parent = agent.observed().agent();
     var requests = parent.getMetadata().getAnnotations();
     for (int number = 1; number <= 11; number++) {
-      requests.put(AgentAnnotations.PULL_REQUEST + number, "branch ref now");
+      requests.put(ResourceAnnotations.PULL_REQUEST_PREFIX + number, "branch ref now");
     }
     assertThat(Preview.of(parent)).extracting(Preview::name).doesNotContain("hello-pr-11");
     assertThat(fetched()).contains("Only 10 of 11 pull requests", "close one");
 
-    requests.remove(AgentAnnotations.PULL_REQUEST + 3);
+    requests.remove(ResourceAnnotations.PULL_REQUEST_PREFIX + 3);
 
     assertThat(Preview.of(parent)).extracting(Preview::name).hasSize(10).contains("hello-pr-11");
     assertThat(fetched()).doesNotContain("pull requests");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
-import network.mandala.crds.agent.AgentAnnotations;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.operator.agent.AnAgent;
 import org.junit.jupiter.api.Test;
 
@@ -45,7 +45,8 @@ class HandWrittenFilesTest {
     parent
         .getMetadata()
         .setAnnotations(
-            Map.of(AgentAnnotations.PULL_REQUEST + "1", kind + " abc 2026-03-01T12:00:00Z"));
+            Map.of(
+                ResourceAnnotations.PULL_REQUEST_PREFIX + "1", kind + " abc 2026-03-01T12:00:00Z"));
     return Preview.of(parent).getFirst();
   }
 }

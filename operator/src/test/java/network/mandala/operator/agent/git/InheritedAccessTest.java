@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.List;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.agent.AgentAnnotations;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -133,7 +133,7 @@ class InheritedAccessTest {
     var parent = commit(json(AGENT), "{'access': 'members'}");
     parent
         .withObject("/metadata/annotations")
-        .put(AgentAnnotations.PULL_REQUEST + "1", "fork abc 2026-03-01T12:00:00Z");
+        .put(ResourceAnnotations.PULL_REQUEST_PREFIX + "1", "fork abc 2026-03-01T12:00:00Z");
 
     var preview = Preview.of(Json.PLAIN.convertValue(parent, Agent.class)).getFirst();
 
@@ -164,7 +164,7 @@ class InheritedAccessTest {
     var parent = commit(json(AGENT), "{'visibility': 'Private'}");
     parent
         .withObject("/metadata/annotations")
-        .put(AgentAnnotations.PULL_REQUEST + "1", "fork abc 2026-03-01T12:00:00Z");
+        .put(ResourceAnnotations.PULL_REQUEST_PREFIX + "1", "fork abc 2026-03-01T12:00:00Z");
     var preview = Preview.of(Json.PLAIN.convertValue(parent, Agent.class)).getFirst();
 
     var closed = PlannedAccess.inherit(commit(json(AGENT), "{'access': 'public'}"), preview.spec());

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import network.mandala.agent.spec.SetFields;
 import network.mandala.agent.spec.SpecPath;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import network.mandala.tenant.service.settings.SettingChange;
 import org.junit.jupiter.api.Test;
@@ -220,7 +221,7 @@ class PlannedFieldsTest {
     agent
         .withObject("/metadata/annotations")
         .put(
-            SetFields.ANNOTATION,
+            ResourceAnnotations.SET_FIELDS,
             String.join(",", paths.propertyStream().map(Map.Entry::getKey).toList()));
   }
 

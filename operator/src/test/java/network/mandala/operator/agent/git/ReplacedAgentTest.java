@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
-import network.mandala.agent.spec.PlannedEntries;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.agent.GitStatus;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import network.mandala.operator.agent.AnAgent;
 import network.mandala.operator.agent.observed.Observed;
@@ -73,7 +73,7 @@ class ReplacedAgentTest {
 
   private static Agent planned(String fields, String lasting) {
     var agent = observed(fields, lasting).agent();
-    agent.getMetadata().getAnnotations().put(PlannedEntries.OF_REPOSITORY, "");
+    agent.getMetadata().getAnnotations().put(ResourceAnnotations.GIT_FIELDS, "");
     return agent;
   }
 

@@ -6,13 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
-import network.mandala.agent.application.ApplicationVersion;
-import network.mandala.agent.application.NamedVolume;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import network.mandala.operator.agent.AnAgent;
 import network.mandala.operator.agent.observed.Observed;
-import network.mandala.operator.reconcile.Labels;
 import org.junit.jupiter.api.Test;
 
 class WholeCommitTest {
@@ -30,10 +29,12 @@ class WholeCommitTest {
             .putObject("metadata")
             .put("name", observed.name() + suffix)
             .put("namespace", observed.namespace());
-    metadata.putObject("labels").put(Labels.PARENT, observed.name());
+    metadata.putObject("labels").put(LabelKeys.PARENT, observed.name());
     metadata
         .putObject("annotations")
-        .put(ApplicationVersion.ANNOTATION, "v1 %1$s %1$s%2$s".formatted(observed.name(), suffix));
+        .put(
+            ResourceAnnotations.APPLICATION_VERSION,
+            "v1 %1$s %1$s%2$s".formatted(observed.name(), suffix));
     agent.withObject("/spec/source").put("image", "program");
     agent.withArray("/status/releases").addObject().put("id", "r1");
     return agent;
@@ -43,7 +44,9 @@ class WholeCommitTest {
   private WholeCommit commitOf(JsonNode... others) {
     var store = service("-store");
     store.withObject("/spec/storage").put("mountPath", "/data");
-    store.withObject("/metadata/annotations").put(NamedVolume.ANNOTATION, "{\"/data\": \"notes\"}");
+    store
+        .withObject("/metadata/annotations")
+        .put(ResourceAnnotations.VOLUME_NAMES, "{\"/data\": \"notes\"}");
     var services =
         Json.PLAIN
             .createArrayNode()
@@ -88,7 +91,7 @@ class WholeCommitTest {
 
     var annotations = commit.annotated(service("-store")).at("/metadata/annotations");
 
-    assertThat(annotations.path(NamedVolume.ANNOTATION).asText()).isEqualTo("{}");
+    assertThat(annotations.path(ResourceAnnotations.VOLUME_NAMES).asText()).isEqualTo("{}");
   }
 
   @Test

@@ -8,12 +8,12 @@ import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.Arrays;
 import java.util.List;
-import network.mandala.crds.agent.AgentActivity;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.agent.BuildStatus;
 import network.mandala.crds.agent.Release;
 import network.mandala.crds.agent.ReleaseState;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.crds.project.Balance;
 import network.mandala.crds.project.PodSecurity;
 import network.mandala.crds.project.ProjectSpec;
@@ -582,8 +582,8 @@ class AgentPlanTest {
             .getFirst();
 
     assertThat(lease.getMetadata().getAnnotations())
-        .containsEntry(AgentActivity.TOP_UP_ADDRESS, address)
-        .containsEntry(AgentActivity.TOP_UP_BRIDGE, "https://bridge.example.com");
+        .containsEntry(ObjectAnnotations.TOP_UP_ADDRESS, address)
+        .containsEntry(ObjectAnnotations.TOP_UP_BRIDGE, "https://bridge.example.com");
     assertThat(
             funds.changesWorkloads(
                 new ProjectFunds(funds.stage(), new Balance(0L, null, null, null))))

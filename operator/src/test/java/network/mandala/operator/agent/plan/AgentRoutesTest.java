@@ -2,7 +2,8 @@ package network.mandala.operator.agent.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import network.mandala.crds.agent.AgentActivity;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.agent.AnAgent;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,10 +26,10 @@ class AgentRoutesTest {
 
     var told = AgentRoutes.activator(agent.observed()).getFirst().getMetadata().getAnnotations();
 
-    assertThat(told.containsKey(AgentActivity.STAYS_AWAKE)).isEqualTo(staysAwake);
-    assertThat(told.containsKey(AgentActivity.SESSION_AFFINITY)).isEqualTo(affinity);
+    assertThat(told.containsKey(ObjectAnnotations.STAYS_AWAKE)).isEqualTo(staysAwake);
+    assertThat(told.containsKey(ObjectAnnotations.SESSION_AFFINITY)).isEqualTo(affinity);
     assertThat(AgentRoutes.service(agent.observed(), agent.target("a")).getMetadata().getLabels())
-        .containsKey(AgentActivity.LABEL);
+        .containsKey(LabelKeys.ACTIVITY);
   }
 
   @ParameterizedTest

@@ -12,8 +12,9 @@ import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
-import network.mandala.crds.agent.AgentActivity;
 import network.mandala.crds.agent.AgentReason;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.agent.AnAgent;
 import network.mandala.operator.agent.observed.ObservedAccess;
 import network.mandala.operator.agent.observed.ObservedGateway;
@@ -62,7 +63,7 @@ class AgentTrafficTest {
     assertThat(service.getSpec().getPorts())
         .map(port -> port.getPort() + ">" + port.getTargetPort().getValue())
         .containsExactly("80>activator", "3000>activator", "9090>9090");
-    assertThat(service.getMetadata().getLabels()).containsEntry(AgentActivity.POD_PORT, "3000");
+    assertThat(service.getMetadata().getLabels()).containsEntry(LabelKeys.POD_PORT, "3000");
     var slice = (EndpointSlice) objects.get(objects.size() - 2);
     assertThat(slice.getPorts()).map(port -> port.getName()).containsExactly("http", "port-3000");
     assertThat(slice.getEndpoints()).flatMap(it -> it.getAddresses()).containsExactly("10.42.0.7");
@@ -74,7 +75,7 @@ class AgentTrafficTest {
         traffic(agent("access: private, scaling: {sleep: {}}").behindTheActivator(), NOW)
             .getFirst();
 
-    assertThat(lease.getMetadata().getAnnotations()).doesNotContainKey(AgentActivity.HOSTS);
+    assertThat(lease.getMetadata().getAnnotations()).doesNotContainKey(ObjectAnnotations.HOSTS);
   }
 
   @Test
@@ -166,7 +167,7 @@ class AgentTrafficTest {
     var name = object.getMetadata().getName();
     return switch (object) {
       case Lease lease ->
-          lease.getMetadata().getAnnotations().containsKey(AgentActivity.ACCESS)
+          lease.getMetadata().getAnnotations().containsKey(ObjectAnnotations.ACCESS)
               ? "policy"
               : "lease";
       case EndpointSlice slice -> name + ":" + slice.getPorts().getFirst().getPort();

@@ -8,9 +8,9 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import java.util.Optional;
-import network.mandala.agent.volume.AgentClaim;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.agent.AnAgent;
-import network.mandala.operator.reconcile.Labels;
 import org.junit.jupiter.api.Test;
 
 class DatabaseOneOffsTest {
@@ -53,9 +53,9 @@ class DatabaseOneOffsTest {
             new PersistentVolumeClaimBuilder()
                 .withNewMetadata()
                 .withName("hello-redis-backups")
-                .addToLabels(Labels.AGENT, "hello")
-                .addToLabels(Labels.DATABASE, "redis")
-                .addToAnnotations(AgentClaim.USED_MIB, String.valueOf(used))
+                .addToLabels(LabelKeys.AGENT, "hello")
+                .addToLabels(LabelKeys.DATABASE, "redis")
+                .addToAnnotations(ObjectAnnotations.USED_MIB, String.valueOf(used))
                 .endMetadata()
                 .withNewSpec()
                 .withNewResources()

@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.security.SecureRandom;
 import java.util.List;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.operator.agent.AnAgent;
 import network.mandala.operator.agent.status.AgentStatuses;
 import network.mandala.operator.database.DatabaseEngine;
@@ -61,9 +62,9 @@ class DatabaseRemovalTest {
             """
                 .formatted(
                     task,
-                    Labels.COMPONENT,
+                    LabelKeys.COMPONENT,
                     Labels.COMPONENT_DATABASE_JOB,
-                    Labels.DATABASE,
+                    LabelKeys.DATABASE,
                     failedAttempts),
             Job.class);
     var pod =

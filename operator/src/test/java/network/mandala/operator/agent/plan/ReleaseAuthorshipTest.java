@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
-import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.agent.AgentStatus;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import network.mandala.operator.agent.AnAgent;
 import network.mandala.operator.agent.release.Releases;
@@ -46,11 +46,11 @@ class ReleaseAuthorshipTest {
         .getMetadata()
         .setAnnotations(
             Map.of(
-                AgentAnnotations.SOURCE_PUSHED_BY,
+                ResourceAnnotations.SOURCE_PUSHED_BY,
                 pushed,
-                AgentAnnotations.PUSHED_BY,
+                ResourceAnnotations.PUSHED_BY,
                 lastWriter,
-                AgentAnnotations.PUSHED_GENERATION,
+                ResourceAnnotations.PUSHED_GENERATION,
                 "3"));
 
     var release =

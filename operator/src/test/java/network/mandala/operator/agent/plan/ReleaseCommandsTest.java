@@ -21,6 +21,7 @@ import network.mandala.crds.agent.Release;
 import network.mandala.crds.agent.ReleaseCommandRun;
 import network.mandala.crds.agent.ReleaseCommandState;
 import network.mandala.crds.agent.ReleaseState;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.http.Json;
 import network.mandala.kubernetes.tenant.OneOff;
 import network.mandala.operator.agent.ARun;
@@ -83,7 +84,7 @@ class ReleaseCommandsTest {
   void aRestoredVolumeIsNoNewData() {
     agent.recorded(target).with(status(active(), List.of(run(ReleaseCommandState.SUCCEEDED))));
 
-    agent.with(volume("restored", Map.of(AgentClaim.DATA_ID, "first")));
+    agent.with(volume("restored", Map.of(ObjectAnnotations.DATA_ID, "first")));
 
     assertThat(plan().releasing()).isEmpty();
   }
@@ -118,7 +119,11 @@ class ReleaseCommandsTest {
                         null))
             .toList();
     var restored =
-        Map.of(AgentClaim.REMOVED_AT, NOW.toString(), AgentClaim.REQUEST, AgentClaim.RESTORE);
+        Map.of(
+            ObjectAnnotations.REMOVED_AT,
+            NOW.toString(),
+            ObjectAnnotations.REQUEST,
+            AgentClaim.RESTORE);
 
     withDatabase
         .recorded(release)

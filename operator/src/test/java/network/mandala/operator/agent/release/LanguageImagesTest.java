@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Map;
 import java.util.stream.Stream;
-import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.agent.AgentSpec;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.operator.agent.AnAgent;
 import network.mandala.operator.config.OperatorConfig.Images;
 import org.junit.jupiter.api.Test;
@@ -68,7 +68,7 @@ class LanguageImagesTest {
   })
   void compilersAreLeftOutOnlyForTheAnnotatedSource(String annotated, String build, String image) {
     var spec = Serialization.unmarshal("source: {artifact: a}\nbuild: " + build, AgentSpec.class);
-    var annotations = Map.of(AgentAnnotations.WITHOUT_COMPILERS, annotated);
+    var annotations = Map.of(ResourceAnnotations.WITHOUT_COMPILERS, annotated);
 
     assertThat(new LanguageImages("base", "tools").toolsFor(spec, annotations)).isEqualTo(image);
   }

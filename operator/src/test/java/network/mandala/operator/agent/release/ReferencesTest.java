@@ -3,9 +3,9 @@ package network.mandala.operator.agent.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.reference.SecretKey;
 import network.mandala.operator.agent.AnAgent;
-import network.mandala.operator.reconcile.Labels;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,7 +49,7 @@ class ReferencesTest {
     assertThat(new References(observed).connections().secrets())
         .containsValue(new SecretKey("shop-redis", "url"));
 
-    observed.agent().getMetadata().setLabels(Map.of(Labels.PREVIEW, "hello"));
+    observed.agent().getMetadata().setLabels(Map.of(LabelKeys.PREVIEW, "hello"));
 
     assertThat(new References(observed).connections()).isNull();
     assertThat(new References(observed).obstacle().orElseThrow().message())

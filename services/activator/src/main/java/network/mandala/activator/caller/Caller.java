@@ -11,8 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.PodLabels;
-import network.mandala.crds.runner.RunnerLabels;
-import network.mandala.crds.spore.SporeLabels;
+import network.mandala.crds.metadata.LabelKeys;
 
 /**
  * A pod of a tenant.
@@ -40,12 +39,12 @@ public record Caller(String namespace, String name, Map<String, String> aliases,
 
   /** The network policies give forks, sandboxed pods and builds no way to the project's agents. */
   private static String name(Map<String, String> labels) {
-    if (labels.containsKey(PodLabels.FORK)
-        || labels.containsKey(PodLabels.SANDBOX)
-        || PodLabels.COMPONENT_BUILD.equals(labels.get(PodLabels.COMPONENT))) {
+    if (labels.containsKey(LabelKeys.FORK)
+        || labels.containsKey(LabelKeys.SANDBOX)
+        || PodLabels.COMPONENT_BUILD.equals(labels.get(LabelKeys.COMPONENT))) {
       return null;
     }
-    return Stream.of(PodLabels.AGENT, SporeLabels.SPORE, RunnerLabels.RUNNER)
+    return Stream.of(LabelKeys.AGENT, LabelKeys.SPORE, LabelKeys.RUNNER)
         .filter(labels::containsKey)
         .map(label -> label.substring(label.indexOf('/') + 1) + ":" + labels.get(label))
         .findFirst()

@@ -14,7 +14,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import network.mandala.crds.agent.AgentActivity;
-import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
 
 /**
  * The pods of tenants and the Services of agents, by address. They are watched only once they are
@@ -40,15 +40,15 @@ public final class Callers implements AutoCloseable {
             client
                 .pods()
                 .inAnyNamespace()
-                .withLabel("mandala.network/project")
-                .withLabel(PodLabels.COMPONENT)
+                .withLabel(LabelKeys.PROJECT)
+                .withLabel(LabelKeys.COMPONENT)
                 .withLimit(PAGE)
                 .runnableInformer(0)
                 .itemStore(pods),
             client
                 .services()
                 .inAnyNamespace()
-                .withLabel(AgentActivity.LABEL, AgentActivity.YES)
+                .withLabel(LabelKeys.ACTIVITY, AgentActivity.YES)
                 .withLimit(PAGE)
                 .runnableInformer(0)
                 .itemStore(services));

@@ -16,8 +16,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import network.mandala.activator.endpoint.Endpoints;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.spore.Spore;
-import network.mandala.crds.spore.SporeLabels;
 import network.mandala.proxy.Route;
 
 /** Keeps the routes of all spores current. They survive an API server outage. Thread-safe. */
@@ -49,7 +49,7 @@ final class Routes implements AutoCloseable {
             .v1()
             .endpointSlices()
             .inAnyNamespace()
-            .withLabel(SporeLabels.SPORE)
+            .withLabel(LabelKeys.SPORE)
             .withLabels(Endpoints.OF_PODS)
             .runnableInformer(0)
             .addIndexers(Map.of(BY_APP, slice -> List.of(key(slice, Endpoints.service(slice)))));

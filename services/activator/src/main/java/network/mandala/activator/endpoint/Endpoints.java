@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.AgentActivity;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.proxy.Endpoint;
 
 /** Reads EndpointSlices. An entry without an address or a port is left out. */
@@ -69,8 +70,8 @@ public final class Endpoints {
    */
   private static Optional<Integer> port(EndpointSlice slice) {
     var labels = slice.getMetadata() == null ? null : slice.getMetadata().getLabels();
-    if (labels != null && labels.containsKey(AgentActivity.POD_PORT)) {
-      return Optional.of(Integer.valueOf(labels.get(AgentActivity.POD_PORT)));
+    if (labels != null && labels.containsKey(LabelKeys.POD_PORT)) {
+      return Optional.of(Integer.valueOf(labels.get(LabelKeys.POD_PORT)));
     }
     return all(slice.getPorts())
         .filter(

@@ -6,8 +6,8 @@ import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Locale;
 import java.util.Map;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.spore.Spore;
-import network.mandala.crds.spore.SporeLabels;
 import network.mandala.crds.spore.SporeSpec;
 
 /** What the cluster has of a spore. */
@@ -32,7 +32,7 @@ final class Objects {
         .withName(app + "-" + type.toLowerCase(Locale.ROOT))
         .withLabels(
             Map.of(
-                SporeLabels.SPORE,
+                LabelKeys.SPORE,
                 app,
                 "kubernetes.io/service-name",
                 app,

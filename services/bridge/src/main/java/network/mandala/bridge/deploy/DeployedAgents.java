@@ -14,7 +14,7 @@ import network.mandala.bridge.environment.Environments;
 import network.mandala.bridge.project.ProjectNamespace;
 import network.mandala.crds.Api;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.agent.AgentAnnotations;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Project;
 import network.mandala.identity.PublicKey;
 import network.mandala.kubernetes.FieldManager;
@@ -96,21 +96,21 @@ public final class DeployedAgents {
 
   private static Map<String, String> warnOnly(Map<String, String> annotations) {
     var all = new HashMap<>(annotations);
-    all.put(Api.ADMISSION_ANNOTATION, Api.ADMISSION_WARN);
+    all.put(ResourceAnnotations.ADMISSION, Api.ADMISSION_WARN);
     return all;
   }
 
   private static Map<String, String> annotations(ReleaseRequest deployment, long generation) {
     return Map.of(
-        AgentAnnotations.PUSHED_BY,
+        ResourceAnnotations.PUSHED_BY,
         deployment.creator(),
-        AgentAnnotations.PUSHED_GENERATION,
+        ResourceAnnotations.PUSHED_GENERATION,
         Long.toString(generation),
-        AgentAnnotations.SOURCE_PUSHED_BY,
+        ResourceAnnotations.SOURCE_PUSHED_BY,
         source(deployment.requested()) + " " + deployment.creator(),
-        AgentAnnotations.DEPLOYMENT,
+        ResourceAnnotations.DEPLOYMENT,
         deployment.id(),
-        AgentAnnotations.DEPLOYMENT_SOURCE,
+        ResourceAnnotations.DEPLOYMENT_SOURCE,
         source(deployment.requested()));
   }
 
@@ -158,7 +158,8 @@ public final class DeployedAgents {
         .stream()
         .filter(agent -> agent.getMetadata().getAnnotations() != null)
         .filter(
-            agent -> agent.getMetadata().getAnnotations().containsKey(AgentAnnotations.DEPLOYMENT))
+            agent ->
+                agent.getMetadata().getAnnotations().containsKey(ResourceAnnotations.DEPLOYMENT))
         .toList();
   }
 
@@ -181,9 +182,9 @@ public final class DeployedAgents {
     metadata.put(
         "annotations",
         Map.of(
-            AgentAnnotations.PUSHED_BY,
+            ResourceAnnotations.PUSHED_BY,
             by.hex(),
-            AgentAnnotations.PUSHED_GENERATION,
+            ResourceAnnotations.PUSHED_GENERATION,
             Long.toString(read.getMetadata().getGeneration() + 1)));
     FieldManager.BRIDGE.merge(
         resource, Map.of("metadata", metadata, "spec", Map.of(ENV_FROM, sources)));

@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.agent.AgentCondition;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.condition.StatusConditions;
+import network.mandala.crds.metadata.ResourceAnnotations;
 
 /** Derives a deployment's log messages from its Agent's current status. */
 final class DeploymentMessages {
@@ -65,7 +65,7 @@ final class DeploymentMessages {
   private static String brought(Agent agent) {
     return Optional.ofNullable(agent.getMetadata().getAnnotations())
         .orElse(Map.of())
-        .get(AgentAnnotations.DEPLOYMENT);
+        .get(ResourceAnnotations.DEPLOYMENT);
   }
 
   private List<Message> all() {

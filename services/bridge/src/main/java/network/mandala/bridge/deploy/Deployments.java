@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import network.mandala.bridge.log.JdbiProjectLogs;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.agent.AgentAnnotations;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Project;
 import network.mandala.identity.HexId;
 
@@ -97,9 +97,9 @@ public final class Deployments {
     var agent =
         write.apply(
             Map.of(
-                AgentAnnotations.DEPLOYMENT,
+                ResourceAnnotations.DEPLOYMENT,
                 id,
-                AgentAnnotations.DEPLOYMENT_SOURCE,
+                ResourceAnnotations.DEPLOYMENT_SOURCE,
                 DeployedAgents.source(requested)));
     var now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
     store.add(

@@ -3,12 +3,13 @@ package network.mandala.bridge.pods;
 import java.util.Arrays;
 import java.util.Optional;
 import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
 
 /** The components whose logs can be read. */
 public enum LogSource {
-  FRONTEND(PodLabels.COMPONENT + "=" + PodLabels.COMPONENT_FRONTEND, "frontend"),
+  FRONTEND(LabelKeys.COMPONENT + "=" + PodLabels.COMPONENT_FRONTEND, "frontend"),
   /** The oldest networks called it backend. */
-  AGENT(PodLabels.COMPONENT + "=" + PodLabels.COMPONENT_AGENT, "agent", "backend"),
+  AGENT(LabelKeys.COMPONENT + "=" + PodLabels.COMPONENT_AGENT, "agent", "backend"),
   MONGO(database("mongo"), "mongo"),
   MYSQL(database("mysql"), "mysql"),
   REDIS(database("redis"), "redis");
@@ -34,11 +35,11 @@ public enum LogSource {
   }
 
   private static String database(String engine) {
-    return PodLabels.COMPONENT
+    return LabelKeys.COMPONENT
         + "="
         + PodLabels.COMPONENT_DATABASE
         + ","
-        + PodLabels.DATABASE
+        + LabelKeys.DATABASE
         + "="
         + engine;
   }

@@ -18,6 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Project;
 
 /** The pods of a project, found by the labels that the operator gives them. */
@@ -31,7 +32,7 @@ final class TenantPods {
   private static final Duration PATIENCE = Duration.ofSeconds(15);
 
   private static final String ALL =
-      PodLabels.COMPONENT
+      LabelKeys.COMPONENT
           + " in ("
           + String.join(
               ",",

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import network.mandala.bridge.log.JdbiProjectLogs;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Admin;
 import network.mandala.crds.project.KeyHolders;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectSpec;
 import network.mandala.crds.project.Role;
-import network.mandala.kubernetes.tenant.FirstDeposit;
 import network.mandala.kubernetes.tenant.ProjectAddress;
 import network.mandala.tenant.service.AddressLabels;
 
@@ -85,7 +85,9 @@ public final class ProjectCreation {
     var metadata = project.getMetadata();
     var deposit = signUp.claimTerms(request.owner(), metadata.getName());
     var annotations = new HashMap<String, String>();
-    deposit.ifPresent(satoshis -> annotations.put(FirstDeposit.SATOSHIS, Long.toString(satoshis)));
+    deposit.ifPresent(
+        satoshis ->
+            annotations.put(ResourceAnnotations.FIRST_DEPOSIT_SATOSHIS, Long.toString(satoshis)));
     if (request.wantsAddress() && signUp.settings().readableAddresses()) {
       annotations.putAll(
           new ProjectAddress(labels.claim(project), true).annotation(metadata.getName()));

@@ -7,10 +7,10 @@ import java.util.Optional;
 import network.mandala.bridge.deploy.DeploymentState;
 import network.mandala.bridge.deploy.ReleaseRequest;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.condition.StatusConditions;
+import network.mandala.crds.metadata.ResourceAnnotations;
 
 /**
  * The progress of a deployment.
@@ -64,7 +64,7 @@ record DeploymentProgress(State state, String message, String url) {
   private static String brought(Agent agent) {
     return Optional.ofNullable(agent.getMetadata().getAnnotations())
         .orElse(Map.of())
-        .getOrDefault(AgentAnnotations.DEPLOYMENT, "");
+        .getOrDefault(ResourceAnnotations.DEPLOYMENT, "");
   }
 
   private static DeploymentProgress ofAgent(Agent agent) {

@@ -11,8 +11,8 @@ import java.util.Map;
 import network.mandala.bridge.deploy.DeploymentMessages.Message;
 import network.mandala.bridge.testing.Statuses;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.agent.BuildStatus;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import org.junit.jupiter.api.Test;
 
 class DeploymentMessagesTest {
@@ -119,7 +119,7 @@ class DeploymentMessagesTest {
   @Test
   void aLaterOneOrADeletionEndsIt() {
     var later = agent(null);
-    later.getMetadata().setAnnotations(Map.of(AgentAnnotations.DEPLOYMENT, "b".repeat(32)));
+    later.getMetadata().setAnnotations(Map.of(ResourceAnnotations.DEPLOYMENT, "b".repeat(32)));
 
     assertThat(story(later))
         .containsExactly(new Message(DeploymentMessages.END, "Superseded by a later deployment"));
@@ -146,7 +146,7 @@ class DeploymentMessagesTest {
         new ObjectMetaBuilder()
             .withName("agent")
             .withGeneration(1L)
-            .withAnnotations(Map.of(AgentAnnotations.DEPLOYMENT, ID))
+            .withAnnotations(Map.of(ResourceAnnotations.DEPLOYMENT, ID))
             .build());
     agent.setSpec(Statuses.spec("{\"source\":{\"artifact\":\"x\"},\"runtime\":\"node\"}"));
     agent.setStatus(Statuses.status(build, conditions));

@@ -15,8 +15,8 @@ import java.util.concurrent.Executors;
 import network.mandala.bridge.log.LogLine;
 import network.mandala.bridge.testing.DeployRig;
 import network.mandala.bridge.testing.Tarball;
-import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.agent.DatabaseAuthentication;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.reference.SecretKey;
 import network.mandala.crds.testing.ApiServer;
@@ -71,10 +71,10 @@ class UploadIT {
     assertThat(agent.getSpec().source().artifact())
         .startsWith("registry:5000/" + project.getMetadata().getName() + "/agent/source@sha256:");
     assertThat(agent.getMetadata().getAnnotations())
-        .containsEntry(AgentAnnotations.DEPLOYMENT, opened.deployment().id())
-        .containsEntry(AgentAnnotations.DEPLOYMENT_SOURCE, agent.getSpec().source().artifact())
-        .containsEntry(AgentAnnotations.PUSHED_BY, DeployRig.OWNER.hex())
-        .containsEntry(AgentAnnotations.PUSHED_GENERATION, "1");
+        .containsEntry(ResourceAnnotations.DEPLOYMENT, opened.deployment().id())
+        .containsEntry(ResourceAnnotations.DEPLOYMENT_SOURCE, agent.getSpec().source().artifact())
+        .containsEntry(ResourceAnnotations.PUSHED_BY, DeployRig.OWNER.hex())
+        .containsEntry(ResourceAnnotations.PUSHED_GENERATION, "1");
     assertThat(agent.getSpec().env()).isEmpty();
     assertThat(variables(project)).containsEntry("COLOUR", "red");
     assertThat(lines(opened.deployment().id(), project))
@@ -416,7 +416,7 @@ class UploadIT {
     rig.applier.finishAbandoned(Duration.ZERO);
 
     assertThat(rig.agent(project, "agent").getMetadata().getAnnotations())
-        .containsEntry(AgentAnnotations.DEPLOYMENT, killed.id());
+        .containsEntry(ResourceAnnotations.DEPLOYMENT, killed.id());
     assertThat(rig.store.unfinished(Duration.ZERO)).isEmpty();
   }
 
@@ -437,7 +437,7 @@ class UploadIT {
     rig.applier.finishAbandoned(Duration.ZERO);
 
     assertThat(rig.agent(project, "agent").getMetadata().getAnnotations())
-        .containsEntry(AgentAnnotations.DEPLOYMENT, opened.deployment().id());
+        .containsEntry(ResourceAnnotations.DEPLOYMENT, opened.deployment().id());
   }
 
   private static Map<String, String> variables(Project project) {

@@ -6,8 +6,8 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.util.Map;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSpec;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
-import network.mandala.kubernetes.tenant.RestoreAnnotations;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,7 +27,7 @@ class AgentViewTest {
             .withUid("own")
             .withGeneration(1L)
             .withCreationTimestamp(timestamp)
-            .addToAnnotations(RestoreAnnotations.FIRST_CREATED, first)
+            .addToAnnotations(ResourceAnnotations.FIRST_CREATED, first)
             .build());
 
     assertThat(AgentView.of(agent).createdAt()).isEqualTo(shown);

@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.runner.Runner;
 import network.mandala.crds.runner.RunnerLabels;
@@ -93,7 +94,7 @@ public final class ClusterPools implements Pools {
             .v1()
             .endpointSlices()
             .inAnyNamespace()
-            .withLabel(RunnerLabels.RUNNER)
+            .withLabel(LabelKeys.RUNNER)
             .withLabels(OF_PODS)
             .runnableInformer(0)
             .addIndexers(Map.of(BY_RUNNER, slice -> List.of(runnerOf(slice))));
@@ -184,7 +185,7 @@ public final class ClusterPools implements Pools {
   /** Empty unless the slice belongs to the Service that the operator creates for a Runner. */
   private static String runnerOf(EndpointSlice slice) {
     var labels = slice.getMetadata().getLabels();
-    var runner = Objects.toString(labels.get(RunnerLabels.RUNNER), "");
+    var runner = Objects.toString(labels.get(LabelKeys.RUNNER), "");
     return RunnerLabels.nameOf(runner).equals(labels.get(SERVICE_OF_SLICE))
         ? slice.getMetadata().getNamespace() + "/" + runner
         : "";

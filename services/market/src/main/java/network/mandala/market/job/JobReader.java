@@ -13,6 +13,7 @@ import network.mandala.crds.job.InferenceJob;
 import network.mandala.crds.job.InferenceJobCondition;
 import network.mandala.crds.job.InferenceJobReason;
 import network.mandala.crds.job.InferenceJobStatus;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.network.job.Job;
 import network.mandala.network.job.JobState;
@@ -63,7 +64,7 @@ record JobReader(JobStore store, Set<String> sharedProjects) {
             windows.stream().map(Receipts.Verified::usage).toList(),
             usage,
             error,
-            resource.getMetadata().getAnnotations().containsKey(JobResources.PUBLISHED));
+            resource.getMetadata().getAnnotations().containsKey(ResourceAnnotations.PUBLISHED));
     return new TrackedJob(order, resource.getMetadata().getResourceVersion(), windows, job);
   }
 

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
-import network.mandala.crds.Api;
 import network.mandala.crds.job.InferenceJob;
 import network.mandala.crds.job.InferenceJobSpec;
 import network.mandala.crds.job.JobInput;
@@ -23,6 +22,8 @@ import network.mandala.crds.job.Mode;
 import network.mandala.crds.job.PaymentMode;
 import network.mandala.crds.job.Requirements;
 import network.mandala.crds.job.Session;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.reference.SecretKey;
 import network.mandala.crds.runner.GpuVendor;
@@ -37,12 +38,6 @@ import network.mandala.network.job.JobRequest;
  * namespaces, so the order in a job's annotation is authenticated with the market's key. Pure.
  */
 final class JobResources {
-  static final String ORDER = Api.GROUP + "/order";
-  static final String ORDER_MAC = Api.GROUP + "/order-mac";
-  static final String PUBLISHED = Api.GROUP + "/published";
-
-  /** A label on a prompt until its job owns it. */
-  static final String UNOWNED = Api.GROUP + "/prompt-without-job";
 
   private static final String PROMPT = "prompt";
   private static final String HMAC = "HmacSHA256";
@@ -60,7 +55,7 @@ final class JobResources {
         .withName(order.promptName())
         .withNamespace(Namespaces.ofProject(order.project()))
         .withLabels(ClusterState.LABELS)
-        .addToLabels(UNOWNED, order.jobName())
+        .addToLabels(LabelKeys.PROMPT_WITHOUT_JOB, order.jobName())
         .endMetadata()
         .withImmutable(true)
         .withData(Map.of(PROMPT, Base64.getEncoder().encodeToString(prompt.getBytes(UTF_8))))
@@ -75,7 +70,8 @@ final class JobResources {
             .withName(order.jobName())
             .withNamespace(Namespaces.ofProject(order.project()))
             .withLabels(ClusterState.LABELS)
-            .withAnnotations(Map.of(ORDER, json, ORDER_MAC, mac(json)))
+            .withAnnotations(
+                Map.of(ResourceAnnotations.ORDER, json, ResourceAnnotations.ORDER_MAC, mac(json)))
             .build());
     job.setSpec(spec(order));
     return job;
@@ -84,8 +80,8 @@ final class JobResources {
   /** Empty unless the market wrote the order, for this very name and work. */
   Optional<Order> orderOf(InferenceJob job) {
     var metadata = job.getMetadata();
-    var json = metadata.getAnnotations().getOrDefault(ORDER, "");
-    var claimed = metadata.getAnnotations().getOrDefault(ORDER_MAC, "");
+    var json = metadata.getAnnotations().getOrDefault(ResourceAnnotations.ORDER, "");
+    var claimed = metadata.getAnnotations().getOrDefault(ResourceAnnotations.ORDER_MAC, "");
     if (!MessageDigest.isEqual(mac(json).getBytes(UTF_8), claimed.getBytes(UTF_8))) {
       return Optional.empty();
     }

@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import network.mandala.crds.job.InferenceJob;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.market.cluster.ClusterState;
@@ -79,7 +81,7 @@ record JobStore(KubernetesClient client, JobResources resources) {
             .withName(job.getMetadata().getName())
             .withUid(job.getMetadata().getUid())
             .build();
-    var labels = Collections.singletonMap(JobResources.UNOWNED, null);
+    var labels = Collections.singletonMap(LabelKeys.PROMPT_WITHOUT_JOB, null);
     MARKET.merge(
         client.resource(prompt),
         Map.of("metadata", Map.of("ownerReferences", List.of(owner), "labels", labels)));
@@ -93,9 +95,9 @@ record JobStore(KubernetesClient client, JobResources resources) {
             .secrets()
             .inNamespace(namespace)
             .withLabels(ClusterState.LABELS)
-            .withLabel(JobResources.UNOWNED);
+            .withLabel(LabelKeys.PROMPT_WITHOUT_JOB);
     for (var prompt : prompts.list().getItems()) {
-      var name = prompt.getMetadata().getLabels().get(JobResources.UNOWNED);
+      var name = prompt.getMetadata().getLabels().get(LabelKeys.PROMPT_WITHOUT_JOB);
       var job =
           name.isEmpty()
               ? null
@@ -131,7 +133,9 @@ record JobStore(KubernetesClient client, JobResources resources) {
   }
 
   void markPublished(Order order) {
-    patch(order, Map.of("metadata", Map.of("annotations", Map.of(JobResources.PUBLISHED, "true"))));
+    patch(
+        order,
+        Map.of("metadata", Map.of("annotations", Map.of(ResourceAnnotations.PUBLISHED, "true"))));
   }
 
   private boolean patch(Order order, Map<String, Object> patch) {

@@ -2,7 +2,7 @@ package network.mandala.kubernetes.tenant;
 
 import java.util.Map;
 import java.util.Objects;
-import network.mandala.crds.Api;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectCondition;
 import network.mandala.crds.project.ProjectReason;
@@ -12,14 +12,12 @@ import network.mandala.crds.project.ProjectReason;
  * no welcome credit.
  */
 public final class FirstDeposit {
-  /** Annotation: the balance in satoshis that starts the project. */
-  public static final String SATOSHIS = Api.GROUP + "/first-deposit-satoshis";
 
   private FirstDeposit() {}
 
   /** Whether the project was created with this condition, met or not. */
   public static boolean appliesTo(Project project) {
-    return annotations(project).containsKey(SATOSHIS);
+    return annotations(project).containsKey(ResourceAnnotations.FIRST_DEPOSIT_SATOSHIS);
   }
 
   /** Whether it has not started yet. One that has started never waits again. */
@@ -34,7 +32,7 @@ public final class FirstDeposit {
 
   /** 1 if the annotation is not an amount. */
   public static long satoshis(Project project) {
-    var text = annotations(project).getOrDefault(SATOSHIS, "0");
+    var text = annotations(project).getOrDefault(ResourceAnnotations.FIRST_DEPOSIT_SATOSHIS, "0");
     return text.matches("[0-9]{1,16}") ? Long.parseLong(text) : 1;
   }
 

@@ -6,6 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.metadata.ResourceAnnotations;
 
 /**
  * A request for a one-off pod, as an annotation of its Agent. It expires, so that the pod of a
@@ -16,17 +17,19 @@ import network.mandala.crds.agent.Agent;
 public record OneOff(String id, String target, Instant until) {
   public static final String RELEASE = "release";
   public static final String ID = "[0-9a-f]{8}";
-  public static final String LABEL = "mandala.network/one-off";
   public static final int MAX_PER_AGENT = 5;
-  private static final String PREFIX = "one-off.mandala.network/";
   private static final Pattern FORM =
-      Pattern.compile(Pattern.quote(PREFIX) + "(" + ID + ")=([a-z]+) ([0-9]{1,11})");
+      Pattern.compile(
+          Pattern.quote(ResourceAnnotations.ONE_OFF_PREFIX)
+              + "("
+              + ID
+              + ")=([a-z]+) ([0-9]{1,11})");
 
   /** Includes expired ones, and skips malformed ones. */
   public static List<OneOff> of(Agent agent) {
     return Stream.ofNullable(agent.getMetadata().getAnnotations())
         .flatMap(all -> all.entrySet().stream())
-        .filter(entry -> entry.getKey().startsWith(PREFIX))
+        .filter(entry -> entry.getKey().startsWith(ResourceAnnotations.ONE_OFF_PREFIX))
         .map(entry -> FORM.matcher(entry.getKey() + "=" + entry.getValue()))
         .filter(Matcher::matches)
         .map(
@@ -46,7 +49,7 @@ public record OneOff(String id, String target, Instant until) {
   }
 
   public static String annotation(String id) {
-    return PREFIX + id;
+    return ResourceAnnotations.ONE_OFF_PREFIX + id;
   }
 
   public static String jobName(String agent, String id) {

@@ -8,8 +8,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
-import network.mandala.crds.Api;
 import network.mandala.crds.format.Formats;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Project;
 
 /**
@@ -22,12 +22,6 @@ import network.mandala.crds.project.Project;
 public record ProjectAddress(String label, boolean isMain) {
 
   public static final ProjectAddress NONE = new ProjectAddress("", false);
-
-  /**
-   * The project's ID and its label, the main one first. Because of the ID, a Project that is made
-   * from a copy of the manifest does not inherit the label.
-   */
-  public static final String ANNOTATION = Api.GROUP + "/addresses";
 
   /** With the suffix, a label is no longer than an ID. */
   private static final int MAX_STEM = 25;
@@ -42,7 +36,7 @@ public record ProjectAddress(String label, boolean isMain) {
     var metadata = project.getMetadata();
     var words =
         Optional.ofNullable(metadata.getAnnotations())
-            .map(all -> all.get(ANNOTATION))
+            .map(all -> all.get(ResourceAnnotations.ADDRESSES))
             .map(text -> List.of(text.split(" ", -1)))
             .orElse(List.of());
     int id = words.indexOf(metadata.getName());
@@ -86,6 +80,6 @@ public record ProjectAddress(String label, boolean isMain) {
   }
 
   public Map<String, String> annotation(String project) {
-    return Map.of(ANNOTATION, String.join(" ", labels(project)));
+    return Map.of(ResourceAnnotations.ADDRESSES, String.join(" ", labels(project)));
   }
 }

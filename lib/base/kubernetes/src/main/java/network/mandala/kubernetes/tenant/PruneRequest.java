@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Project;
 import network.mandala.kubernetes.FieldManager;
 
@@ -13,23 +14,26 @@ import network.mandala.kubernetes.FieldManager;
  * Its value is the time of the request. The operator removes it when they are gone.
  */
 public final class PruneRequest {
-  private static final String ANNOTATION = "mandala.network/prune";
 
   private PruneRequest() {}
 
   public static Optional<String> find(Project project) {
     return Optional.ofNullable(project.getMetadata().getAnnotations())
-        .map(annotations -> annotations.get(ANNOTATION));
+        .map(annotations -> annotations.get(ResourceAnnotations.PRUNE));
   }
 
   public static void add(FieldManager manager, Resource<Project> project, Instant now) {
     manager.merge(
-        project, Map.of("metadata", Map.of("annotations", Map.of(ANNOTATION, now.toString()))));
+        project,
+        Map.of(
+            "metadata", Map.of("annotations", Map.of(ResourceAnnotations.PRUNE, now.toString()))));
   }
 
   public static void remove(FieldManager manager, Resource<Project> project) {
     manager.merge(
         project,
-        Map.of("metadata", Map.of("annotations", Collections.singletonMap(ANNOTATION, null))));
+        Map.of(
+            "metadata",
+            Map.of("annotations", Collections.singletonMap(ResourceAnnotations.PRUNE, null))));
   }
 }

@@ -5,25 +5,18 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
-import network.mandala.crds.Api;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Project;
 
 /** The times that a restore of the installation notes on the objects that it creates anew. */
 public final class RestoreAnnotations {
-  /** On a Project: when the restore started the installation (RFC 3339). */
-  public static final String RESTORED_AT = Api.GROUP + "/restored-at";
-
-  /**
-   * On a Project or an Agent: its UID, a space, and its creation time before any restore. Because
-   * of the UID, an object that is made from a copy of the manifest does not inherit the time.
-   */
-  public static final String FIRST_CREATED = Api.GROUP + "/first-created";
 
   private RestoreAnnotations() {}
 
   /** Empty if it was never restored. */
   public static Optional<Instant> restoredAt(Project project) {
-    return annotation(project.getMetadata(), RESTORED_AT).flatMap(RestoreAnnotations::time);
+    return annotation(project.getMetadata(), ResourceAnnotations.RESTORED_AT)
+        .flatMap(RestoreAnnotations::time);
   }
 
   /**
@@ -33,13 +26,15 @@ public final class RestoreAnnotations {
   public static Instant firstCreated(HasMetadata object) {
     var metadata = object.getMetadata();
     var prefix = metadata.getUid() + " ";
-    return annotation(metadata, FIRST_CREATED)
+    return annotation(metadata, ResourceAnnotations.FIRST_CREATED)
         .filter(value -> value.startsWith(prefix))
         .flatMap(value -> time(value.substring(prefix.length())))
         .orElseGet(() -> Instant.parse(metadata.getCreationTimestamp()));
   }
 
-  /** The value of {@link #FIRST_CREATED} for the object that has this UID now. */
+  /**
+   * The value of {@link ResourceAnnotations#FIRST_CREATED} for the object that has this UID now.
+   */
   public static String firstCreatedValue(String uid, Instant created) {
     return uid + " " + created;
   }

@@ -3,6 +3,7 @@ package network.mandala.kubernetes.tenant;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
+import network.mandala.crds.metadata.ResourceAnnotations;
 
 /**
  * The periods for which the operator reports an agent's usage. Each has its own annotation and its
@@ -47,6 +48,6 @@ public enum SeriesRange {
   }
 
   public String annotation() {
-    return "mandala.network/" + key();
+    return ResourceAnnotations.SERIES_PREFIX + minutes;
   }
 }

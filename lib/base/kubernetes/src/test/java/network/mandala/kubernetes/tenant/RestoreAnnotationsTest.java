@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.time.Instant;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Project;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,7 +23,7 @@ class RestoreAnnotationsTest {
         new ObjectMetaBuilder()
             .withUid("own")
             .withCreationTimestamp("2026-03-01T00:00:00Z")
-            .addToAnnotations(RestoreAnnotations.FIRST_CREATED, value)
+            .addToAnnotations(ResourceAnnotations.FIRST_CREATED, value)
             .build());
 
     assertThat(RestoreAnnotations.firstCreated(project)).isEqualTo(created);

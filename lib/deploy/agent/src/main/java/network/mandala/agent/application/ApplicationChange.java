@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSpec;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.price.Estimate;
 
 /**
@@ -100,7 +101,7 @@ public record ApplicationChange(
     var held = HeldVolumes.of(agents.getFirst(), deployed);
     var unrecorded =
         left().stream()
-            .filter(service -> annotation(service, NamedVolume.ANNOTATION).isEmpty())
+            .filter(service -> annotation(service, ResourceAnnotations.VOLUME_NAMES).isEmpty())
             .map(AgentFacts::name)
             .toList();
     for (var planned : volumes) {

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.metadata.ResourceAnnotations;
 
 /**
  * One push or commit of an application. Each of its Agents gets it in the same write as its spec.
@@ -14,8 +15,6 @@ import network.mandala.crds.agent.Agent;
  * @param agents the main one first
  */
 public record ApplicationVersion(String id, List<String> agents) {
-  /** The ID and the agents, with spaces between them. */
-  public static final String ANNOTATION = "mandala.network/application-version";
 
   private static final Pattern FORM = Pattern.compile("[a-z0-9]{1,63}( [a-z0-9.-]{1,63}){1,100}");
 
@@ -28,7 +27,7 @@ public record ApplicationVersion(String id, List<String> agents) {
    * a copy under another name.
    */
   public static Optional<ApplicationVersion> of(Agent agent) {
-    return parse(AgentFacts.annotation(agent, ANNOTATION))
+    return parse(AgentFacts.annotation(agent, ResourceAnnotations.APPLICATION_VERSION))
         .filter(version -> version.agents().contains(AgentFacts.name(agent)));
   }
 

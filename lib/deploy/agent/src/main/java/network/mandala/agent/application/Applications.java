@@ -8,17 +8,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import network.mandala.agent.spec.PlannedEntries;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.agent.AgentAnnotations;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ResourceAnnotations;
 
 /** Says which Agents are the services of a main Agent. Pure. */
 public final class Applications {
-  /** On the Agents of a preview: the name of its main one. */
-  public static final String PREVIEW = "mandala.network/preview";
-
-  /** On an Agent: the fields that its last push has planned from files. */
-  public static final String PLANNED = "mandala.network/planned";
 
   private Applications() {}
 
@@ -34,7 +29,7 @@ public final class Applications {
     }
     // A repository's services from an earlier release have only their owner.
     boolean isPushed =
-        !isOfCommit(agent) && !annotation(agent, AgentAnnotations.PUSHED_BY).isEmpty();
+        !isOfCommit(agent) && !annotation(agent, ResourceAnnotations.PUSHED_BY).isEmpty();
     return owner(agent).filter(_ -> !isPushed).map(OwnerReference::getName);
   }
 
@@ -93,17 +88,18 @@ public final class Applications {
 
   private static boolean isPreview(Agent agent) {
     var labels = agent.getMetadata().getLabels();
-    return labels != null && name(agent).equals(labels.get(PREVIEW));
+    return labels != null && name(agent).equals(labels.get(LabelKeys.PREVIEW));
   }
 
   /** A push removes the commit, which a service with a ready image never has. */
   private static boolean isOfCommit(Agent agent) {
     return agent.getSpec().source().commit() != null
-        || (artifact(agent).isEmpty() && !annotation(agent, PlannedEntries.OF_PARENT).isEmpty());
+        || (artifact(agent).isEmpty()
+            && !annotation(agent, ResourceAnnotations.PARENT_FIELDS).isEmpty());
   }
 
   private static boolean hasVersion(Agent agent) {
-    return !annotation(agent, ApplicationVersion.ANNOTATION).isEmpty();
+    return !annotation(agent, ResourceAnnotations.APPLICATION_VERSION).isEmpty();
   }
 
   private static Stream<Agent> unrecorded(String main, List<Agent> all) {
@@ -131,7 +127,7 @@ public final class Applications {
   /** A plan gave it its image, and only a main agent remembers which service of the file it is. */
   private static boolean isImageOf(String main, Agent agent, List<Agent> all) {
     return agent.getSpec().source().image() != null
-        && annotation(agent, PLANNED).contains("application")
+        && annotation(agent, ResourceAnnotations.PLANNED).contains("application")
         && !remembersService(agent)
         && all.stream()
             .filter(other -> name(other).length() > main.length() && remembersService(other))
@@ -139,7 +135,7 @@ public final class Applications {
   }
 
   private static boolean remembersService(Agent agent) {
-    return annotation(agent, AgentAnnotations.APPLICATION).contains("\"service\":\"");
+    return annotation(agent, ResourceAnnotations.APPLICATION).contains("\"service\":\"");
   }
 
   private static String digest(String artifact) {

@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 
 /**
@@ -20,8 +21,6 @@ import network.mandala.http.Json;
  * @param name empty if it is not known
  */
 public record NamedVolume(String agent, String folder, String name) {
-  /** A JSON object with the name of each folder. */
-  public static final String ANNOTATION = "mandala.network/volume-names";
 
   private static final int LONGEST_NAME = 200;
 
@@ -88,7 +87,7 @@ public record NamedVolume(String agent, String folder, String name) {
 
   private static JsonNode names(Agent agent) {
     try {
-      return Json.PLAIN.readTree(annotation(agent, ANNOTATION));
+      return Json.PLAIN.readTree(annotation(agent, ResourceAnnotations.VOLUME_NAMES));
     } catch (JsonProcessingException _) {
       return Json.object();
     }

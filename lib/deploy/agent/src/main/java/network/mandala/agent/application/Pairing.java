@@ -10,14 +10,10 @@ import java.util.Optional;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.Release;
 import network.mandala.crds.agent.ServedVersion;
+import network.mandala.crds.metadata.ResourceAnnotations;
 
 /** What a service runs while its main agent is rolled back. Pure. */
 public sealed interface Pairing {
-  /**
-   * On a main Agent that is rolled back: the version that is meant, where its release has served in
-   * several. Without it, the latest of them is meant.
-   */
-  String VERSION = "mandala.network/rollback-version";
 
   /** This release has served together with that of the main agent. */
   record Together(String release) implements Pairing {}
@@ -36,12 +32,16 @@ public sealed interface Pairing {
    * refused or undone.
    */
   static Pairing of(Agent service, Agent main) {
-    return of(service, main, status(main).release(), annotation(main, VERSION));
+    return of(
+        service,
+        main,
+        status(main).release(),
+        annotation(main, ResourceAnnotations.ROLLBACK_VERSION));
   }
 
   /**
    * @param release of the main agent
-   * @param version as in {@link #VERSION}; may be empty
+   * @param version as in {@link ResourceAnnotations#ROLLBACK_VERSION}; may be empty
    */
   static Pairing of(Agent service, Agent main, String release, String version) {
     var history = historyFrom(main, release, version);

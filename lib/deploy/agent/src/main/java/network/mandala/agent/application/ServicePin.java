@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.metadata.ResourceAnnotations;
 
 /**
  * A change of a service's {@code spec.release}, by which it follows its main agent. Pure.
@@ -15,8 +16,6 @@ import network.mandala.crds.agent.Agent;
  * @param release null: it runs its newest again
  */
 public record ServicePin(String release) {
-  /** The {@code spec.release} that ends with the main agent's rollback. Any other is a person's. */
-  public static final String ANNOTATION = "mandala.network/rolled-back-with-main";
 
   /** Empty if the service is as it should be. */
   public static Optional<ServicePin> due(Agent service, Agent main) {
@@ -33,7 +32,8 @@ public record ServicePin(String release) {
               case Pairing.Absent _, Pairing.Free _ -> null;
             };
     return Objects.equals(wanted, pinned)
-            && annotation(service, ANNOTATION).equals(Objects.requireNonNullElse(wanted, ""))
+            && annotation(service, ResourceAnnotations.ROLLED_BACK_WITH_MAIN)
+                .equals(Objects.requireNonNullElse(wanted, ""))
         ? Optional.empty()
         : Optional.of(new ServicePin(wanted));
   }
@@ -41,7 +41,8 @@ public record ServicePin(String release) {
   /** Whether a person has rolled back this service alone. */
   public static boolean hasOwnPin(Agent service) {
     var pinned = service.getSpec().release();
-    return pinned != null && !pinned.equals(annotation(service, ANNOTATION));
+    return pinned != null
+        && !pinned.equals(annotation(service, ResourceAnnotations.ROLLED_BACK_WITH_MAIN));
   }
 
   /** A merge patch, which fails if the service has changed since it was read. */
@@ -51,7 +52,7 @@ public record ServicePin(String release) {
             "resourceVersion",
             service.getMetadata().getResourceVersion(),
             "annotations",
-            Collections.singletonMap(ANNOTATION, release));
+            Collections.singletonMap(ResourceAnnotations.ROLLED_BACK_WITH_MAIN, release));
     return Map.of("metadata", metadata, "spec", Collections.singletonMap("release", release));
   }
 

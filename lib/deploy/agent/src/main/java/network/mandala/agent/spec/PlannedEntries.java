@@ -6,14 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import network.mandala.crds.metadata.ResourceAnnotations;
 
 /** The annotations that list, as PATH=HASH, the fields that the operator wrote into a spec. */
 public final class PlannedEntries {
-  /** From the agent's own repository. */
-  public static final String OF_REPOSITORY = "mandala.network/git-fields";
-
-  /** From the agent that it is a service or a preview of. */
-  public static final String OF_PARENT = "mandala.network/parent-fields";
 
   private PlannedEntries() {}
 
@@ -25,7 +21,9 @@ public final class PlannedEntries {
   /** The annotations by which the sections of these fields stay planned. The map is mutable. */
   public static Map<String, String> afterEditing(HasMetadata agent, List<String> paths) {
     var annotations = new HashMap<>(agent.getMetadata().getAnnotations());
-    annotations.keySet().retainAll(List.of(OF_REPOSITORY, OF_PARENT));
+    annotations
+        .keySet()
+        .retainAll(List.of(ResourceAnnotations.GIT_FIELDS, ResourceAnnotations.PARENT_FIELDS));
     annotations.replaceAll(
         (_, entries) ->
             Stream.of(entries.split(" "))

@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import network.mandala.kubernetes.FieldManager;
 
@@ -24,7 +25,6 @@ import network.mandala.kubernetes.FieldManager;
  * @param spec of the Agent, which has a value for each path
  */
 public record SetFields(String agent, Set<String> paths, JsonNode spec) {
-  public static final String ANNOTATION = "mandala.network/set-fields";
   public static final FieldManager MANAGER = new FieldManager("mandala-set");
 
   /** These only group fields. Any other section asks for something by being there. */
@@ -50,14 +50,15 @@ public record SetFields(String agent, Set<String> paths, JsonNode spec) {
   public static SetFields of(JsonNode agent) {
     return new SetFields(
         agent.at("/metadata/name").asText(),
-        parse(agent.at("/metadata/annotations").path(ANNOTATION).asText()),
+        parse(agent.at("/metadata/annotations").path(ResourceAnnotations.SET_FIELDS).asText()),
         agent.path("spec"));
   }
 
   /** The annotation's paths, also those whose fields somebody has removed since. */
   public static Set<String> listed(HasMetadata agent) {
     var annotations = agent.getMetadata().getAnnotations();
-    return parse(annotations == null ? "" : annotations.getOrDefault(ANNOTATION, ""));
+    return parse(
+        annotations == null ? "" : annotations.getOrDefault(ResourceAnnotations.SET_FIELDS, ""));
   }
 
   private static Set<String> parse(String annotation) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.ServedVersion;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.http.Json;
 
@@ -23,7 +24,7 @@ final class AnAgent {
 
   /** As in the annotation, such as "v1 shop shop-api". */
   AnAgent of(String version) {
-    return annotated(ApplicationVersion.ANNOTATION, version);
+    return annotated(ResourceAnnotations.APPLICATION_VERSION, version);
   }
 
   AnAgent annotated(String key, String value) {
@@ -73,7 +74,7 @@ final class AnAgent {
     return name.isEmpty()
         ? this
         : annotated(
-            NamedVolume.ANNOTATION,
+            ResourceAnnotations.VOLUME_NAMES,
             NamedVolume.annotationOf(build(), added, NamedVolume.namesOf(added)).orElseThrow());
   }
 

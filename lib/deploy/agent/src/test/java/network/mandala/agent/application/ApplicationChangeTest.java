@@ -7,7 +7,8 @@ import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import network.mandala.crds.agent.AgentAnnotations;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.price.Estimate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -206,7 +207,7 @@ class ApplicationChangeTest {
             "pushed by an earlier command line, before the operator has removed its owner",
             named("shop-api")
                 .builtFrom("shop", "0")
-                .annotated(AgentAnnotations.PUSHED_BY, "a key")
+                .annotated(ResourceAnnotations.PUSHED_BY, "a key")
                 .with(
                     "/metadata",
                     "ownerReferences",
@@ -214,7 +215,7 @@ class ApplicationChangeTest {
         argumentSet("built by an earlier release", named("shop-api").builtFrom("shop", "0")),
         argumentSet(
             "an image of an earlier release",
-            named("shop-api").annotated(Applications.PLANNED, "application,command")));
+            named("shop-api").annotated(ResourceAnnotations.PLANNED, "application,command")));
   }
 
   @ParameterizedTest
@@ -234,7 +235,7 @@ class ApplicationChangeTest {
         argumentSet(
             "a preview",
             named("shop-api")
-                .with("/metadata", "labels", Map.of(Applications.PREVIEW, "shop-api"))
+                .with("/metadata", "labels", Map.of(LabelKeys.PREVIEW, "shop-api"))
                 .with(
                     "/metadata",
                     "ownerReferences",
@@ -242,8 +243,8 @@ class ApplicationChangeTest {
         argumentSet(
             "the main image of an earlier release",
             named("shop-api")
-                .annotated(Applications.PLANNED, "application")
-                .annotated(AgentAnnotations.APPLICATION, "{\"service\":\"web\"}")));
+                .annotated(ResourceAnnotations.PLANNED, "application")
+                .annotated(ResourceAnnotations.APPLICATION, "{\"service\":\"web\"}")));
   }
 
   @ParameterizedTest

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import org.junit.jupiter.api.Test;
 
 class ServicePinTest {
@@ -27,7 +28,9 @@ class ServicePinTest {
   }
 
   private static AnAgent following(String release) {
-    return api().rolledBackTo(release).annotated(ServicePin.ANNOTATION, release);
+    return api()
+        .rolledBackTo(release)
+        .annotated(ResourceAnnotations.ROLLED_BACK_WITH_MAIN, release);
   }
 
   private static Optional<ServicePin> due(AnAgent service, AnAgent main) {
@@ -43,7 +46,10 @@ class ServicePinTest {
   @Test
   void aReleaseOfSeveralVersionsMeansTheLatestUnlessOneIsNamed() {
     assertThat(due(api(), shop().rolledBackTo("m2"))).contains(new ServicePin("a3"));
-    assertThat(due(api(), shop().rolledBackTo("m2").annotated(Pairing.VERSION, "v2")))
+    assertThat(
+            due(
+                api(),
+                shop().rolledBackTo("m2").annotated(ResourceAnnotations.ROLLBACK_VERSION, "v2")))
         .contains(new ServicePin("a2"));
   }
 
@@ -56,7 +62,10 @@ class ServicePinTest {
   void aServiceThatMissedAVersionGoesToWhatItServedThen() {
     var service = named(API).of(THIRD).served("v1", "a1").served("v3", "a3");
 
-    assertThat(due(service, shop().rolledBackTo("m2").annotated(Pairing.VERSION, "v2")))
+    assertThat(
+            due(
+                service,
+                shop().rolledBackTo("m2").annotated(ResourceAnnotations.ROLLBACK_VERSION, "v2")))
         .contains(new ServicePin("a1"));
   }
 

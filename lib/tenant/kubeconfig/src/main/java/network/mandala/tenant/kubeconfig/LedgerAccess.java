@@ -7,6 +7,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.identity.PrivateKey;
 import network.mandala.identity.PublicKey;
 import network.mandala.kubernetes.PortForward;
@@ -25,9 +26,6 @@ import network.mandala.terminal.Failure;
 public final class LedgerAccess implements AutoCloseable {
   private static final String LEDGER = "mandala-ledger";
   private static final String NODE_KEY = "mandala-node-key";
-
-  /** Annotation of the Secret: which one has user and password. */
-  private static final String CREDENTIALS = "mandala.network/credentials";
 
   private static final int CONNECTIONS = 2;
 
@@ -72,7 +70,10 @@ public final class LedgerAccess implements AutoCloseable {
       KubernetesClient client, String namespace, String passwordKey, Route route) {
     var secret = secret(client, namespace, LEDGER);
     var annotations = secret.getMetadata().getAnnotations();
-    var name = annotations == null ? LEDGER : annotations.getOrDefault(CREDENTIALS, LEDGER);
+    var name =
+        annotations == null
+            ? LEDGER
+            : annotations.getOrDefault(ObjectAnnotations.CREDENTIALS, LEDGER);
     var credentials = name.equals(LEDGER) ? secret : secret(client, namespace, name);
     var address = new LedgerAddress(value(secret, "url"));
     var forward =
@@ -87,7 +88,7 @@ public final class LedgerAccess implements AutoCloseable {
             value(credentials, "user"),
             value(credentials, passwordKey),
             CONNECTIONS);
-    var ca = annotations == null ? null : annotations.get("mandala.network/ca");
+    var ca = annotations == null ? null : annotations.get(ObjectAnnotations.CA);
     if (ca != null) {
       settings = settings.withCa(value(secret(client, namespace, ca), "ca.crt"));
     }
@@ -150,7 +151,7 @@ public final class LedgerAccess implements AutoCloseable {
                 secret
                     .getMetadata()
                     .getAnnotations()
-                    .getOrDefault("mandala.network/node-key", NODE_KEY));
+                    .getOrDefault(ObjectAnnotations.NODE_KEY, NODE_KEY));
   }
 
   /** Who is written into the journal. */

@@ -16,11 +16,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import network.mandala.agent.application.Pairing;
-import network.mandala.agent.application.ServicePin;
 import network.mandala.agent.release.ReleaseNames;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import network.mandala.kubernetes.tenant.ReadRequests;
 import network.mandala.tenant.api.Agents;
@@ -85,7 +84,8 @@ record AgentService(Scope scope) implements Agents {
                     scope.resource(ConfigMap.class, ReadRequests.metricsName(name)).get())
                 .map(ConfigMap::getData);
     var measured =
-        Scope.unlessForbidden(() -> scope.annotate(agent, Map.of(ReadRequests.MEASURE, request)))
+        Scope.unlessForbidden(
+                () -> scope.annotate(agent, Map.of(ResourceAnnotations.MEASURE, request)))
             .flatMap(
                 _ ->
                     Scope.poll(
@@ -128,8 +128,8 @@ record AgentService(Scope scope) implements Agents {
       annotations.putAll(
           PushAnnotations.author(scope.caller(), agent.getMetadata().getGeneration() + 1));
     }
-    annotations.put(Pairing.VERSION, goal.version());
-    annotations.put(ServicePin.ANNOTATION, null);
+    annotations.put(ResourceAnnotations.ROLLBACK_VERSION, goal.version());
+    annotations.put(ResourceAnnotations.ROLLED_BACK_WITH_MAIN, null);
     scope.annotate(agent, annotations);
     var changed = scope.writer().rollBack(name, goal.release());
     scope.applications().endOwnRollbacks(name);
@@ -264,7 +264,7 @@ record AgentService(Scope scope) implements Agents {
             .map(end -> new PodView.Exit(end.getExitCode(), end.getReason(), end.getFinishedAt()));
     return new PodView(
         pod.getMetadata().getName(),
-        pod.getMetadata().getLabels().get(PodLabels.COMPONENT),
+        pod.getMetadata().getLabels().get(LabelKeys.COMPONENT),
         !pod.isMarkedForDeletion() && container.map(ContainerStatus::getReady).orElse(false),
         container.map(ContainerStatus::getRestartCount).orElse(0),
         exit.orElse(null),

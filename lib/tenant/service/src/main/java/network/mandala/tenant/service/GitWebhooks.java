@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.agent.Previews;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.tenant.api.error.ErrorCode;
@@ -135,7 +135,7 @@ public record GitWebhooks(KubernetesClient client, FieldManager manager, Clock c
           "the pull request is of %.200s, and agent %s follows another repository: delete this webhook, or push the agent with the repository's present URL"
               .formatted(request.repository(), agent.getMetadata().getName()));
     }
-    var key = AgentAnnotations.PULL_REQUEST + request.number();
+    var key = ResourceAnnotations.PULL_REQUEST_PREFIX + request.number();
     var annotations = agent.getMetadata().getAnnotations();
     boolean wanted =
         request.open()
@@ -146,12 +146,14 @@ public record GitWebhooks(KubernetesClient client, FieldManager manager, Clock c
       return annotations.containsKey(key) ? Collections.singletonMap(key, null) : Map.of();
     }
     boolean moved =
-        !annotations.getOrDefault(AgentAnnotations.PULL_REQUESTS_OF, git.url()).equals(git.url());
+        !annotations
+            .getOrDefault(ResourceAnnotations.PULL_REQUESTS_OF, git.url())
+            .equals(git.url());
     if (!moved && !annotations.containsKey(key) && annotations.size() >= MOST_PULL_REQUESTS) {
       return Map.of();
     }
     var changes = moved ? withoutRecords(agent) : new HashMap<String, String>();
-    changes.put(AgentAnnotations.PULL_REQUESTS_OF, git.url());
+    changes.put(ResourceAnnotations.PULL_REQUESTS_OF, git.url());
     changes.put(key, "%s %s %s".formatted(request.fork() ? "fork" : "branch", request.ref(), now));
     return changes;
   }
@@ -167,7 +169,7 @@ public record GitWebhooks(KubernetesClient client, FieldManager manager, Clock c
   private static Map<String, String> withoutRecords(Agent agent) {
     var changes = new HashMap<String, String>();
     agent.getMetadata().getAnnotations().keySet().stream()
-        .filter(key -> key.startsWith(AgentAnnotations.PULL_REQUEST))
+        .filter(key -> key.startsWith(ResourceAnnotations.PULL_REQUEST_PREFIX))
         .forEach(key -> changes.put(key, null));
     return changes;
   }

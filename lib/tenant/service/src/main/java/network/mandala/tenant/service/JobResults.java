@@ -8,6 +8,7 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import network.mandala.crds.job.InferenceJob;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.kubernetes.tenant.ReadRequests;
 import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
@@ -48,7 +49,7 @@ record JobResults(Scope scope, InferenceJob job) {
         Scope.poll(
             () ->
                 Optional.of(scope.get(InferenceJob.class, "job", name))
-                    .map(now -> now.getMetadata().getAnnotations().get(ReadRequests.EXPORT))
+                    .map(now -> now.getMetadata().getAnnotations().get(ResourceAnnotations.EXPORT))
                     .filter(ReadRequests.EXPORTED::equals));
     if (answer.isEmpty()) {
       throw unanswered();
@@ -57,7 +58,7 @@ record JobResults(Scope scope, InferenceJob job) {
   }
 
   private void request(String value) {
-    scope.annotate(job, Map.of(ReadRequests.EXPORT, value));
+    scope.annotate(job, Map.of(ResourceAnnotations.EXPORT, value));
   }
 
   private Optional<String> copy(String key) {

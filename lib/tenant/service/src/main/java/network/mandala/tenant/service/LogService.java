@@ -17,6 +17,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.kubernetes.tenant.ContainerLog;
 import network.mandala.kubernetes.tenant.LogArchive;
 import network.mandala.kubernetes.tenant.RestoreAnnotations;
@@ -47,7 +48,7 @@ record LogService(Scope scope) implements Logs {
     var live = new HashSet<String>();
     for (var pod : scope.pods(name)) {
       if (components.contains(
-          pod.getMetadata().getLabels().getOrDefault(PodLabels.COMPONENT, ""))) {
+          pod.getMetadata().getLabels().getOrDefault(LabelKeys.COMPONENT, ""))) {
         live.add(pod.getMetadata().getName());
         Stream.concat(
                 pod.getStatus().getInitContainerStatuses().stream(),

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import network.mandala.crds.Api;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Admin;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.Role;
@@ -25,7 +25,6 @@ import network.mandala.http.Json;
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record MemberRecords(Map<String, String> labels, List<Link> links) {
 
-  public static final String ANNOTATION = Api.GROUP + "/members";
   private static final MemberRecords NONE = new MemberRecords(null, null);
   private static final int ID_DIGITS = 8;
 
@@ -82,7 +81,7 @@ public record MemberRecords(Map<String, String> labels, List<Link> links) {
 
   private static MemberRecords stored(Project project) {
     return Optional.ofNullable(project.getMetadata().getAnnotations())
-        .map(all -> all.get(ANNOTATION))
+        .map(all -> all.get(ResourceAnnotations.MEMBERS))
         .map(MemberRecords::parse)
         .orElse(NONE);
   }
@@ -134,6 +133,6 @@ public record MemberRecords(Map<String, String> labels, List<Link> links) {
         "resourceVersion",
         read.getMetadata().getResourceVersion(),
         "annotations",
-        Json.object().put(ANNOTATION, equals(NONE) ? null : Json.text(this)));
+        Json.object().put(ResourceAnnotations.MEMBERS, equals(NONE) ? null : Json.text(this)));
   }
 }

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.tenant.api.BearerToken;
 
@@ -21,7 +22,6 @@ import network.mandala.tenant.api.BearerToken;
  */
 public record NamespaceProof(KubernetesClient client, BearerToken token) implements AutoCloseable {
   private static final Duration LIFE = Duration.ofMinutes(2);
-  private static final String LABEL = "mandala.network/sign-in";
 
   /** Begins the names of the ConfigMaps, as the admission policy mandala-sign-in expects. */
   private static final String NAME_PREFIX = "mandala-sign-in-";
@@ -48,7 +48,7 @@ public record NamespaceProof(KubernetesClient client, BearerToken token) impleme
                 new ConfigMapBuilder()
                     .withNewMetadata()
                     .withName(proof.name())
-                    .addToLabels(LABEL, "true")
+                    .addToLabels(LabelKeys.SIGN_IN, "true")
                     // Nobody else may restore it.
                     .addToLabels("velero.io/exclude-from-backup", "true")
                     .endMetadata()
@@ -56,7 +56,7 @@ public record NamespaceProof(KubernetesClient client, BearerToken token) impleme
                     .build())
             .create();
     // Left by commands that were killed.
-    maps.withLabel(LABEL).list().getItems().stream()
+    maps.withLabel(LabelKeys.SIGN_IN).list().getItems().stream()
         .filter(old -> !isValid(old, Instant.parse(created.getMetadata().getCreationTimestamp())))
         .forEach(old -> maps.resource(old).delete());
     return proof;

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.PodCondition;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.kubernetes.tenant.OneOff;
 import network.mandala.tenant.api.OneOffs;
 import network.mandala.tenant.api.error.ErrorCode;
@@ -52,7 +53,7 @@ record OneOffService(Scope scope) implements OneOffs {
           ErrorCode.NOT_FOUND, "agent %s has no one-off pod %s".formatted(name, id));
     }
     return scope.pods(name).stream()
-        .filter(pod -> id.equals(pod.getMetadata().getLabels().get(OneOff.LABEL)))
+        .filter(pod -> id.equals(pod.getMetadata().getLabels().get(LabelKeys.ONE_OFF)))
         .findFirst()
         .map(OneOffService::view)
         .orElseGet(() -> new OneOffPod(null, whyNoPod(OneOff.jobName(name, id))));

@@ -19,6 +19,7 @@ import network.mandala.crds.Api;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.agent.GitSource;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.reference.SecretKey;
 import network.mandala.manifest.SecretVariable;
 import network.mandala.plan.Deployed;
@@ -284,7 +285,7 @@ record PushService(Scope scope) implements Pushes {
             .withNewMetadata()
             .withName(agent)
             // An agent can be priced before its project has the quota for it.
-            .addToAnnotations(Api.ADMISSION_ANNOTATION, Api.ADMISSION_WARN)
+            .addToAnnotations(ResourceAnnotations.ADMISSION, Api.ADMISSION_WARN)
             .endMetadata()
             .addToAdditionalProperties("spec", spec)
             .build();

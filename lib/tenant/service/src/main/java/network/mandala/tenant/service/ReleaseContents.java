@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.http.Json;
 
 /** What the kept releases of an agent consist of, by the name of their revision. */
@@ -15,7 +15,7 @@ record ReleaseContents(String agent, Map<String, JsonNode> byRevision) {
     var revisions = scope.client().apps().controllerRevisions().inNamespace(scope.namespace());
     return new ReleaseContents(
         agent,
-        Scope.unlessForbidden(() -> revisions.withLabel(PodLabels.AGENT, agent).list().getItems())
+        Scope.unlessForbidden(() -> revisions.withLabel(LabelKeys.AGENT, agent).list().getItems())
             .orElse(List.of())
             .stream()
             .collect(

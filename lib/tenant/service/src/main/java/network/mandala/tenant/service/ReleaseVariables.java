@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.PodLabels;
 import network.mandala.crds.agent.Release;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import network.mandala.kubernetes.tenant.ReadRequests;
 import network.mandala.tenant.api.error.ErrorCode;
@@ -35,7 +37,7 @@ record ReleaseVariables(Scope scope) {
         .apps()
         .controllerRevisions()
         .inNamespace(scope.namespace())
-        .withLabel(PodLabels.AGENT, name)
+        .withLabel(LabelKeys.AGENT, name)
         .list()
         .getItems()
         .forEach(
@@ -47,7 +49,7 @@ record ReleaseVariables(Scope scope) {
             .filter(
                 pod ->
                     PodLabels.COMPONENT_AGENT.equals(
-                        pod.getMetadata().getLabels().get(PodLabels.COMPONENT)))
+                        pod.getMetadata().getLabels().get(LabelKeys.COMPONENT)))
             .filter(pod -> !pod.isMarkedForDeletion())
             .limit(1)
             .flatMap(pod -> pod.getSpec().getContainers().getFirst().getEnv().stream())
@@ -114,7 +116,7 @@ record ReleaseVariables(Scope scope) {
     var asked =
         scope.annotate(
             scope.agent(name),
-            Map.of(ReadRequests.COMPARE_VARIABLES, scope.clock().instant().toString()));
+            Map.of(ResourceAnnotations.COMPARE_VARIABLES, scope.clock().instant().toString()));
     return Scope.poll(() -> findAnswer(asked));
   }
 

@@ -20,8 +20,8 @@ import network.mandala.accounting.price.PriceListJson;
 import network.mandala.agent.spec.NightlyBackups;
 import network.mandala.agent.volume.AgentClaim;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.agent.PodLabels;
 import network.mandala.crds.condition.StatusConditions;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectStatus;
@@ -193,7 +193,7 @@ record Scope(
     return client
         .pods()
         .inNamespace(namespace())
-        .withLabel(PodLabels.AGENT, checked(agent))
+        .withLabel(LabelKeys.AGENT, checked(agent))
         .list()
         .getItems()
         .stream()

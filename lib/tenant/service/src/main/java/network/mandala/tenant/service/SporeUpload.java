@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.reference.NamedObject;
 import network.mandala.crds.spore.SporeFile;
-import network.mandala.crds.spore.SporeLabels;
 
 /**
  * The files of one {@code run} in an immutable Secret, which the operator adopts and later deletes.
@@ -50,8 +50,8 @@ record SporeUpload(Secret secret, List<SporeFile> entries) {
             .withName(name.name())
             .withNamespace(Namespaces.ofProject(project))
             .addToLabels("app.kubernetes.io/managed-by", "mandala")
-            .addToLabels("mandala.network/project", project)
-            .addToLabels(SporeLabels.SPORE, spore)
+            .addToLabels(LabelKeys.PROJECT, project)
+            .addToLabels(LabelKeys.SPORE, spore)
             .endMetadata()
             .withImmutable(true)
             .withData(data)

@@ -15,6 +15,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
 import network.mandala.kubernetes.FieldManager;
@@ -170,7 +171,7 @@ public record TenantService(
             .filter(
                 pod ->
                     components.contains(
-                        pod.getMetadata().getLabels().getOrDefault(PodLabels.COMPONENT, "")))
+                        pod.getMetadata().getLabels().getOrDefault(LabelKeys.COMPONENT, "")))
             .toList();
     return switch (ExecPod.choose(scope.agent(agent), pods, Optional.ofNullable(name))) {
       case ExecPod.Found found -> found.pod();

@@ -9,6 +9,7 @@ import network.mandala.agent.application.Applications;
 import network.mandala.agent.application.Pairing;
 import network.mandala.agent.application.ServicePin;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.metadata.ResourceAnnotations;
 
 /**
  * What a rollback of one agent means for its application. The operator moves the services. Pure.
@@ -35,7 +36,10 @@ public record ApplicationRollback(Agent agent, List<Agent> all) {
     var meant =
         agent.getSpec().release() == null
             ? ""
-            : agent.getMetadata().getAnnotations().getOrDefault(Pairing.VERSION, "");
+            : agent
+                .getMetadata()
+                .getAnnotations()
+                .getOrDefault(ResourceAnnotations.ROLLBACK_VERSION, "");
     return Pairing.historyFrom(agent, release, meant).stream()
         .skip(agent.getSpec().release() == null ? 0 : 1)
         .takeWhile(served -> served.release().equals(release))

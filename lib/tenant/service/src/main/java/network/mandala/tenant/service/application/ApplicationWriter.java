@@ -6,6 +6,7 @@ import java.util.Map;
 import network.mandala.agent.application.Applications;
 import network.mandala.agent.application.ServicePin;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.kubernetes.FieldManager;
 
 /** The writes that concern an application's services, with a tenant's rights. */
@@ -25,7 +26,8 @@ public record ApplicationWriter(KubernetesClient client, FieldManager manager, S
   public void endOwnRollbacks(String main) {
     for (var service : services(main)) {
       if (ServicePin.hasOwnPin(service)) {
-        var annotations = Map.of(ServicePin.ANNOTATION, service.getSpec().release());
+        var annotations =
+            Map.of(ResourceAnnotations.ROLLED_BACK_WITH_MAIN, service.getSpec().release());
         manager.merge(
             client.resource(service), Map.of("metadata", Map.of("annotations", annotations)));
       }

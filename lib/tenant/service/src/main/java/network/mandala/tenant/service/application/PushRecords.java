@@ -10,11 +10,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import network.mandala.agent.application.ApplicationVersion;
-import network.mandala.agent.application.Applications;
 import network.mandala.agent.application.NamedVolume;
-import network.mandala.agent.application.Pairing;
-import network.mandala.agent.spec.PlannedEntries;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import network.mandala.tenant.api.request.Push;
 
@@ -49,7 +48,9 @@ public final class PushRecords {
     var annotations = new TreeMap<String, String>();
     ApplicationVersion.parse(planned.path(VERSION).asText())
         .filter(version -> version.agents().contains(agent))
-        .ifPresent(version -> annotations.put(ApplicationVersion.ANNOTATION, version.annotation()));
+        .ifPresent(
+            version ->
+                annotations.put(ResourceAnnotations.APPLICATION_VERSION, version.annotation()));
     NamedVolume.annotationOf(
             before,
             NamedVolume.in(agent, planned.path(VOLUMES)),
@@ -58,7 +59,7 @@ public final class PushRecords {
                 .valueStream()
                 .map(JsonNode::asText)
                 .collect(Collectors.toSet()))
-        .ifPresent(names -> annotations.put(NamedVolume.ANNOTATION, names));
+        .ifPresent(names -> annotations.put(ResourceAnnotations.VOLUME_NAMES, names));
     return annotations;
   }
 
@@ -74,13 +75,13 @@ public final class PushRecords {
   public static Map<String, String> corrections(Push push, Agent written) {
     var present = written.getMetadata().getAnnotations();
     var wanted = new HashMap<>(annotations(written.getMetadata().getName(), push, written));
-    wanted.put(Pairing.VERSION, null);
+    wanted.put(ResourceAnnotations.ROLLBACK_VERSION, null);
     if (push.git() == null) {
-      wanted.putIfAbsent(ApplicationVersion.ANNOTATION, null);
+      wanted.putIfAbsent(ResourceAnnotations.APPLICATION_VERSION, null);
     }
-    if (wanted.get(ApplicationVersion.ANNOTATION) == null
-        && written.getMetadata().getLabels().get(Applications.PREVIEW) == null) {
-      wanted.put(PlannedEntries.OF_PARENT, null);
+    if (wanted.get(ResourceAnnotations.APPLICATION_VERSION) == null
+        && written.getMetadata().getLabels().get(LabelKeys.PREVIEW) == null) {
+      wanted.put(ResourceAnnotations.PARENT_FIELDS, null);
     }
     wanted
         .entrySet()

@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.Access;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.agent.CallPrice;
 import network.mandala.crds.agent.PathPrice;
 import network.mandala.crds.agent.Visibility;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import network.mandala.plan.ApplicationChoice;
 import network.mandala.tenant.api.request.AccessChoice;
@@ -120,7 +120,7 @@ public final class AccessFields {
   private static boolean wasMadePrivate(Agent agent) {
     return isPrivateByVisibility(agent)
         && ApplicationChoice.parse(
-                agent.getMetadata().getAnnotations().get(AgentAnnotations.APPLICATION))
+                agent.getMetadata().getAnnotations().get(ResourceAnnotations.APPLICATION))
             .filter(choice -> Objects.equals(choice.published(), false))
             .isPresent();
   }

@@ -17,6 +17,7 @@ import network.mandala.agent.spec.SourcePlan;
 import network.mandala.agent.spec.SpecPath;
 import network.mandala.agent.volume.DataPart;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import network.mandala.kubernetes.FieldManager;
 
@@ -138,7 +139,8 @@ public record AgentUpdate(Agent before, Set<FieldManager> pushers, DesiredAgent 
         .putObject("metadata")
         .put("resourceVersion", before.getMetadata().getResourceVersion())
         .<ObjectNode>set(
-            "annotations", mergePatch(had, kept, noted).put(FieldOwners.PATCHED, stated.toString()))
+            "annotations",
+            mergePatch(had, kept, noted).put(ResourceAnnotations.PATCHED_FIELDS, stated.toString()))
         .set(
             "managedFields",
             Json.PLAIN.valueToTree(

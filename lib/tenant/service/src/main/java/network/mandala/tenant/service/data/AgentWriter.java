@@ -22,6 +22,7 @@ import network.mandala.crds.agent.AgentCondition;
 import network.mandala.crds.agent.AgentEgress;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.condition.StatusConditions;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.reference.SecretKey;
 import network.mandala.http.Json;
 import network.mandala.kubernetes.FieldManager;
@@ -65,7 +66,7 @@ public final class AgentWriter {
     long expected = before == null ? 1 : read.getGeneration() + 1;
     var noted = new TreeMap<>(annotations.apply(expected));
     if (before != null && !SetFields.listed(before).isEmpty()) {
-      noted.put(SetFields.ANNOTATION, update.desired().set().annotation());
+      noted.put(ResourceAnnotations.SET_FIELDS, update.desired().set().annotation());
     }
     var written =
         update.canBeAppliedBy(manager)
@@ -115,7 +116,7 @@ public final class AgentWriter {
   }
 
   private Agent adopt(Agent read, FieldOwners owners) {
-    var annotations = Collections.singletonMap(FieldOwners.PATCHED, null);
+    var annotations = Collections.singletonMap(ResourceAnnotations.PATCHED_FIELDS, null);
     return owners
         .adoptedBy(manager)
         .map(

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import network.mandala.agent.volume.AgentClaim;
 import network.mandala.agent.volume.DataPart;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
@@ -74,6 +75,6 @@ public record DataGuard(KubernetesClient client, FieldManager manager, String na
                         && parts.contains(claim.part()))
             .map(claim -> claim.claim().getMetadata().getUid())
             .collect(Collectors.joining(","));
-    return Map.of(AgentClaim.DISCARDED, uids);
+    return Map.of(ResourceAnnotations.DISCARDED_CLAIMS, uids);
   }
 }

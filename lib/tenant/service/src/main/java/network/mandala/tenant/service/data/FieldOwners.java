@@ -17,6 +17,7 @@ import network.mandala.agent.spec.SetFields;
 import network.mandala.agent.spec.SourcePlan;
 import network.mandala.agent.spec.SpecPath;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import network.mandala.kubernetes.FieldManager;
 
@@ -28,9 +29,6 @@ import network.mandala.kubernetes.FieldManager;
 public record FieldOwners(HasMetadata agent, Set<FieldManager> pushers) {
   /** Owns what a push has changed with a patch, until a pusher adopts it. */
   static final FieldManager PATCHER = new FieldManager("mandala-push");
-
-  /** The fields that this patch stated. The API server also gives it the defaults that it adds. */
-  static final String PATCHED = "mandala.network/patched-fields";
 
   /** Of pushes with a key and with a kubeconfig. */
   public static FieldOwners of(HasMetadata agent) {
@@ -134,7 +132,11 @@ public record FieldOwners(HasMetadata agent, Set<FieldManager> pushers) {
   private FieldSet patched() {
     try {
       return FieldSet.parse(
-          Json.PLAIN.readTree(agent.getMetadata().getAnnotations().getOrDefault(PATCHED, "{}")));
+          Json.PLAIN.readTree(
+              agent
+                  .getMetadata()
+                  .getAnnotations()
+                  .getOrDefault(ResourceAnnotations.PATCHED_FIELDS, "{}")));
     } catch (JsonProcessingException editedByHand) {
       return FieldSet.NONE;
     }

@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import network.mandala.agent.volume.AgentClaim;
 import network.mandala.agent.volume.DataPart;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.kubernetes.admission.Rejection;
 import network.mandala.tenant.api.Volumes;
@@ -90,7 +91,7 @@ public record RemovedData(KubernetesClient client, FieldManager manager, String 
     var places = new HashSet<String>();
     return newestFirst.stream()
         .filter(claim -> claim.removedAt().isAfter(since) && places.add(claim.baseName()))
-        .filter(claim -> claim.annotation(AgentClaim.REPLACED_BY).isEmpty())
+        .filter(claim -> claim.annotation(ObjectAnnotations.REPLACED_BY).isEmpty())
         .filter(claim -> !claim.removedAt().isBefore(undone))
         .toList();
   }
@@ -112,7 +113,7 @@ public record RemovedData(KubernetesClient client, FieldManager manager, String 
     }
     var definition =
         claim
-            .annotation(AgentClaim.DEFINITION)
+            .annotation(ObjectAnnotations.DEFINITION)
             .<Object>map(json -> Serialization.unmarshal(json, Map.class))
             .orElseGet(() -> Map.of("size", claim.size().toString()));
     try {
@@ -135,7 +136,7 @@ public record RemovedData(KubernetesClient client, FieldManager manager, String 
 
   private List<RemovedVolume> request(List<AgentClaim> claims, String request) {
     Map<String, Object> patch =
-        Map.of("metadata", Map.of("annotations", Map.of(AgentClaim.REQUEST, request)));
+        Map.of("metadata", Map.of("annotations", Map.of(ObjectAnnotations.REQUEST, request)));
     return views(
         claims.stream()
             .map(claim -> new AgentClaim(manager.merge(client.resource(claim.claim()), patch)))
@@ -180,6 +181,6 @@ public record RemovedData(KubernetesClient client, FieldManager manager, String 
         claim.size().toString(),
         claim.removedAt().toString(),
         claim.keptUntil().map(Instant::toString).orElse(null),
-        claim.annotation(AgentClaim.REQUEST).orElse(null));
+        claim.annotation(ObjectAnnotations.REQUEST).orElse(null));
   }
 }

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.PodLabels;
 import network.mandala.crds.agent.Runtime;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.tenant.api.exec.ExecSession;
 import network.mandala.tenant.api.view.Inspection;
 import network.mandala.tenant.api.view.Inspection.Finding;
@@ -93,7 +94,7 @@ public record Inspector(Function<PodCommand, ExecSession> exec, UnusedDatabases 
   }
 
   private static boolean runsProgram(Pod pod) {
-    return PodLabels.COMPONENT_AGENT.equals(pod.getMetadata().getLabels().get(PodLabels.COMPONENT))
+    return PodLabels.COMPONENT_AGENT.equals(pod.getMetadata().getLabels().get(LabelKeys.COMPONENT))
         && !pod.isMarkedForDeletion()
         && pod.getStatus() != null
         && !pod.getStatus().getContainerStatuses().isEmpty()

@@ -10,6 +10,7 @@ import java.util.function.Function;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.DatabaseState;
 import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.kubernetes.tenant.ContainerLog;
 import network.mandala.tenant.api.view.Inspection.Finding;
 
@@ -72,8 +73,8 @@ public record UnusedDatabases(Function<Pod, List<String>> recentLog) {
 
   private static boolean runs(Pod pod, Server server) {
     var labels = pod.getMetadata().getLabels();
-    return PodLabels.COMPONENT_DATABASE.equals(labels.get(PodLabels.COMPONENT))
-        && server.engine().equals(labels.get(PodLabels.DATABASE));
+    return PodLabels.COMPONENT_DATABASE.equals(labels.get(LabelKeys.COMPONENT))
+        && server.engine().equals(labels.get(LabelKeys.DATABASE));
   }
 
   private boolean saysUnused(Pod pod) {

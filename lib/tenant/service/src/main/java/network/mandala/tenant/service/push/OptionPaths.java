@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.agent.AgentAnnotations;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.plan.ApplicationChoice;
 import network.mandala.tenant.api.request.PushFlags;
 
@@ -34,7 +34,7 @@ final class OptionPaths {
     var choice = flags.application();
     var earlier =
         ApplicationChoice.parse(
-                before.getMetadata().getAnnotations().get(AgentAnnotations.APPLICATION))
+                before.getMetadata().getAnnotations().get(ResourceAnnotations.APPLICATION))
             .orElse(ApplicationChoice.NONE);
     if (!Objects.equals(choice.release(), earlier.release())) {
       options.put("releaseCommand", choice.release());

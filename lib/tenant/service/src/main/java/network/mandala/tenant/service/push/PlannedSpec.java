@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 import network.mandala.agent.spec.AgentOptions;
 import network.mandala.agent.volume.DataPart;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.agent.ReleaseState;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import network.mandala.plan.ApplicationChoice;
 import network.mandala.plan.Deployed;
@@ -105,7 +105,7 @@ public record PlannedSpec(Push push, Agent before) {
 
   /** A fetch keeps what it has decided in the status. */
   static ApplicationChoice choiceOf(Agent agent) {
-    var annotation = agent.getMetadata().getAnnotations().get(AgentAnnotations.APPLICATION);
+    var annotation = agent.getMetadata().getAnnotations().get(ResourceAnnotations.APPLICATION);
     var choice = parseChoice(annotation);
     return Optional.ofNullable(agent.getStatus())
         .map(AgentStatus::git)

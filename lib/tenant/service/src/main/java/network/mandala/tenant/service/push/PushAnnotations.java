@@ -10,24 +10,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.agent.AgentAnnotations;
+import network.mandala.crds.metadata.ResourceAnnotations;
 
 /** What a push notes about itself on the Agent. */
 public final class PushAnnotations {
-  /** The names of the variables that came from a manifest: the next one may drop them. */
-  private static final String VARIABLES = "mandala.network/manifest-variables";
-
-  /** Fields that were planned from the files of the source: the next push plans them again. */
-  private static final String PLANNED = "mandala.network/planned";
-
-  /** The ports of an image are a person's choice, and not what the image declares. */
-  static final String GIVEN_PORTS = "mandala.network/given-ports";
 
   private PushAnnotations() {}
 
   /** What --port or --no-port said for the image of an agent, which may be null; else empty. */
   public static Optional<List<Integer>> givenPorts(Agent agent) {
-    return agent == null || names(agent, GIVEN_PORTS).isEmpty()
+    return agent == null || names(agent, ResourceAnnotations.GIVEN_PORTS).isEmpty()
         ? Optional.empty()
         : Optional.of(agent.getSpec().ports());
   }
@@ -40,15 +32,17 @@ public final class PushAnnotations {
     var annotations =
         new TreeMap<>(
             Map.of(
-                AgentAnnotations.PUSHED_BY,
+                ResourceAnnotations.PUSHED_BY,
                 who,
-                AgentAnnotations.PUSHED_GENERATION,
+                ResourceAnnotations.PUSHED_GENERATION,
                 String.valueOf(generation)));
     if (!variablesOfManifest.isEmpty()) {
-      annotations.put(VARIABLES, String.join(",", new TreeSet<>(variablesOfManifest)));
+      annotations.put(
+          ResourceAnnotations.MANIFEST_VARIABLES,
+          String.join(",", new TreeSet<>(variablesOfManifest)));
     }
     if (!planned.isEmpty()) {
-      annotations.put(PLANNED, String.join(",", new TreeSet<>(planned)));
+      annotations.put(ResourceAnnotations.PLANNED, String.join(",", new TreeSet<>(planned)));
     }
     return annotations;
   }
@@ -59,22 +53,22 @@ public final class PushAnnotations {
   }
 
   public static Set<String> variablesOfManifest(Agent agent) {
-    return names(agent, VARIABLES);
+    return names(agent, ResourceAnnotations.MANIFEST_VARIABLES);
   }
 
   /** Records that these variables now take precedence over the manifest. */
   public static void setByHand(ObjectNode annotations, Set<String> variables) {
-    if (annotations.has(VARIABLES)) {
+    if (annotations.has(ResourceAnnotations.MANIFEST_VARIABLES)) {
       annotations.put(
-          VARIABLES,
-          Arrays.stream(annotations.get(VARIABLES).asText().split(","))
+          ResourceAnnotations.MANIFEST_VARIABLES,
+          Arrays.stream(annotations.get(ResourceAnnotations.MANIFEST_VARIABLES).asText().split(","))
               .filter(name -> !variables.contains(name))
               .collect(Collectors.joining(",")));
     }
   }
 
   public static Set<String> planned(Agent agent) {
-    return names(agent, PLANNED);
+    return names(agent, ResourceAnnotations.PLANNED);
   }
 
   private static Set<String> names(Agent agent, String annotation) {

@@ -14,8 +14,8 @@ import network.mandala.agent.spec.AgentOptions;
 import network.mandala.agent.spec.NightlyBackups;
 import network.mandala.agent.spec.SetFields;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.agent.AgentAnnotations;
 import network.mandala.crds.agent.GitSource;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.reference.EnvSource;
 import network.mandala.crds.reference.SecretKey;
 import network.mandala.http.Json;
@@ -213,24 +213,24 @@ public record PushedAgent(
       choice = choice.withRules(PlannedSpec.choiceOf(before).rules());
     }
     if (!choice.equals(ApplicationChoice.NONE)) {
-      annotations.put(AgentAnnotations.APPLICATION, Json.text(choice));
+      annotations.put(ResourceAnnotations.APPLICATION, Json.text(choice));
     }
     if (push.artifact() != null) {
-      annotations.put(AgentAnnotations.SOURCE_PUSHED_BY, push.artifact() + " " + caller);
+      annotations.put(ResourceAnnotations.SOURCE_PUSHED_BY, push.artifact() + " " + caller);
     }
     if (push.withoutCompilers() && push.artifact() != null) {
-      annotations.put(AgentAnnotations.WITHOUT_COMPILERS, push.artifact());
+      annotations.put(ResourceAnnotations.WITHOUT_COMPILERS, push.artifact());
     }
     if (push.plan() != null && push.plan().digest() != null && push.artifact() != null) {
-      annotations.put(AgentAnnotations.PLAN, push.artifact() + " " + push.plan().digest());
+      annotations.put(ResourceAnnotations.PLAN, push.artifact() + " " + push.plan().digest());
     }
     if (hasGivenPortsOfImage()) {
-      annotations.put(PushAnnotations.GIVEN_PORTS, "true");
+      annotations.put(ResourceAnnotations.GIVEN_PORTS, "true");
     }
     // It marks the agents that get the variables of /api/v1.
     Optional.ofNullable(before)
-        .map(agent -> agent.getMetadata().getAnnotations().get(AgentAnnotations.DEPLOYMENT))
-        .ifPresent(id -> annotations.put(AgentAnnotations.DEPLOYMENT, id));
+        .map(agent -> agent.getMetadata().getAnnotations().get(ResourceAnnotations.DEPLOYMENT))
+        .ifPresent(id -> annotations.put(ResourceAnnotations.DEPLOYMENT, id));
     return annotations;
   }
 

@@ -17,6 +17,7 @@ import network.mandala.agent.spec.SpecPath;
 import network.mandala.agent.volume.AgentClaim;
 import network.mandala.agent.volume.DataPart;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
@@ -199,7 +200,7 @@ public record SettingChange(SetFields before, SetFields after, List<String> note
   /** What to write beside {@link #patch}. */
   public Map<String, String> annotations(Agent agent) {
     var annotations = PlannedEntries.afterEditing(agent, paths());
-    annotations.put(SetFields.ANNOTATION, after.annotation());
+    annotations.put(ResourceAnnotations.SET_FIELDS, after.annotation());
     return annotations;
   }
 

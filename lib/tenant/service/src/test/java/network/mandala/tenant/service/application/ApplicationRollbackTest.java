@@ -3,8 +3,8 @@ package network.mandala.tenant.service.application;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import network.mandala.agent.application.ApplicationVersion;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import network.mandala.tenant.service.application.ApplicationRollback.Goal;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,7 @@ class ApplicationRollbackTest {
         .putObject("metadata")
         .put("name", name)
         .putObject("annotations")
-        .put(ApplicationVersion.ANNOTATION, "v" + releases.length + " shop shop-api");
+        .put(ResourceAnnotations.APPLICATION_VERSION, "v" + releases.length + " shop shop-api");
     agent.putObject("spec").put("release", pinned).putObject("source").put("image", "program");
     for (int index = 0; index < releases.length; index++) {
       agent.withObject("/status").put("release", pinned == null ? releases[index] : pinned);

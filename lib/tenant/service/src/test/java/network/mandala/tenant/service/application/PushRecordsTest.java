@@ -6,8 +6,8 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import network.mandala.agent.application.ApplicationVersion;
 import network.mandala.agent.application.NamedVolume;
-import network.mandala.agent.spec.PlannedEntries;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import network.mandala.tenant.api.request.Push;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,11 +20,12 @@ class PushRecordsTest {
     var written =
         Serialization.unmarshal(
             "---\n{metadata: {name: shop-api, labels: {%s}, annotations: {%s: a}}, spec: {}}"
-                .formatted(labels, PlannedEntries.OF_PARENT),
+                .formatted(labels, ResourceAnnotations.PARENT_FIELDS),
             Agent.class);
     var push = new Push(null, null, null, null, "example.org/a:1", null, false, false);
 
-    assertThat(PushRecords.corrections(push, written).containsKey(PlannedEntries.OF_PARENT))
+    assertThat(
+            PushRecords.corrections(push, written).containsKey(ResourceAnnotations.PARENT_FIELDS))
         .isEqualTo(ends);
   }
 
@@ -47,7 +48,7 @@ class PushRecordsTest {
             metadata: {name: shop-store, annotations: {%s: '{"/data":"notes"}'}}
             spec: {storage: {mountPath: /data}}
             """
-                .formatted(NamedVolume.ANNOTATION),
+                .formatted(ResourceAnnotations.VOLUME_NAMES),
             Agent.class);
     var planned = Json.object();
     var version = new ApplicationVersion("v2", List.of("shop", "shop-store"));
@@ -56,6 +57,6 @@ class PushRecordsTest {
         new Push(null, null, null, null, "example.org/a:1", null, false, false, planned, null);
 
     assertThat(PushRecords.annotations("shop-store", push, before))
-        .containsEntry(NamedVolume.ANNOTATION, recorded);
+        .containsEntry(ResourceAnnotations.VOLUME_NAMES, recorded);
   }
 }

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.tenant.api.exec.ExecEvent;
 import network.mandala.tenant.api.exec.ExecSession;
 import network.mandala.tenant.api.exec.TerminalSize;
@@ -77,7 +77,7 @@ class InspectorTest {
     var server = pod("server", READY);
     server
         .getMetadata()
-        .setLabels(Map.of(PodLabels.COMPONENT, "database", PodLabels.DATABASE, "postgres"));
+        .setLabels(Map.of(LabelKeys.COMPONENT, "database", LabelKeys.DATABASE, "postgres"));
     var program = pod("a", READY);
     program
         .getStatus()

@@ -10,6 +10,7 @@ import java.util.Map;
 import network.mandala.crds.agent.Access;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSpec;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.plan.Deployed;
@@ -186,7 +187,7 @@ class PlannedSpecTest {
     before
         .getMetadata()
         .setAnnotations(
-            wasGiven == null ? Map.of() : Map.of(PushAnnotations.GIVEN_PORTS, wasGiven));
+            wasGiven == null ? Map.of() : Map.of(ResourceAnnotations.GIVEN_PORTS, wasGiven));
     var program =
         new ProgramChoice(
             null, null, null, null, null, null, option == null ? null : List.of(option));

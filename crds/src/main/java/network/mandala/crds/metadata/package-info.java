@@ -1,0 +1,2 @@
+/** The catalog of labels and annotations. */
+package network.mandala.crds.metadata;
