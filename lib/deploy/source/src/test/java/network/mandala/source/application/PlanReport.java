@@ -1,0 +1,107 @@
+package network.mandala.source.application;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import network.mandala.plan.AgentFields;
+import network.mandala.plan.ApplicationPlan;
+import network.mandala.plan.Deployed;
+import network.mandala.plan.DeployedVariables;
+import network.mandala.plan.Found;
+import network.mandala.plan.PlanLine;
+import network.mandala.plan.PlanLines;
+import network.mandala.plan.PlanRefused;
+import network.mandala.plan.PlanRequest;
+import network.mandala.source.SourceFiles;
+
+/**
+ * The plans of the application shop as text: a first push, and a later one under each edition of
+ * the rules. A later push shows only the lines in which it differs from the plan above it.
+ */
+record PlanReport(SourceFiles first, SourceFiles later, PlanRequest request, Deployed options) {
+  private static final String NAME = "shop";
+
+  String text() {
+    var lines = lines(() -> plan(first, options));
+    var report = new ArrayList<>(List.of("== first push"));
+    report.addAll(lines);
+    for (int edition = 3; edition >= 1; edition--) {
+      var firstPush = options.withParentRules(edition);
+      var next = lines(() -> plan(later, after(plan(first, firstPush), firstPush)));
+      report.add("== later push, deployed by edition " + edition);
+      lacking(lines, next).forEach(line -> report.add("- " + line));
+      lacking(next, lines).forEach(line -> report.add("+ " + line));
+      lines = next;
+    }
+    return String.join("\n", report) + "\n";
+  }
+
+  private static List<String> lacking(List<String> lines, List<String> others) {
+    return lines.stream().filter(line -> !others.contains(line)).toList();
+  }
+
+  ApplicationPlan plan(SourceFiles files, Deployed given) {
+    return ApplicationPlanner.planWithProblems(files, "", NAME, request, given);
+  }
+
+  /** Returns what a push finds once this plan is deployed. */
+  static Deployed after(ApplicationPlan plan, Deployed given) {
+    var environments = new TreeMap<String, Map<String, String>>();
+    var databases = new ArrayList<String>();
+    var generated = new ArrayList<String>();
+    for (var service : plan.services()) {
+      var values = new TreeMap<String, String>();
+      service.variables().values().forEach((name, found) -> values.put(name, found.value()));
+      environments.put(service.name(), values);
+      service.databases().forEach(database -> databases.add(database.value().engine()));
+      service.variables().generated().stream().map(Found::value).forEach(generated::add);
+    }
+    return new Deployed(
+        true,
+        given.remembered(plan.mainService()),
+        given.variables(),
+        given.secrets(),
+        databases,
+        DeployedVariables.of(NAME, environments, generated));
+  }
+
+  static List<String> lines(Supplier<ApplicationPlan> planner) {
+    try {
+      return lines(planner.get());
+    } catch (PlanRefused refused) {
+      return List.of("refused (%s): %s".formatted(refused.why(), refused.getMessage()));
+    }
+  }
+
+  private static List<String> lines(ApplicationPlan plan) {
+    var lines = new ArrayList<String>();
+    for (var service : plan.services()) {
+      var own = new ArrayList<String>();
+      PlanLines.of(service).stream().map(PlanReport::line).forEach(own::add);
+      AgentFields.of(service).forEachEntry((key, value) -> own.add("spec." + key + " " + value));
+      service.takes().forEach(name -> own.add("takes " + name));
+      if (service.build() != null) {
+        service.build().notes().forEach(note -> own.add("note: " + note));
+      }
+      own.forEach(line -> lines.add(service.name() + " | " + line));
+    }
+    if (plan.mainService() != null) {
+      lines.add("main service: " + plan.mainService());
+    }
+    plan.missing().forEach(name -> lines.add("missing: " + name));
+    for (var notice : plan.notices()) {
+      lines.add(
+          "%s: %s %s"
+              .formatted(
+                  (notice.kind() + " " + notice.id()).strip(), notice.text(), notice.remedy()));
+    }
+    return lines.stream().map(line -> line.replace("\n", "\\n").strip()).toList();
+  }
+
+  private static String line(PlanLine line) {
+    return "%s: %s (%s from %s)"
+        .formatted(line.what(), line.how(), line.origin().word(), line.from());
+  }
+}
