@@ -2,7 +2,7 @@ package network.mandala.crds.agent;
 
 import network.mandala.crds.metadata.ResourceAnnotations;
 
-/** Annotations of an Agent that clients write and the operator reads. */
+/** Released names of some {@link ResourceAnnotations}, which new code uses instead. */
 public final class AgentAnnotations {
 
   @Deprecated public static final String PUSHED_BY = ResourceAnnotations.PUSHED_BY;

@@ -2,7 +2,7 @@ package network.mandala.crds.agent;
 
 import network.mandala.crds.metadata.LabelKeys;
 
-/** Labels of the pods of an Agent, by which others find them. The operator writes them. */
+/** The values of {@link LabelKeys#COMPONENT} on the pods of an Agent. The operator writes them. */
 public final class PodLabels {
   @Deprecated public static final String AGENT = LabelKeys.AGENT;
   @Deprecated public static final String COMPONENT = LabelKeys.COMPONENT;

@@ -2,87 +2,138 @@ package network.mandala.crds.metadata;
 
 /** The keys of labels. */
 public final class LabelKeys {
-  public static final String VOLUME_COPY = "mandala.network/volume-copy";
-
-  public static final String DOCTOR = "mandala.network/doctor";
-
-  /** Label of these Leases and of the Services of their agents, with the value {@link #YES}. */
-  public static final String ACTIVITY = "mandala.network/activity";
-
-  /**
-   * Label of a Service whose first port leads to {@link #INTERNAL_PORT}: that port's number in the
-   * pods. Its EndpointSlices inherit the label, and lack the port.
-   */
-  public static final String POD_PORT = "mandala.network/pod-port";
-
-  /** The name of the Agent. */
-  public static final String AGENT = "mandala.network/agent";
-
-  /** What a pod is for: one of the words below. */
-  public static final String COMPONENT = "mandala.network/component";
-
-  /** Which database: postgres, mysql, mongo or redis. */
-  public static final String DATABASE = "mandala.network/database";
-
-  /** On the pods that run a fork's code. */
-  public static final String FORK = "mandala.network/fork";
-
-  /** On pods that may reach nothing. */
-  public static final String SANDBOX = "mandala.network/sandbox";
-
-  /** The name of the Runner: on its pods, its Deployment and its Service. */
-  public static final String RUNNER = "mandala.network/runner";
-
-  /** The name of the Spore: on its pods, its Deployments and its Service. */
-  public static final String SPORE = "mandala.network/spore";
-
-  /** To which of its two sets a pod or a Deployment belongs: {@code blue} or {@code green}. */
-  public static final String COLOUR = "mandala.network/colour";
-
-  public static final String ONE_OFF = "mandala.network/one-off";
-
-  /** On the Agents of a preview: the name of its main one. */
-  public static final String PREVIEW = "mandala.network/preview";
-
-  public static final String SIGN_IN = "mandala.network/sign-in";
-
-  /** Label of pods, or annotation of their Deployment: the release that they run. */
-  public static final String RELEASE = "mandala.network/release";
-
-  /** Label of Jobs that wait for their turn. */
-  public static final String QUEUE = "mandala.network/queue";
-
+  /** The project of a namespace, and of each object that Mandala makes in it. */
+  @Key(
+      on = "Any",
+      writers = "operator client",
+      readers = "operator webhook activator admin chart script",
+      format = "name")
   public static final String PROJECT = "mandala.network/project";
 
-  /** The InferenceJob that owns an object. */
+  /** The Agent that an object was made for. */
+  @Key(
+      on = "Any",
+      writers = "operator client",
+      readers = "operator client activator admin script",
+      format = "name")
+  public static final String AGENT = "mandala.network/agent";
+
+  /** The Spore that an object was made for. */
+  @Key(on = "Any", writers = "operator client", readers = "operator activator", format = "name")
+  public static final String SPORE = "mandala.network/spore";
+
+  /** The Runner that an object was made for. */
+  @Key(on = "Any", writers = "operator", readers = "operator activator gateway", format = "name")
+  public static final String RUNNER = "mandala.network/runner";
+
+  /** The InferenceJob that an object was made for. */
+  @Key(on = "Any", writers = "operator", readers = "operator", format = "name")
   public static final String JOB = "mandala.network/job";
 
-  /** On backup pods that may reach a bucket, with the value true. */
-  public static final String BUCKET = "mandala.network/bucket";
+  /** What an object is for, such as {@code agent}, {@code build} or {@code database}. */
+  @Key(
+      on = "Any",
+      writers = "operator client",
+      readers = "operator client activator admin chart script",
+      format = "word")
+  public static final String COMPONENT = "mandala.network/component";
 
-  /**
-   * On database servers that ask for no password, with the value true. Only the network policies of
-   * earlier releases select it, but removing it would restart those servers.
-   */
-  public static final String PASSWORDLESS = "mandala.network/passwordless";
+  /** The engine of a database's object: postgres, mysql, mongo or redis. */
+  @Key(on = "Any", writers = "operator", readers = "operator client admin script", format = "word")
+  public static final String DATABASE = "mandala.network/database";
 
-  /** On an Agent that the operator made: the name of the Agent whose repository it is from. */
+  /** The Agent from whose repository the operator made this one. */
+  @Key(on = "Agent", writers = "operator", readers = "operator console", format = "name")
   public static final String PARENT = "mandala.network/parent";
 
-  /** On pods that may reach the gateway, with the value true. */
+  /** The main Agent of the preview that this Agent belongs to. */
+  @Key(on = "Agent", writers = "operator", readers = "operator client console", format = "name")
+  public static final String PREVIEW = "mandala.network/preview";
+
+  /** It runs the code of a fork, so it is kept from the rest of its project. */
+  @Key(
+      on = "Agent Pod",
+      writers = "operator",
+      readers = "operator activator chart",
+      format = "true")
+  public static final String FORK = "mandala.network/fork";
+
+  /**
+   * The ID of the release that it runs. Its Deployment, CronJob and ControllerRevision have the
+   * same key as an annotation.
+   */
+  @Key(on = "Pod", writers = "operator", readers = "operator", format = "text")
+  public static final String RELEASE = "mandala.network/release";
+
+  /** Which of a spore's two sets it belongs to: blue or green. */
+  @Key(on = "Deployment Pod", writers = "operator", readers = "operator", format = "word")
+  public static final String COLOUR = "mandala.network/colour";
+
+  /** The ID of the request that this one-off pod runs for. */
+  @Key(on = "Pod", writers = "operator", readers = "client", format = "text")
+  public static final String ONE_OFF = "mandala.network/one-off";
+
+  /** With {@code restricted}, the pod may reach nothing, whatever its project allows. */
+  @Key(on = "Pod", writers = "operator", readers = "operator activator chart", format = "word")
+  public static final String SANDBOX = "mandala.network/sandbox";
+
+  /** It is {@code restricted} with {@code spec.egress}, and {@code proxy} on that proxy. */
+  @Key(on = "Pod", writers = "operator", readers = "operator", format = "word")
+  public static final String EGRESS = "mandala.network/egress";
+
+  /** The pod may reach the gateway. */
+  @Key(on = "Pod", writers = "operator", readers = "operator", format = "true")
   public static final String MODELS = "mandala.network/models";
 
-  /** Set to true on the pods of spores that may reach the provider's collector. */
+  /** The pod of a database's backup may reach a bucket. */
+  @Key(on = "Pod", writers = "operator", readers = "operator", format = "true")
+  public static final String BUCKET = "mandala.network/bucket";
+
+  /** The pod of a spore may reach the provider's collector. */
+  @Key(on = "Pod", writers = "operator", readers = "operator", format = "true")
   public static final String TELEMETRY = "mandala.network/telemetry";
 
   /**
-   * Set to {@link #RESTRICTED} on the pods of an agent with spec.egress, and to {@link #PROXY} on
-   * its proxy.
+   * The database server asks for no password. Only the network policies of earlier releases select
+   * it, but removing it would restart those servers.
    */
-  public static final String EGRESS = "mandala.network/egress";
+  @Key(on = "Pod", writers = "operator", readers = "operator", format = "true")
+  public static final String PASSWORDLESS = "mandala.network/passwordless";
 
-  /** A label on a prompt until its job owns it. */
+  /** The pod mounts a tenant's volume while a backup or a restore copies it. */
+  @Key(on = "Pod", writers = "admin", readers = "admin", format = "true")
+  public static final String VOLUME_COPY = "mandala.network/volume-copy";
+
+  /** With {@code dockerfiles}, the build waits for its turn in that queue. */
+  @Key(on = "Job", writers = "operator", readers = "operator", format = "word")
+  public static final String QUEUE = "mandala.network/queue";
+
+  /** The activator watches this object of an agent. */
+  @Key(on = "Lease Service", writers = "operator", readers = "activator chart", format = "true")
+  public static final String ACTIVITY = "mandala.network/activity";
+
+  /**
+   * The pods' port, where the Service's first port leads to the activator instead. Its
+   * EndpointSlices inherit the label, and lack the port.
+   */
+  @Key(on = "Service", writers = "operator", readers = "activator", format = "number")
+  public static final String POD_PORT = "mandala.network/pod-port";
+
+  /** It proves to the bridge that the holder of a kubeconfig may write in the project. */
+  @Key(on = "ConfigMap", writers = "client", readers = "client admin", format = "true")
+  public static final String SIGN_IN = "mandala.network/sign-in";
+
+  /** The InferenceJob that will own this prompt. The label goes when it does. */
+  @Key(on = "Secret", writers = "market", readers = "market", format = "name")
   public static final String PROMPT_WITHOUT_JOB = "mandala.network/prompt-without-job";
+
+  /** It is a throwaway project of {@code mandala doctor}. */
+  @Key(on = "Project", writers = "admin", readers = "admin", format = "true")
+  public static final String DOCTOR = "mandala.network/doctor";
+
+  /** The script of a K3s server pinned the image, because it could not be pulled again. */
+  @Key(on = "Image", writers = "script", readers = "script", format = "true")
+  public static final String PINNED = "mandala.network/pinned";
 
   private LabelKeys() {}
 }

@@ -2,218 +2,315 @@ package network.mandala.crds.metadata;
 
 /** The keys of annotations on the built-in objects of Kubernetes, such as Secrets and pods. */
 public final class ObjectAnnotations {
-  /** The chart puts this annotation on the Secrets that it generates. */
-  public static final String OVERRIDE_VALUE = "mandala.network/override-value";
-
-  /** On the installation's namespace. */
-  public static final String INSTALLED = "mandala.network/installed";
-
-  /** The last step that was written, from 1. Absent unless a rotation is unfinished. */
-  public static final String ROTATION_STEP = "mandala.network/rotation-step";
-
-  public static final String ROTATED_AT = "mandala.network/rotated-at";
-
-  /** In the values that cluster/k3s/traefik.yaml has. */
-  public static final String SETTINGS = "mandala.network/settings";
-
-  /** Annotation: the host names that lead to the agent, with a space between them. */
-  public static final String HOSTS = "mandala.network/hosts";
-
-  /**
-   * Annotation: the project whose balance is used up. While it is there nobody is woken: every
-   * request is answered with 402. Absent: requests are let through.
-   */
-  public static final String UNPAID = "mandala.network/unpaid";
-
-  /** Annotation beside {@link #UNPAID}, {@link #YES}: the cause is the daily spending limit. */
-  public static final String LIMIT_REACHED = "mandala.network/limit-reached";
-
-  /**
-   * Annotation beside {@link #UNPAID}, {@link #YES}: the provider blocked it; answer 403 instead.
-   */
-  public static final String BLOCKED = "mandala.network/blocked";
-
-  /** Annotation beside {@link #UNPAID}: where its owner can top it up; absent: nowhere to link. */
-  public static final String TOP_UP_URL = "mandala.network/top-up-url";
-
-  /** Annotation beside {@link #UNPAID}: what the provider says about topping up; may be absent. */
-  public static final String TOP_UP_TEXT = "mandala.network/top-up-text";
-
-  /** Annotation beside {@link #UNPAID}: the project's deposit address; may be absent. */
-  public static final String TOP_UP_ADDRESS = "mandala.network/top-up-address";
-
-  /** Annotation beside {@link #TOP_UP_ADDRESS}: the URL of the bridge; may be absent. */
-  public static final String TOP_UP_BRIDGE = "mandala.network/top-up-bridge";
-
-  /** Annotation, {@link #YES}: the requests of one visitor go to one pod. Absent: to any. */
-  public static final String SESSION_AFFINITY = "mandala.network/session-affinity";
-
-  /** Annotation, {@link #YES}: it keeps its pods without requests. Absent: it may sleep. */
-  public static final String STAYS_AWAKE = "mandala.network/stays-awake";
-
-  /**
-   * Annotation, {@link #YES}: pods that look ready may be ending. The operator writes it first, and
-   * ends them only if no request was reported before that.
-   */
-  public static final String ASLEEP = "mandala.network/asleep";
-
-  /**
-   * Annotation: who may call it and at which price, as JSON. Only the access proxy serves such an
-   * agent. Absent: anybody may, for free.
-   */
-  public static final String ACCESS = "mandala.network/access";
-
-  /**
-   * Annotation: when the agent stopped needing the access proxy (RFC 3339), while routes follow.
-   */
-  public static final String ACCESS_ENDED = "mandala.network/access-ended";
-
-  /** When its agent stopped using it (RFC 3339). */
-  public static final String REMOVED_AT = "mandala.network/removed-at";
-
-  /** When the operator deletes it (RFC 3339). Absent with {@code retain: keep}. */
-  public static final String KEPT_UNTIL = "mandala.network/kept-until";
-
-  /** The UID of the Agent that gets it back by declaring it again. */
-  public static final String RETURNS_TO = "mandala.network/returns-to";
-
-  /** The restored claim that took its place. */
-  public static final String REPLACED_BY = "mandala.network/replaced-by";
-
-  /** The time of the removal that its last restore has undone. */
-  public static final String RESTORED_FROM = "mandala.network/restored-from";
-
-  /** Its part of the Agent's spec, as JSON. */
-  public static final String DEFINITION = "mandala.network/definition";
-
-  /** The last status of its database, as JSON. */
-  public static final String DATABASE_STATUS = "mandala.network/database-status";
-
-  /** Its first UID, which identifies its data also after a restore of the installation. */
-  public static final String DATA_ID = "mandala.network/data-id";
-
-  /** The major version of its PostgreSQL data. */
-  public static final String DATABASE_VERSION = "mandala.network/database-version";
-
-  /** Why it could not grow. */
-  public static final String GROWTH_FAILURE = "mandala.network/growth-failure";
-
-  /** On the claim of a database's data: why the claim for its backups could not be created. */
-  public static final String BACKUPS_REFUSAL = "mandala.network/backups-refusal";
-
-  /** Set if the volume was restored as a dump, which is imported before its server starts. */
-  public static final String IMPORT_DUMP = "mandala.network/import-dump";
-
-  /** What a volume that is a folder of a node holds, in MiB. Written on that node. */
-  public static final String USED_MIB = "mandala.network/used-mib";
-
-  /** The only annotation that tenants may write: {@link #RESTORE} or {@link #PURGE}. */
-  public static final String REQUEST = "mandala.network/request";
-
-  /** Annotation of the Secret: which one has user and password. */
-  public static final String CREDENTIALS = "mandala.network/credentials";
-
-  /** Annotation: when the object's controller was last made to retry (RFC 3339). */
-  public static final String TOUCHED = "mandala.network/touched";
-
-  /** Annotation: the Job whose log it is. */
-  public static final String BUILD = "mandala.network/build";
-
-  /** Annotation of the Secret and of the pods that read it: the key's ID in the ledger. */
-  public static final String MODEL_KEY = "mandala.network/model-key";
-
-  /** Pod annotation: the value of {@code spec.restartedAt} at creation. */
-  public static final String RESTARTED_AT = "mandala.network/restarted-at";
-
-  /** Annotation: the artifact that the image was built from. */
-  public static final String SOURCE = "mandala.network/source";
-
-  /** Annotation: the key of the build that made the image. */
-  public static final String BUILD_KEY = "mandala.network/build-key";
-
-  /** The pod annotation for {@link #passwords}. */
-  public static final String PASSWORDS = "mandala.network/passwords";
-
-  /** The pod annotation for {@link #version}. */
-  public static final String EGRESS_VERSION = "mandala.network/egress-version";
-
-  /** Pod annotation with the agent's URL, which the web server publishes. */
-  public static final String SITE = "mandala.network/site";
-
-  /** Annotation: when the grant expires (RFC 3339). */
-  public static final String EXPIRES = "mandala.network/expires";
-
-  public static final String CERTIFICATE_HOST = "mandala.network/certificate-host";
-
-  public static final String CERTIFICATE_EXPIRES = "mandala.network/certificate-expires";
-
-  public static final String CERTIFICATE_RENEW = "mandala.network/certificate-renew";
-
-  public static final String ACME_HOST = "mandala.network/acme-host";
-
-  public static final String ACME_ORDER = "mandala.network/acme-order";
-
-  public static final String ACME_FAILURES = "mandala.network/acme-failures";
-
-  public static final String ACME_AWAY = "mandala.network/acme-away";
-
-  public static final String ACME_MESSAGE = "mandala.network/acme-message";
-
-  public static final String ACME_RETRY_AT = "mandala.network/acme-retry-at";
-
-  /** Annotation: the rotation request that created this Secret. */
-  public static final String ROTATION = "mandala.network/rotation";
-
-  /** Pod annotation: a new value restarts the server with the restored data. */
-  public static final String RESTORED = "mandala.network/restored";
-
-  /** Annotation: hash of what we last applied; see {@link Children}. */
+  /** What the operator last applied, so that it notices when it desires something else. */
+  @Key(on = "Any", writers = "operator", readers = "operator", format = "hash")
   public static final String DESIRED_HASH = "mandala.network/desired-hash";
 
-  /** Annotation of a claim or Secret that is kept after its removal. */
+  /** The object is kept after its removal from the spec. */
+  @Key(on = "Claim Secret", writers = "operator", readers = "operator", format = "true")
   public static final String RETAIN = "mandala.network/retain";
 
   /**
-   * Annotation of a desired child that is not updated, but may be deleted and created again. Such a
-   * Secret must not be immutable: the kubelet would stop watching it, and give new pods the old
-   * value for as long as any pod on the node uses that name.
+   * The Secret is not updated, but may be deleted and created again. It must not be immutable: the
+   * kubelet would stop watching it, and give new pods the old value for as long as any pod on the
+   * node uses that name.
    */
+  @Key(on = "Secret", writers = "operator", readers = "operator", format = "true")
   public static final String CREATE_ONCE = "mandala.network/create-once";
 
-  public static final String IMAGE = "mandala.network/image";
+  /** The host names that lead to the agent. */
+  @Key(on = "Lease", writers = "operator", readers = "activator", format = "words")
+  public static final String HOSTS = "mandala.network/hosts";
 
-  public static final String IMAGE_ORIGIN = "mandala.network/image-origin";
+  /** The agent keeps its pods without requests. Otherwise it may sleep. */
+  @Key(on = "Lease", writers = "operator", readers = "activator", format = "true")
+  public static final String STAYS_AWAKE = "mandala.network/stays-awake";
 
-  public static final String MODEL_BYTES = "mandala.network/model-bytes";
+  /**
+   * Pods that look ready may be ending. The operator writes this first, and ends them only if no
+   * request was reported before that.
+   */
+  @Key(on = "Lease", writers = "operator", readers = "activator operator", format = "true")
+  public static final String ASLEEP = "mandala.network/asleep";
 
-  /** Annotation: when the release was launched (RFC 3339). */
-  public static final String LAUNCHED_AT = "mandala.network/launched-at";
+  /** The requests of one visitor go to one pod. */
+  @Key(on = "Lease", writers = "operator", readers = "activator", format = "true")
+  public static final String SESSION_AFFINITY = "mandala.network/session-affinity";
 
-  /** Annotation: why the rollout failed. */
-  public static final String FAILURE = "mandala.network/failure";
+  /**
+   * Who may call the agent, and at which price. Only the access proxy serves such an agent. Without
+   * it, anybody may call for free.
+   */
+  @Key(on = "Lease", writers = "operator", readers = "activator operator", format = "JSON")
+  public static final String ACCESS = "mandala.network/access";
 
-  /** Annotation: the Spore generation that failed. A new generation retries. */
-  public static final String FAILED_GENERATION = "mandala.network/failed-generation";
+  /** When the agent stopped needing the access proxy. It stays while the routes follow. */
+  @Key(on = "Lease", writers = "operator", readers = "operator", format = "time")
+  public static final String ACCESS_ENDED = "mandala.network/access-ended";
 
-  /** Annotation: the spec's bundle reference. */
+  /** The project whose balance is used up. Nobody is woken, and each request gets a 402. */
+  @Key(on = "Lease", writers = "operator", readers = "activator operator", format = "name")
+  public static final String UNPAID = "mandala.network/unpaid";
+
+  /** The cause of {@code unpaid} is the daily spending limit. */
+  @Key(on = "Lease", writers = "operator", readers = "activator", format = "true")
+  public static final String LIMIT_REACHED = "mandala.network/limit-reached";
+
+  /** The cause of {@code unpaid} is the provider's block, so each request gets a 403. */
+  @Key(on = "Lease", writers = "operator", readers = "activator", format = "true")
+  public static final String BLOCKED = "mandala.network/blocked";
+
+  /** Where the owner of an unpaid project can top it up, if there is such a page. */
+  @Key(on = "Lease", writers = "operator", readers = "activator", format = "URL")
+  public static final String TOP_UP_URL = "mandala.network/top-up-url";
+
+  /** What the provider says about topping up an unpaid project, if anything. */
+  @Key(on = "Lease", writers = "operator", readers = "activator", format = "text")
+  public static final String TOP_UP_TEXT = "mandala.network/top-up-text";
+
+  /** The deposit address of an unpaid project, if it has one. */
+  @Key(on = "Lease", writers = "operator", readers = "activator", format = "text")
+  public static final String TOP_UP_ADDRESS = "mandala.network/top-up-address";
+
+  /** The bridge that belongs to {@code top-up-address}. */
+  @Key(on = "Lease", writers = "operator", readers = "activator", format = "URL")
+  public static final String TOP_UP_BRIDGE = "mandala.network/top-up-bridge";
+
+  /** When its agent stopped using it. */
+  @Key(on = "Claim", writers = "operator", readers = "operator client admin chart", format = "time")
+  public static final String REMOVED_AT = "mandala.network/removed-at";
+
+  /** When the operator deletes the removed claim. It is absent with {@code retain: keep}. */
+  @Key(on = "Claim", writers = "operator admin", readers = "operator client", format = "time")
+  public static final String KEPT_UNTIL = "mandala.network/kept-until";
+
+  /** The UID of the Agent that gets the removed claim back by declaring it again. */
+  @Key(on = "Claim", writers = "operator admin", readers = "operator", format = "text")
+  public static final String RETURNS_TO = "mandala.network/returns-to";
+
+  /** The restored claim that took its place. */
+  @Key(on = "Claim", writers = "operator", readers = "operator client", format = "name")
+  public static final String REPLACED_BY = "mandala.network/replaced-by";
+
+  /** It asks to {@code restore} or {@code purge} a removed claim. Tenants may write no other. */
+  @Key(on = "Claim", writers = "tenant client", readers = "operator client chart", format = "word")
+  public static final String REQUEST = "mandala.network/request";
+
+  /** The time of the removal that its last restore has undone. */
+  @Key(on = "Claim", writers = "operator", readers = "client", format = "time")
+  public static final String RESTORED_FROM = "mandala.network/restored-from";
+
+  /** Its part of the Agent's spec, which a restore declares again. */
+  @Key(on = "Claim", writers = "operator", readers = "client", format = "JSON")
+  public static final String DEFINITION = "mandala.network/definition";
+
+  /** The last status of its database before the removal. */
+  @Key(on = "Claim", writers = "operator", readers = "operator", format = "JSON")
+  public static final String DATABASE_STATUS = "mandala.network/database-status";
+
+  /** Its first UID, which identifies its data also after a restore of the installation. */
+  @Key(on = "Claim", writers = "operator admin", readers = "operator admin", format = "text")
+  public static final String DATA_ID = "mandala.network/data-id";
+
+  /** The major version of its PostgreSQL data. */
+  @Key(on = "Claim", writers = "operator", readers = "operator", format = "number")
+  public static final String DATABASE_VERSION = "mandala.network/database-version";
+
+  /** Why it could not grow. */
+  @Key(on = "Claim", writers = "operator", readers = "operator", format = "text")
+  public static final String GROWTH_FAILURE = "mandala.network/growth-failure";
+
+  /** Why the claim for the backups of this database could not be created. */
+  @Key(on = "Claim", writers = "operator", readers = "operator", format = "text")
+  public static final String BACKUPS_REFUSAL = "mandala.network/backups-refusal";
+
+  /** The volume was restored as a dump, which is imported before its server starts. */
+  @Key(on = "Claim", writers = "admin", readers = "operator", format = "true")
+  public static final String IMPORT_DUMP = "mandala.network/import-dump";
+
+  /** What a volume that is a folder of a node holds, in MiB. That node writes it. */
+  @Key(on = "Claim", writers = "script", readers = "operator script", format = "number")
+  public static final String USED_MIB = "mandala.network/used-mib";
+
+  /** The artifact that the image of an agent's release was built from. */
+  @Key(on = "ControllerRevision", writers = "operator admin", readers = "operator", format = "text")
+  public static final String SOURCE = "mandala.network/source";
+
+  /** The key of the build that made the image of an agent's release. */
+  @Key(on = "ControllerRevision", writers = "operator", readers = "operator", format = "text")
+  public static final String BUILD_KEY = "mandala.network/build-key";
+
+  /** The bundle of a spore's release, as the spec names it. */
+  @Key(on = "ControllerRevision", writers = "operator admin", readers = "operator", format = "text")
   public static final String BUNDLE = "mandala.network/bundle";
 
-  /** Annotation: when it last changed color (RFC 3339). */
+  /** When its controller was last made to retry creating pods, after a lack of quota. */
+  @Key(on = "Deployment StatefulSet", writers = "operator", readers = "operator", format = "time")
+  public static final String TOUCHED = "mandala.network/touched";
+
+  /** When the release of a spore was launched. */
+  @Key(on = "Deployment", writers = "operator", readers = "operator", format = "time")
+  public static final String LAUNCHED_AT = "mandala.network/launched-at";
+
+  /** Why the rollout of a spore failed. */
+  @Key(on = "Deployment", writers = "operator", readers = "operator", format = "text")
+  public static final String FAILURE = "mandala.network/failure";
+
+  /** The generation of the Spore whose rollout failed. A new generation retries. */
+  @Key(on = "Deployment", writers = "operator", readers = "operator", format = "number")
+  public static final String FAILED_GENERATION = "mandala.network/failed-generation";
+
+  /** The image of a runner, with its model if one was added. */
+  @Key(on = "Deployment", writers = "operator", readers = "operator", format = "text")
+  public static final String IMAGE = "mandala.network/image";
+
+  /** A hash of the inputs of a runner's image, or the image itself if no model was added. */
+  @Key(on = "Deployment", writers = "operator", readers = "operator", format = "text")
+  public static final String IMAGE_ORIGIN = "mandala.network/image-origin";
+
+  /** The upper bound of the size of a runner's model, or 0 if it is unknown. */
+  @Key(on = "Deployment", writers = "operator", readers = "operator", format = "number")
+  public static final String MODEL_BYTES = "mandala.network/model-bytes";
+
+  /** When the Service of a spore last changed its color. */
+  @Key(on = "Service", writers = "operator", readers = "operator", format = "time")
   public static final String SWITCHED_AT = "mandala.network/switched-at";
 
+  /** The Agent's {@code spec.restartedAt} when the pod was created. */
+  @Key(on = "Pod", writers = "operator", readers = "operator", format = "text")
+  public static final String RESTARTED_AT = "mandala.network/restarted-at";
+
+  /** It changes, and so restarts the agent, when a database has started with a new password. */
+  @Key(on = "Pod", writers = "operator", readers = "operator", format = "list")
+  public static final String PASSWORDS = "mandala.network/passwords";
+
+  /** The ledger's ID of the API key with which an agent calls models. */
+  @Key(on = "Pod Secret", writers = "operator", readers = "operator", format = "text")
+  public static final String MODEL_KEY = "mandala.network/model-key";
+
+  /** The request that made a database's password. A new value restarts the server. */
+  @Key(on = "Pod Secret", writers = "operator", readers = "operator", format = "text")
+  public static final String ROTATION = "mandala.network/rotation";
+
+  /** The last restore that needed a restart. A new value restarts the database's server. */
+  @Key(on = "Pod", writers = "operator", readers = "operator", format = "text")
+  public static final String RESTORED = "mandala.network/restored";
+
+  /** The hosts and secrets that an egress proxy runs with. */
+  @Key(on = "Pod", writers = "operator", readers = "operator", format = "hash")
+  public static final String EGRESS_VERSION = "mandala.network/egress-version";
+
+  /** What a file holds instead of a hidden secret. A hash of the secret's name ends the key. */
+  @Key(on = "Pod", writers = "operator", readers = "Kubernetes", format = "text")
+  public static final String PLACEHOLDER_PREFIX = "mandala.network/placeholder-";
+
+  /** The agent's URL, which the web server of its frontend publishes. */
+  @Key(on = "Pod", writers = "operator", readers = "Kubernetes", format = "URL")
+  public static final String SITE = "mandala.network/site";
+
+  /** A component's configuration. A new value restarts the component. */
+  @Key(on = "Pod", writers = "chart", readers = "Kubernetes", format = "hash")
+  public static final String CONFIG_CHECKSUM = "mandala.network/config-checksum";
+
+  /** The value {@code trust.bundle}. A new value restarts the operator. */
+  @Key(on = "Pod", writers = "chart", readers = "Kubernetes", format = "hash")
+  public static final String TRUST_CHECKSUM = "mandala.network/trust-checksum";
+
+  /** The value {@code tls.acme.caBundle}. A new value restarts the operator. */
+  @Key(on = "Pod", writers = "chart", readers = "Kubernetes", format = "hash")
+  public static final String ACME_CHECKSUM = "mandala.network/acme-checksum";
+
+  /** A new value restarts a component that reads the rotated Secret, whose name begins the key. */
+  @Key(on = "Pod", writers = "admin", readers = "Kubernetes", format = "text")
   public static final String SECRET_ROTATION = "mandala.network/%s-rotation";
 
-  public static final String COMPATIBILITY_LEVEL = "mandala.network/compatibility-level";
+  /** The settings that Mandala gave to Traefik on a K3s server. */
+  @Key(on = "Pod", writers = "script", readers = "script admin", format = "hash")
+  public static final String SETTINGS = "mandala.network/settings";
 
-  public static final String OFFLINE_RENDERING = "mandala.network/offline-rendering";
+  /** The Job whose build log the ConfigMap keeps. */
+  @Key(on = "ConfigMap", writers = "operator", readers = "", format = "name")
+  public static final String BUILD = "mandala.network/build";
 
+  /** When the grant of a build expires. */
+  @Key(on = "Secret", writers = "operator", readers = "operator", format = "time")
+  public static final String EXPIRES = "mandala.network/expires";
+
+  /** The host that a certificate is for. */
+  @Key(on = "Secret", writers = "operator", readers = "operator", format = "text")
+  public static final String CERTIFICATE_HOST = "mandala.network/certificate-host";
+
+  /** When a certificate expires. */
+  @Key(on = "Secret", writers = "operator", readers = "operator", format = "time")
+  public static final String CERTIFICATE_EXPIRES = "mandala.network/certificate-expires";
+
+  /** When a certificate is due for renewal. */
+  @Key(on = "Secret", writers = "operator", readers = "operator", format = "time")
+  public static final String CERTIFICATE_RENEW = "mandala.network/certificate-renew";
+
+  /** The host that a certificate is being ordered for. */
+  @Key(on = "Secret", writers = "operator", readers = "operator", format = "text")
+  public static final String ACME_HOST = "mandala.network/acme-host";
+
+  /** The order at the certificate authority. It is empty until the order is created. */
+  @Key(on = "Secret", writers = "operator", readers = "operator", format = "URL")
+  public static final String ACME_ORDER = "mandala.network/acme-order";
+
+  /** How often in a row the order has failed. */
+  @Key(on = "Secret", writers = "operator", readers = "operator", format = "number")
+  public static final String ACME_FAILURES = "mandala.network/acme-failures";
+
+  /** Whether the order's last failure was an outage of the authority: true or false. */
+  @Key(on = "Secret", writers = "operator", readers = "operator", format = "word")
+  public static final String ACME_AWAY = "mandala.network/acme-away";
+
+  /** The message of the order's last failure, if any. */
+  @Key(on = "Secret", writers = "operator", readers = "operator", format = "text")
+  public static final String ACME_MESSAGE = "mandala.network/acme-message";
+
+  /** When the order is tried next. */
+  @Key(on = "Secret", writers = "operator", readers = "operator", format = "time")
+  public static final String ACME_RETRY_AT = "mandala.network/acme-retry-at";
+
+  /** The chart generated this key, and the named chart value replaces it with your own. */
+  @Key(on = "Secret", writers = "chart", readers = "admin chart", format = "text")
+  public static final String OVERRIDE_VALUE = "mandala.network/override-value";
+
+  /** The installed release can use this key after a rotation. */
+  @Key(on = "Secret", writers = "chart", readers = "admin", format = "true")
   public static final String ROTATABLE = "mandala.network/rotatable";
 
+  /** A random value: the chart made the key without seeing the cluster, as under Argo CD. */
+  @Key(on = "Secret", writers = "chart", readers = "admin chart", format = "text")
+  public static final String OFFLINE_RENDERING = "mandala.network/offline-rendering";
+
+  /** The last step that an unfinished rotation of the key has written, counted from 1. */
+  @Key(on = "Secret", writers = "admin", readers = "admin", format = "number")
+  public static final String ROTATION_STEP = "mandala.network/rotation-step";
+
+  /** When a rotation last wrote the key. */
+  @Key(on = "Secret", writers = "admin", readers = "admin", format = "time")
+  public static final String ROTATED_AT = "mandala.network/rotated-at";
+
+  /** On {@code mandala-ledger}, the Secret with the database's user and password. */
+  @Key(on = "Secret", writers = "chart", readers = "admin client", format = "name")
+  public static final String CREDENTIALS = "mandala.network/credentials";
+
+  /** On {@code mandala-ledger}, the Secret with the database's certificate authority. */
+  @Key(on = "Secret", writers = "chart", readers = "admin client", format = "name")
   public static final String CA = "mandala.network/ca";
 
+  /** On {@code mandala-ledger}, the Secret with the installation's key. */
+  @Key(on = "Secret", writers = "chart", readers = "admin client", format = "name")
   public static final String NODE_KEY = "mandala.network/node-key";
 
-  public static final String PLACEHOLDER_PREFIX = "mandala.network/placeholder-";
+  /** What was last installed in it to the end. While that matches, {@code up} skips Helm. */
+  @Key(on = "Namespace", writers = "admin", readers = "admin", format = "hash")
+  public static final String INSTALLED = "mandala.network/installed";
+
+  /** The number of the release. The installation refuses a chart with a lower one. */
+  @Key(on = "Chart", writers = "chart", readers = "chart admin", format = "number")
+  public static final String COMPATIBILITY_LEVEL = "mandala.network/compatibility-level";
 
   private ObjectAnnotations() {}
 }

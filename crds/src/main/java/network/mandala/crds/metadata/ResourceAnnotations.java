@@ -1,183 +1,270 @@
 package network.mandala.crds.metadata;
 
-/** The keys of annotations on custom resources, such as Agents and Projects. */
+/** The keys of annotations on the custom resources, such as Agents and Projects. */
 public final class ResourceAnnotations {
-  public static final String DOCTOR_HEARTBEAT = "mandala.network/doctor-heartbeat";
-
-  public static final String IMPORT = "mandala.network/import";
-
-  /** With the value {@link #ADMISSION_WARN}, the admission webhook warns instead of rejecting. */
+  /** With {@code warn}, the admission webhook warns instead of rejecting. */
+  @Key(on = "Resource", writers = "tenant client", readers = "webhook", format = "word")
   public static final String ADMISSION = "mandala.network/admission";
 
   /**
-   * Who asked for the present spec, as the client says: a name of the kubeconfig, an identity key.
-   * Believed only together with {@link #PUSHED_GENERATION}.
+   * Its UID, a space, and its creation time before any restore. Because of the UID, an object that
+   * is made from a copy of the manifest does not inherit the time.
    */
+  @Key(on = "Agent Project", writers = "admin", readers = "client admin", format = "text")
+  public static final String FIRST_CREATED = "mandala.network/first-created";
+
+  /**
+   * Who asked for the present spec, as the client says: a name of the kubeconfig, or an identity
+   * key. It is believed only together with {@code pushed-generation}.
+   */
+  @Key(on = "Agent", writers = "client", readers = "operator client", format = "text")
   public static final String PUSHED_BY = "mandala.network/pushed-by";
 
   /**
-   * The {@code metadata.generation} that {@link #PUSHED_BY} is about: when somebody else changes
-   * the spec later, it is not held against the wrong person.
+   * The generation that {@code pushed-by} is about, so that a later change by somebody else is not
+   * held against the wrong person.
    */
+  @Key(on = "Agent", writers = "client admin", readers = "operator admin", format = "number")
   public static final String PUSHED_GENERATION = "mandala.network/pushed-generation";
 
   /**
-   * A {@code spec.source.artifact}, a space, and who pushed it. Unlike {@link #PUSHED_BY}, it
+   * A {@code spec.source.artifact}, a space, and who pushed it. Unlike {@code pushed-by}, it
    * outlasts the changes that are made during its build. It is ignored for any other source.
    */
+  @Key(on = "Agent", writers = "client", readers = "operator", format = "text")
   public static final String SOURCE_PUSHED_BY = "mandala.network/source-pushed-by";
 
   /**
-   * The deployment that brought the present source: 32 hexadecimal digits that a client of the
-   * bridge knows it by. Believed only together with {@link #DEPLOYMENT_SOURCE}.
+   * The 32 hexadecimal digits of the bridge's deployment that brought the present source. The
+   * operator believes it only together with {@code deployment-source}.
    */
+  @Key(on = "Agent", writers = "client", readers = "operator client", format = "text")
   public static final String DEPLOYMENT = "mandala.network/deployment";
 
   /**
-   * The {@code spec.source} that {@link #DEPLOYMENT} is about, artifact or image: a source that
-   * somebody else sets is of no deployment, and an environment that changes is of the same.
+   * The artifact or image that {@code deployment} is about. A source that somebody else sets
+   * belongs to no deployment, but a changed environment belongs to the same one.
    */
+  @Key(on = "Agent", writers = "client admin", readers = "operator admin", format = "text")
   public static final String DEPLOYMENT_SOURCE = "mandala.network/deployment-source";
 
   /**
-   * A {@code spec.source.artifact} whose root folder builds without compilers. It is built in the
-   * image that runs it. Ignored for any other source, directory or build command.
+   * A {@code spec.source.artifact} whose root folder is built without compilers, in the image that
+   * runs it. It is ignored for any other source, directory or build command.
    */
+  @Key(on = "Agent", writers = "client", readers = "operator", format = "text")
   public static final String WITHOUT_COMPILERS = "mandala.network/without-compilers";
 
   /**
    * A {@code spec.source.artifact}, a space, and the digest of its build plan. If an earlier build
-   * had the same plan, the image may be made without a pod. Ignored for any other source.
+   * had the same plan, the image may be made without a pod. It is ignored for any other source.
    */
+  @Key(on = "Agent", writers = "client", readers = "operator", format = "text")
   public static final String PLAN = "mandala.network/plan";
 
-  /** Followed by the number of an open pull request. The value is {@code branch|fork REF TIME}. */
-  public static final String PULL_REQUEST_PREFIX = "pull-request.mandala.network/";
-
-  /**
-   * The {@code spec.source.git.url} that the {@link #PULL_REQUEST} annotations are about. They
-   * count for no other repository.
-   */
-  public static final String PULL_REQUESTS_OF = "mandala.network/pull-requests-of";
-
-  /**
-   * JSON with the options about the whole application. {@code from} names the file that describes
-   * it.
-   */
-  public static final String APPLICATION = "mandala.network/application";
-
-  /** Annotation: the balance in satoshis that starts the project. */
-  public static final String FIRST_DEPOSIT_SATOSHIS = "mandala.network/first-deposit-satoshis";
-
-  public static final String ONE_OFF_PREFIX = "one-off.mandala.network/";
-
-  /**
-   * The project's ID and its label, the main one first. Because of the ID, a Project that is made
-   * from a copy of the manifest does not inherit the label.
-   */
-  public static final String ADDRESSES = "mandala.network/addresses";
-
-  public static final String PRUNE = "mandala.network/prune";
-
-  /**
-   * On an Agent. The answer is the ConfigMap {@link #metricsName}, whose key {@code request}
-   * repeats the value.
-   */
-  public static final String MEASURE = "mandala.network/measure";
-
-  /**
-   * On an Agent. It asks how the serving release's plain variables differ from the spec's. The
-   * answer is a JSON object under {@link #variablesKey} in the ConfigMap {@link #metricsName}. It
-   * has the release's values, true for a secret that only it has, and null for each variable that
-   * the release lacks.
-   */
-  public static final String COMPARE_VARIABLES = "mandala.network/compare-variables";
-
-  /**
-   * On an InferenceJob. The output and the receipt of a finished one are copied to the registry,
-   * under {@link #exportTag}. The value {@code KEY@ANYTHING} asks for a part of a session instead,
-   * also while it runs: {@link #OUTPUT_SO_FAR} or {@link #windowReceipt}.
-   */
-  public static final String EXPORT = "mandala.network/export";
-
-  /** On a Project: when the restore started the installation (RFC 3339). */
-  public static final String RESTORED_AT = "mandala.network/restored-at";
-
-  /**
-   * On a Project or an Agent: its UID, a space, and its creation time before any restore. Because
-   * of the UID, an object that is made from a copy of the manifest does not inherit the time.
-   */
-  public static final String FIRST_CREATED = "mandala.network/first-created";
-
-  /** The ID and the agents, with spaces between them. */
-  public static final String APPLICATION_VERSION = "mandala.network/application-version";
-
-  /** On an Agent: the fields that its last push has planned from files. */
+  /** The fields that the last push planned from files. The next push plans them again. */
+  @Key(on = "Agent", writers = "client", readers = "client operator", format = "list")
   public static final String PLANNED = "mandala.network/planned";
 
-  /** A JSON object with the name of each folder. */
-  public static final String VOLUME_NAMES = "mandala.network/volume-names";
-
-  /**
-   * On a main Agent that is rolled back: the version that is meant, where its release has served in
-   * several. Without it, the latest of them is meant.
-   */
-  public static final String ROLLBACK_VERSION = "mandala.network/rollback-version";
-
-  /** The {@code spec.release} that ends with the main agent's rollback. Any other is a person's. */
-  public static final String ROLLED_BACK_WITH_MAIN = "mandala.network/rolled-back-with-main";
-
-  /** From the agent's own repository. */
-  public static final String GIT_FIELDS = "mandala.network/git-fields";
-
-  /** From the agent that it is a service or a preview of. */
-  public static final String PARENT_FIELDS = "mandala.network/parent-fields";
-
-  public static final String SET_FIELDS = "mandala.network/set-fields";
-
-  /** On an Agent: the UIDs of the claims that a push dropped on purpose. */
-  public static final String DISCARDED_CLAIMS = "mandala.network/discarded-claims";
-
-  public static final String MEMBERS = "mandala.network/members";
-
-  /** The fields that this patch stated. The API server also gives it the defaults that it adds. */
+  /** The fields that a push's patch stated, without the defaults that the API server added. */
+  @Key(on = "Agent", writers = "client", readers = "client", format = "JSON")
   public static final String PATCHED_FIELDS = "mandala.network/patched-fields";
 
-  /** The names of the variables that came from a manifest: the next one may drop them. */
+  /** The variables that came from a manifest. The next manifest may drop them. */
+  @Key(on = "Agent", writers = "client", readers = "client", format = "list")
   public static final String MANIFEST_VARIABLES = "mandala.network/manifest-variables";
 
   /** The ports of an image are a person's choice, and not what the image declares. */
+  @Key(on = "Agent", writers = "client", readers = "client", format = "true")
   public static final String GIVEN_PORTS = "mandala.network/given-ports";
 
-  /** Has the hash of each rule for a secret that a child shares with its parent. */
+  /** The paths that a person set with {@code agent set}. Pushes and commits keep them. */
+  @Key(on = "Agent", writers = "client operator", readers = "client operator", format = "list")
+  public static final String SET_FIELDS = "mandala.network/set-fields";
+
+  /** The fields that the operator wrote from the agent's repository, as {@code PATH=HASH}. */
+  @Key(on = "Agent", writers = "operator client admin", readers = "operator", format = "words")
+  public static final String GIT_FIELDS = "mandala.network/git-fields";
+
+  /** The fields that a service or a preview got from its parent, as {@code PATH=HASH}. */
+  @Key(
+      on = "Agent",
+      writers = "operator client admin",
+      readers = "operator client",
+      format = "words")
+  public static final String PARENT_FIELDS = "mandala.network/parent-fields";
+
+  /** The hash of each egress rule for a secret that the agent shares with its parent. */
+  @Key(on = "Agent", writers = "operator", readers = "operator", format = "words")
   public static final String PARENT_SECRET_RULES = "mandala.network/parent-secret-rules";
 
-  /** This annotation tells a preview by which edition of the rules to read its files. */
+  /** The edition of the planner's rules by which a preview reads its files. */
+  @Key(on = "Agent", writers = "operator", readers = "operator", format = "number")
   public static final String PARENT_RULES = "mandala.network/parent-rules";
 
-  /** Holds the Project's UID, so that a copy of the Project in a backup reopens nothing. */
-  public static final String REOPEN_ACCOUNT = "mandala.network/reopen-account";
+  /**
+   * An open pull request, whose number ends the key: {@code branch} or {@code fork}, its ref and a
+   * time, with spaces between them.
+   */
+  @Key(on = "Agent", writers = "client admin", readers = "operator client", format = "text")
+  public static final String PULL_REQUEST_PREFIX = "pull-request.mandala.network/";
 
-  /** Annotation of a resource that exists only to prove that reconciling works. */
-  public static final String CANARY = "mandala.network/canary";
+  /** The repository that the pull requests are about. They count for no other one. */
+  @Key(on = "Agent", writers = "client operator admin", readers = "operator client", format = "URL")
+  public static final String PULL_REQUESTS_OF = "mandala.network/pull-requests-of";
 
-  public static final String ORDER = "mandala.network/order";
+  /** The options of the whole application. {@code from} names the file that describes it. */
+  @Key(
+      on = "Agent",
+      writers = "tenant client operator admin",
+      readers = "client operator",
+      format = "JSON")
+  public static final String APPLICATION = "mandala.network/application";
 
-  public static final String ORDER_MAC = "mandala.network/order-mac";
+  /** The ID of the application's version, and then its agents, the main one first. */
+  @Key(
+      on = "Agent",
+      writers = "client operator",
+      readers = "client operator console",
+      format = "words")
+  public static final String APPLICATION_VERSION = "mandala.network/application-version";
 
-  public static final String PUBLISHED = "mandala.network/published";
+  /** The name that the application's files give to each folder of the agent's volume. */
+  @Key(on = "Agent", writers = "client operator", readers = "client operator", format = "JSON")
+  public static final String VOLUME_NAMES = "mandala.network/volume-names";
 
-  public static final String SERIES_PREFIX = "mandala.network/series-";
+  /**
+   * The version that a rolled back main Agent returns to, if its release has served in several.
+   * Without it, the latest of them is meant.
+   */
+  @Key(on = "Agent", writers = "client", readers = "client operator", format = "text")
+  public static final String ROLLBACK_VERSION = "mandala.network/rollback-version";
 
-  public static final String ROTATE_PREFIX = "mandala.network/rotate-";
+  /** The {@code spec.release} that ends with the main agent's rollback. Any other is a person's. */
+  @Key(on = "Agent", writers = "client operator", readers = "client operator", format = "text")
+  public static final String ROLLED_BACK_WITH_MAIN = "mandala.network/rolled-back-with-main";
 
+  /** The UIDs of the claims that a push dropped on purpose. */
+  @Key(on = "Agent", writers = "client admin", readers = "operator", format = "list")
+  public static final String DISCARDED_CLAIMS = "mandala.network/discarded-claims";
+
+  /** A new value starts a backup of the database whose engine ends the key. */
+  @Key(on = "Agent", writers = "tenant client", readers = "operator admin", format = "text")
   public static final String BACKUP_PREFIX = "mandala.network/backup-";
 
+  /** A new value restores the backup {@code NAME} or {@code NAME@ID}. An engine ends the key. */
+  @Key(on = "Agent", writers = "tenant client", readers = "operator admin", format = "text")
   public static final String RESTORE_PREFIX = "mandala.network/restore-";
 
+  /** A new value deletes the backup {@code NAME} or {@code NAME@ID}. An engine ends the key. */
+  @Key(on = "Agent", writers = "tenant client", readers = "operator admin", format = "text")
   public static final String DELETE_BACKUP_PREFIX = "mandala.network/delete-backup-";
 
+  /** A new value restarts the engine that ends the key, and the agent, with a new password. */
+  @Key(on = "Agent", writers = "tenant client", readers = "operator admin", format = "text")
+  public static final String ROTATE_PREFIX = "mandala.network/rotate-";
+
+  /** The last database request that may not start again, as in {@code started-restore-mysql}. */
+  @Key(on = "Agent", writers = "operator", readers = "operator", format = "hash")
   public static final String STARTED_PREFIX = "mandala.network/started-";
+
+  /**
+   * It asks for a one-off pod, whose ID ends the key: {@code release} or an engine, a space, and
+   * the epoch second at which the request expires.
+   */
+  @Key(on = "Agent", writers = "client", readers = "operator client", format = "text")
+  public static final String ONE_OFF_PREFIX = "one-off.mandala.network/";
+
+  /**
+   * A new value asks for the present usage. The answer is the ConfigMap {@code AGENT-metrics},
+   * whose key {@code request} repeats the value.
+   */
+  @Key(on = "Agent", writers = "client", readers = "operator", format = "number")
+  public static final String MEASURE = "mandala.network/measure";
+
+  /** A new value asks for the usage in as many minutes as end the key. */
+  @Key(on = "Agent", writers = "client", readers = "operator", format = "number")
+  public static final String SERIES_PREFIX = "mandala.network/series-";
+
+  /**
+   * A new value asks how the serving release's plain variables differ from the spec's. The answer
+   * is a JSON object in the ConfigMap {@code AGENT-metrics}. It has the release's values, true for
+   * a secret that only it has, and null for each variable that the release lacks.
+   */
+  @Key(on = "Agent", writers = "client", readers = "operator", format = "time")
+  public static final String COMPARE_VARIABLES = "mandala.network/compare-variables";
+
+  /**
+   * The project's ID and its label in host names, the main one first. Because of the ID, a Project
+   * that is made from a copy of the manifest does not inherit the label.
+   */
+  @Key(on = "Project", writers = "client", readers = "operator client admin", format = "words")
+  public static final String ADDRESSES = "mandala.network/addresses";
+
+  /** The names that members were given, and the invitation links. */
+  @Key(on = "Project", writers = "client admin", readers = "client", format = "JSON")
+  public static final String MEMBERS = "mandala.network/members";
+
+  /** The balance that starts the project. The bridge sets it, and may not change it later. */
+  @Key(
+      on = "Project",
+      writers = "client provider",
+      readers = "operator client chart",
+      format = "number")
+  public static final String FIRST_DEPOSIT_SATOSHIS = "mandala.network/first-deposit-satoshis";
+
+  /**
+   * It asks the operator to delete the project's unused models and spore bundles. The operator
+   * removes it when they are gone.
+   */
+  @Key(on = "Project", writers = "client", readers = "operator client", format = "time")
+  public static final String PRUNE = "mandala.network/prune";
+
+  /**
+   * With the Project's UID, it reopens the closed account of the same ID. Because of the UID, a
+   * copy of the Project in a backup reopens nothing.
+   */
+  @Key(on = "Project", writers = "provider", readers = "operator", format = "text")
+  public static final String REOPEN_ACCOUNT = "mandala.network/reopen-account";
+
+  /** When a restore started the installation. The project's periods run from then. */
+  @Key(on = "Project", writers = "admin", readers = "operator client", format = "time")
+  public static final String RESTORED_AT = "mandala.network/restored-at";
+
+  /** How far the import from an older system is: {@code started} or {@code complete}. */
+  @Key(on = "Project", writers = "admin", readers = "admin", format = "word")
+  public static final String IMPORT = "mandala.network/import";
+
+  /** The last sign that the {@code mandala doctor} that made the project still runs. */
+  @Key(on = "Project", writers = "admin", readers = "admin", format = "time")
+  public static final String DOCTOR_HEARTBEAT = "mandala.network/doctor-heartbeat";
+
+  /** The project exists only to prove that reconciling works. */
+  @Key(on = "Project", writers = "operator", readers = "operator", format = "true")
+  public static final String CANARY = "mandala.network/canary";
+
+  /**
+   * It asks the operator to copy a finished job's output and receipt to the registry, and becomes
+   * {@code done}. {@code KEY@ANYTHING} asks for a part of a session instead, also while it runs.
+   */
+  @Key(
+      on = "InferenceJob",
+      writers = "client operator",
+      readers = "operator client",
+      format = "text")
+  public static final String EXPORT = "mandala.network/export";
+
+  /** The offer of the open network that the market accepted with this job. */
+  @Key(on = "InferenceJob", writers = "market", readers = "market", format = "JSON")
+  public static final String ORDER = "mandala.network/order";
+
+  /** The HMAC of {@code order}, which proves that the market wrote it. */
+  @Key(on = "InferenceJob", writers = "market", readers = "market", format = "hash")
+  public static final String ORDER_MAC = "mandala.network/order-mac";
+
+  /** The market has published the job's receipts to the open network. */
+  @Key(on = "InferenceJob", writers = "market", readers = "market", format = "true")
+  public static final String PUBLISHED = "mandala.network/published";
 
   private ResourceAnnotations() {}
 }
