@@ -39,6 +39,7 @@
     <module>lib/money/accounting</module>
     <module>lib/money/pricing</module>
     <module>lib/money/ledger</module>
+    <module>lib/money/wallet</module>
     <module>lib/tenant/api</module>
     <module>lib/tenant/service</module>
     <module>lib/tenant/mcp</module>
@@ -197,6 +198,18 @@
         <groupId>network.mandala</groupId>
         <artifactId>mandala-lightning</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.mandala</groupId>
+        <artifactId>mandala-wallet</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.mandala</groupId>
+        <artifactId>mandala-wallet</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>network.mandala</groupId>

@@ -381,7 +381,7 @@ groups:
     about: Deposits, payments, wallets, metering and alerts with their servers
     minutes: 7
     sources: [services/bridge, billing, lib/money, lib/base/prometheus, cli/tenant/src/main/java/network/mandala/cli/payment]
-    classes: ["bridge.{deposit,payment,wallet}.*", "billing.*", admin.ledger.WalletToolboxIT]
+    classes: ["bridge.payment.*", "wallet.*", "billing.*", admin.ledger.WalletToolboxIT]
     reads: [docs/reference/metrics.md]
 
   - name: bridge
@@ -401,7 +401,7 @@ groups:
   - name: lightning
     about: Invoices and keysends between two LND daemons on a simulated chain
     minutes: 8
-    sources: [lib/money/lightning, services/bridge/src/main/java/network/mandala/bridge/lightning, services/gateway/src/main/java/network/mandala/gateway/payment, cluster/programs/lightning]
+    sources: [lib/money/lightning, lib/money/wallet/src/main/java/network/mandala/wallet/lightning, services/bridge/src/main/java/network/mandala/bridge/payment, services/gateway/src/main/java/network/mandala/gateway/payment, cluster/programs/lightning]
     prepare: [cluster/programs.sh lightning]
     classes: [gateway.LightningIT, cli.payment.LightningTopUpIT]
 

@@ -167,6 +167,11 @@
           </exclusions>
         </dependency>
         <dependency>
+          <groupId>network.mandala</groupId>
+          <artifactId>mandala-wallet</artifactId>
+          <type>test-jar</type>
+        </dependency>
+        <dependency>
           <!-- A caller with a key, and the published clients; nothing of the bridge itself. -->
           <groupId>network.mandala</groupId>
           <artifactId>mandala-bridge</artifactId>

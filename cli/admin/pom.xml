@@ -94,6 +94,11 @@
           <type>test-jar</type>
         </dependency>
         <dependency>
+          <groupId>network.mandala</groupId>
+          <artifactId>mandala-wallet</artifactId>
+          <type>test-jar</type>
+        </dependency>
+        <dependency>
           <!-- Imported projects are read back through the bridge. -->
           <groupId>network.mandala</groupId>
           <artifactId>mandala-bridge</artifactId>

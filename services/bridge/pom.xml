@@ -137,7 +137,7 @@
     </dependency>
     <dependency>
       <groupId>network.mandala</groupId>
-      <artifactId>mandala-bucket</artifactId>
+      <artifactId>mandala-wallet</artifactId>
     </dependency>
     <dependency>
       <groupId>network.mandala</groupId>
@@ -172,8 +172,6 @@
             <configuration>
               <includes>
                 <include>network/mandala/bridge/testing/**</include>
-                <include>network/mandala/bridge/chain/StandIn*</include>
-                <include>network/mandala/bridge/chain/FakeArc*</include>
               </includes>
             </configuration>
           </execution>
@@ -211,7 +209,7 @@
         </dependency>
         <dependency>
           <groupId>network.mandala</groupId>
-          <artifactId>mandala-bucket</artifactId>
+          <artifactId>mandala-wallet</artifactId>
           <type>test-jar</type>
         </dependency>
         <dependency>

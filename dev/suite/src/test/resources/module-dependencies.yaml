@@ -154,6 +154,14 @@ lib/money/pricing:
   - crds
   - lib/money/accounting
 
+lib/money/wallet:
+  - lib/base/bucket
+  - lib/base/http
+  - lib/base/identity
+  - lib/money/accounting
+  - lib/money/ledger
+  - lib/money/lightning
+
 lib/network/p2p-client:
   - lib/base/http
   - lib/base/identity
@@ -260,7 +268,6 @@ services/activator:
 
 services/bridge:
   - crds
-  - lib/base/bucket
   - lib/base/http
   - lib/base/identity
   - lib/base/kubernetes
@@ -271,6 +278,7 @@ services/bridge:
   - lib/money/accounting
   - lib/money/ledger
   - lib/money/lightning
+  - lib/money/wallet
   - lib/tenant/api
   - lib/tenant/mcp
   - lib/tenant/service

@@ -1,4 +1,4 @@
-// Writes the vectors of the package chain, as the published SDK makes them: node chain-vectors.mjs > chain-vectors.json
+// Writes the vectors of the package chain in lib/money/wallet, as the published SDK makes them: node chain-vectors.mjs > chain-vectors.json
 import * as sdk from '@bsv/sdk'
 
 const { Transaction, MerklePath, P2PKH, PrivateKey, Beef, Utils, UnlockingScript, Hash } = sdk

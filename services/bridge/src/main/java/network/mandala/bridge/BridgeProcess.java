@@ -19,25 +19,21 @@ import network.mandala.bridge.auth.Handshake;
 import network.mandala.bridge.config.BridgeConfig;
 import network.mandala.bridge.config.BridgeSecrets;
 import network.mandala.bridge.deploy.DeploymentLogWriter;
-import network.mandala.bridge.deposit.Deposits;
 import network.mandala.bridge.info.CliDownloads;
 import network.mandala.bridge.info.HealthChecks;
 import network.mandala.bridge.info.InfoEndpoints;
 import network.mandala.bridge.limit.DownloadLimit;
 import network.mandala.bridge.limit.Limits;
+import network.mandala.bridge.log.JdbiProjectLogs;
 import network.mandala.bridge.mcp.McpEndpoint;
 import network.mandala.bridge.metric.BridgeMetrics;
-import network.mandala.bridge.metric.MoneyMetrics;
 import network.mandala.bridge.payment.PaymentEndpoints;
-import network.mandala.bridge.payment.Payments;
-import network.mandala.bridge.payment.Verifiers;
 import network.mandala.bridge.route.RequestPipeline;
 import network.mandala.bridge.route.Routes;
 import network.mandala.bridge.session.Sessions;
 import network.mandala.bridge.v2.DepositResource;
 import network.mandala.bridge.v2.V2Access;
-import network.mandala.bridge.wallet.ArchiveTask;
-import network.mandala.bridge.wallet.WalletJobs;
+import network.mandala.crds.project.Namespaces;
 import network.mandala.ledger.change.JdbiChanges;
 import network.mandala.ledger.database.GroupCommit;
 import network.mandala.ledger.database.LedgerDatabase;
@@ -49,6 +45,12 @@ import network.mandala.runtime.HealthServer;
 import network.mandala.runtime.PeriodicTasks;
 import network.mandala.runtime.Running;
 import network.mandala.runtime.http.HttpServer;
+import network.mandala.wallet.MoneyMetrics;
+import network.mandala.wallet.deposit.Deposits;
+import network.mandala.wallet.payment.Payments;
+import network.mandala.wallet.payment.Verifiers;
+import network.mandala.wallet.spend.ArchiveTask;
+import network.mandala.wallet.spend.WalletJobs;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -114,10 +116,16 @@ public final class BridgeProcess implements Running {
     money = new MoneyMetrics(registry);
     verifiers = Verifiers.open(config.payments());
     database = LedgerDatabase.open(secrets.ledger());
-    deposits = Deposits.open(config.payments(), secrets.walletKeys(), database, money, clock);
+    var logs = new JdbiProjectLogs(database, clock);
+    deposits = Deposits.open(config.payments(), secrets.walletKeys(), database, logs, money, clock);
 
     archive =
-        new ArchiveTask(config.payments().bucketFolder(), secrets.walletKeys(), database, registry);
+        new ArchiveTask(
+            config.payments().bucketFolder(),
+            secrets.walletKeys(),
+            database,
+            Namespaces::ofProject,
+            registry);
     health = new HealthServer(config.healthPort(), registry, Optional::empty, this::notReady);
   }
 
@@ -135,7 +143,7 @@ public final class BridgeProcess implements Running {
     var payments =
         new Payments(
             secrets.walletKeys(),
-            secrets.sessions(),
+            secrets.sessions().paymentPrefixKeys(),
             config.payments().prefixLife(),
             verifiers,
             database,

@@ -13,11 +13,11 @@ import network.mandala.bridge.call.WalletPayments;
 import network.mandala.bridge.config.BridgeConfig;
 import network.mandala.bridge.config.BridgeSecrets;
 import network.mandala.bridge.limit.Limits;
-import network.mandala.bridge.payment.TopUps;
 import network.mandala.bridge.route.Routes;
 import network.mandala.identity.PrivateKey;
 import network.mandala.ledger.replay.JdbiReplayCache;
 import network.mandala.ledger.replay.ReplayTable;
+import network.mandala.wallet.payment.TopUps;
 
 /** Wires paid calls, which are routes of the access proxy's port. */
 final class CallRoutes {

@@ -27,12 +27,12 @@ import network.mandala.bridge.environment.ProjectKeys;
 import network.mandala.bridge.exec.Commands;
 import network.mandala.bridge.exec.ReplicaForwarder;
 import network.mandala.bridge.info.Offers;
-import network.mandala.bridge.lightning.LightningTopUps;
 import network.mandala.bridge.limit.Rate;
 import network.mandala.bridge.log.JdbiProjectLogs;
 import network.mandala.bridge.model.GatewayModels;
 import network.mandala.bridge.oauth.Grants;
 import network.mandala.bridge.oauth.McpCallers;
+import network.mandala.bridge.payment.TenantInvoices;
 import network.mandala.bridge.project.IdempotentCreation;
 import network.mandala.bridge.project.JdbiNewProjects;
 import network.mandala.bridge.project.JdbiProjectHoldings;
@@ -64,7 +64,6 @@ import network.mandala.bridge.upload.Uploads;
 import network.mandala.bridge.user.CachedUsers;
 import network.mandala.bridge.user.JdbiUsers;
 import network.mandala.bridge.user.Users;
-import network.mandala.bridge.wallet.Fundings;
 import network.mandala.domain.NameServers;
 import network.mandala.domain.ProofSearch;
 import network.mandala.kubernetes.FieldManager;
@@ -78,6 +77,8 @@ import network.mandala.tenant.service.JdbiTokens;
 import network.mandala.tenant.service.TenantService;
 import network.mandala.tenant.service.exec.PodSession;
 import network.mandala.tenant.service.inspection.InspectionLimit;
+import network.mandala.wallet.lightning.LightningTopUps;
+import network.mandala.wallet.spend.Fundings;
 
 /** The stores and operations that both API versions and the background tasks share. */
 final class Services implements AutoCloseable {
@@ -216,7 +217,7 @@ final class Services implements AutoCloseable {
             clock);
     commands = new Commands(config.exec(), command -> PodSession.start(client, command), logs);
     replicas = new ReplicaForwarder(tokens, clock, config.http().port());
-    lightning = new LightningTopUps(config.lightning(), config.payments().most(), database);
+    lightning = new LightningTopUps(config.lightning(), database);
     var receiptKeys =
         Stream.concat(Stream.of(secrets.node()), secrets.history().stream())
             .map(key -> key.publicKey().hex())
@@ -241,7 +242,7 @@ final class Services implements AutoCloseable {
                   older,
                   models,
                   uploads,
-                  lightning,
+                  new TenantInvoices(lightning, config.payments().most()),
                   inspections,
                   console,
                   clock),

@@ -14,7 +14,7 @@ import network.mandala.bridge.auth.Caller;
 import network.mandala.bridge.auth.Handshake;
 import network.mandala.bridge.session.SessionKeys;
 import network.mandala.bridge.session.Sessions;
-import network.mandala.bridge.session.TokenKeys;
+import network.mandala.identity.TokenKeys;
 import network.mandala.identity.bsv.WalletKey;
 import network.mandala.ledger.replay.JdbiReplayCache;
 import network.mandala.runtime.http.Body;

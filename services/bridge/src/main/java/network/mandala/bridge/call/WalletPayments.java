@@ -7,9 +7,6 @@ import network.mandala.access.AccessApi.Call;
 import network.mandala.access.AccessApi.Credited;
 import network.mandala.accounting.money.Network;
 import network.mandala.bridge.payment.PaymentEndpoints;
-import network.mandala.bridge.payment.PaymentRefused;
-import network.mandala.bridge.payment.TopUp;
-import network.mandala.bridge.payment.TopUps;
 import network.mandala.identity.PublicKey;
 import network.mandala.ledger.call.KeyAccount;
 import network.mandala.ledger.hold.InsufficientFunds;
@@ -17,6 +14,9 @@ import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.project.Projects;
 import network.mandala.ledger.project.UnknownProject;
 import network.mandala.runtime.http.Refusal;
+import network.mandala.wallet.payment.PaymentRefused;
+import network.mandala.wallet.payment.TopUp;
+import network.mandala.wallet.payment.TopUps;
 
 /**
  * BRC-105. A wallet has spent its coins before the bridge sees them, so a payment is never bound to

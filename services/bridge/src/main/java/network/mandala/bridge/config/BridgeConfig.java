@@ -14,18 +14,18 @@ import network.mandala.bridge.console.ConsoleSettings;
 import network.mandala.bridge.exec.ExecSettings;
 import network.mandala.bridge.info.OfferSettings;
 import network.mandala.bridge.info.PublicFacts;
-import network.mandala.bridge.lightning.LightningSettings;
 import network.mandala.bridge.limit.LimitSettings;
 import network.mandala.bridge.limit.Rate;
 import network.mandala.bridge.model.ModelSettings;
-import network.mandala.bridge.payment.PaymentSettings;
 import network.mandala.bridge.project.SignUpSettings;
 import network.mandala.bridge.upload.UploadSettings;
-import network.mandala.bridge.wallet.WalletSettings;
 import network.mandala.registry.artifact.Limits;
 import network.mandala.runtime.config.ConfigProblems;
 import network.mandala.runtime.config.ConfigReader;
 import network.mandala.runtime.http.HttpSettings;
+import network.mandala.wallet.lightning.LightningSettings;
+import network.mandala.wallet.payment.PaymentSettings;
+import network.mandala.wallet.spend.WalletSettings;
 
 /**
  * The bridge's configuration.
@@ -154,7 +154,7 @@ public record BridgeConfig(
             in.duration("domains.dns.timeout", Duration.ofSeconds(3), "DNS query timeout")),
         PaymentsSection.read(in),
         WalletSection.read(in),
-        LightningSettings.read(in),
+        LightningSection.read(in),
         new Secrets(
             Path.of(
                 in.text(

@@ -2,12 +2,12 @@ package network.mandala.bridge.config;
 
 import java.io.IOException;
 import java.util.List;
-import network.mandala.bridge.chain.WalletKeys;
 import network.mandala.bridge.session.SessionKeys;
 import network.mandala.identity.bsv.WalletKey;
 import network.mandala.ledger.database.DatabaseSettings;
 import network.mandala.runtime.config.KeyHistory;
 import network.mandala.runtime.config.SecretFile;
+import network.mandala.wallet.chain.WalletKeys;
 
 /**
  * The bridge's keys and ledger credentials, from mounted files.

@@ -3,10 +3,10 @@ package network.mandala.bridge.config;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
-import network.mandala.bridge.chain.Arc;
-import network.mandala.bridge.payment.PaymentSettings;
-import network.mandala.bridge.payment.PaymentSettings.Services;
 import network.mandala.runtime.config.ConfigReader;
+import network.mandala.wallet.chain.Arc;
+import network.mandala.wallet.payment.PaymentSettings;
+import network.mandala.wallet.payment.PaymentSettings.Services;
 
 /** The keys that begin with payments. */
 final class PaymentsSection {

@@ -2,12 +2,12 @@ package network.mandala.bridge.config;
 
 import java.time.Duration;
 import network.mandala.accounting.money.Network;
-import network.mandala.bridge.chain.Destination;
-import network.mandala.bridge.chain.InvalidChainData;
-import network.mandala.bridge.chain.TxOutput;
-import network.mandala.bridge.wallet.WalletSettings;
-import network.mandala.bridge.wallet.WalletSettings.SweepRules;
 import network.mandala.runtime.config.ConfigReader;
+import network.mandala.wallet.chain.Destination;
+import network.mandala.wallet.chain.InvalidChainData;
+import network.mandala.wallet.chain.TxOutput;
+import network.mandala.wallet.spend.WalletSettings;
+import network.mandala.wallet.spend.WalletSettings.SweepRules;
 
 /** The keys that begin with wallet. */
 final class WalletSection {

@@ -11,11 +11,12 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import network.mandala.ledger.database.LedgerDatabase;
+import network.mandala.wallet.ProjectLog;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Query;
 
 /** Stores the newest log lines of projects and their deployments. */
-public final class JdbiProjectLogs {
+public final class JdbiProjectLogs implements ProjectLog {
   /** Of a project itself, and of each of its deployments. */
   public static final int MOST_LINES = 1000;
 
@@ -43,6 +44,11 @@ public final class JdbiProjectLogs {
    */
   public void add(String projectId, Optional<String> deploymentId, String message) {
     database.inTransaction(tx -> insert(tx, projectId, deploymentId.orElse(null), message));
+  }
+
+  @Override
+  public void add(String projectId, String message) {
+    add(projectId, Optional.empty(), message);
   }
 
   /** Adds a deployment's line once per key {@code what} (at most 64 ASCII characters). */

@@ -3,6 +3,7 @@ package network.mandala.bridge.payment;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
 import java.util.function.Predicate;
 import network.mandala.accounting.money.Network;
 import network.mandala.bridge.route.Call;
@@ -11,9 +12,15 @@ import network.mandala.identity.PublicKey;
 import network.mandala.ledger.project.Projects;
 import network.mandala.runtime.http.Refusal;
 import network.mandala.runtime.http.Reply;
+import network.mandala.wallet.payment.PaymentRefused;
+import network.mandala.wallet.payment.TopUp;
+import network.mandala.wallet.payment.TopUps;
 
 /** Top-ups as the published clients know them: 402, then the same request with a payment. */
 public final class PaymentEndpoints {
+  /** The request header that carries a payment. */
+  public static final String HEADER = "x-bsv-payment";
+
   private static final String VERSION = "1.0";
   private static final int NOT_OFFERED = 501;
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
@@ -70,7 +77,7 @@ public final class PaymentEndpoints {
       return Reply.error(
           409, "No payment is taken: " + conflict.get().describe(id) + ". Create a new project.");
     }
-    var header = call.headers().get(PaymentHeader.NAME);
+    var header = call.headers().get(HEADER);
     if (header == null) {
       return required(amount, topUps.ask(call.identity(), id, amount));
     }
@@ -78,6 +85,8 @@ public final class PaymentEndpoints {
       return reply(topUps.pay(call.identity(), id, network, amount, header));
     } catch (PaymentRefused e) {
       return problem(400, e.code(), e.getMessage());
+    } catch (CancellationException e) {
+      throw Refusal.of(503, "The bridge is shutting down; try again");
     }
   }
 

@@ -1,5 +1,4 @@
 /**
- * Top-ups: what a payment must be (the 402 flow of BRC-105), what became of its transaction, and
- * the entries of the ledger that follow from it.
+ * The endpoints of top-ups. The module {@code lib/money/wallet} checks and credits the payments.
  */
 package network.mandala.bridge.payment;

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.Optional;
 import network.mandala.identity.PublicKey;
+import network.mandala.identity.TokenKeys;
 import network.mandala.identity.bsv.InvalidNonce;
 import network.mandala.identity.bsv.Nonce;
 
@@ -62,9 +63,8 @@ public final class Sessions {
             .put((byte) theirs.length)
             .put(theirs)
             .array();
-    var whole = Arrays.copyOf(content, content.length + SessionKeys.MAC_BYTES);
-    System.arraycopy(
-        keys.seal(sealed(peer, content)), 0, whole, content.length, SessionKeys.MAC_BYTES);
+    var whole = Arrays.copyOf(content, content.length + TokenKeys.BYTES);
+    System.arraycopy(keys.seal(sealed(peer, content)), 0, whole, content.length, TokenKeys.BYTES);
     return new Session(Nonce.of(whole), peer, peerNonce, expiresAt);
   }
 
@@ -80,7 +80,7 @@ public final class Sessions {
 
   private Optional<Session> open(Nonce nonce, PublicKey peer) {
     var whole = nonce.bytes();
-    int end = whole.length - SessionKeys.MAC_BYTES;
+    int end = whole.length - TokenKeys.BYTES;
     var content = Arrays.copyOf(whole, end);
     if (!keys.isAuthentic(sealed(peer, content), Arrays.copyOfRange(whole, end, whole.length))) {
       return Optional.empty();
@@ -108,7 +108,7 @@ public final class Sessions {
 
   /** So that content and MAC together are a multiple of 3. */
   private static int padded(int length) {
-    int over = (length + SessionKeys.MAC_BYTES) % 3;
+    int over = (length + TokenKeys.BYTES) % 3;
     return over == 0 ? length : length + 3 - over;
   }
 }

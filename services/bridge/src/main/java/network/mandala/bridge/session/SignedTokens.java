@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
+import network.mandala.identity.TokenKeys;
 
 /** URL-safe tokens that any replica can verify. They are signed, not encrypted. */
 public final class SignedTokens {
@@ -22,7 +23,7 @@ public final class SignedTokens {
   public String seal(String purpose, String text) {
     var content = utf8(text);
     var whole =
-        ByteBuffer.allocate(content.length + SessionKeys.MAC_BYTES)
+        ByteBuffer.allocate(content.length + TokenKeys.BYTES)
             .put(content)
             .put(keys.seal(sealed(purpose, content)))
             .array();
@@ -40,7 +41,7 @@ public final class SignedTokens {
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }
-    int end = whole.length - SessionKeys.MAC_BYTES;
+    int end = whole.length - TokenKeys.BYTES;
     if (end < 0) {
       return Optional.empty();
     }

@@ -7,11 +7,11 @@ import network.mandala.accounting.money.Network;
 import network.mandala.bridge.environment.ProjectKeys;
 import network.mandala.bridge.project.ProjectKeyring;
 import network.mandala.bridge.project.ProjectStore;
-import network.mandala.bridge.wallet.Fundings;
 import network.mandala.crds.project.KeyHolders;
 import network.mandala.crds.project.Project;
 import network.mandala.identity.InvalidKey;
 import network.mandala.identity.bsv.WalletKey;
+import network.mandala.wallet.spend.Fundings;
 
 /**
  * Gives projects wallet keys and requests their funding. The key is stored before the Project

@@ -2,12 +2,12 @@ package network.mandala.bridge.v2;
 
 import java.util.Map;
 import java.util.Optional;
-import network.mandala.bridge.deposit.PaymentCheck;
 import network.mandala.bridge.route.Routes;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.deposit.JdbiDeposits;
 import network.mandala.runtime.http.Reply;
 import network.mandala.tenant.service.DepositViews;
+import network.mandala.wallet.deposit.PaymentCheck;
 
 /** A project's address for anyone who wants to pay, and the provider's payment check. */
 public record DepositResource(Ledger ledger, PaymentCheck check) {

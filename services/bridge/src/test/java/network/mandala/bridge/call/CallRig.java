@@ -20,18 +20,9 @@ import network.mandala.access.AccessApi.Call;
 import network.mandala.access.AccessApi.Target;
 import network.mandala.accounting.money.Network;
 import network.mandala.bridge.access.Answers;
-import network.mandala.bridge.chain.Arc;
-import network.mandala.bridge.chain.BlockHeadersService;
-import network.mandala.bridge.chain.FakeArc;
-import network.mandala.bridge.chain.FakeHeaders;
-import network.mandala.bridge.chain.WalletKeys;
 import network.mandala.bridge.limit.LimitSettings;
 import network.mandala.bridge.limit.Limits;
 import network.mandala.bridge.log.JdbiProjectLogs;
-import network.mandala.bridge.metric.MoneyMetrics;
-import network.mandala.bridge.payment.Payments;
-import network.mandala.bridge.payment.Verifier;
-import network.mandala.bridge.payment.Verifiers;
 import network.mandala.bridge.session.SessionKeys;
 import network.mandala.bridge.testing.BridgeHttp;
 import network.mandala.fixtures.Clocks;
@@ -43,6 +34,15 @@ import network.mandala.ledger.replay.ReplayTable;
 import network.mandala.runtime.http.HttpServer;
 import network.mandala.runtime.http.IncomingRequest;
 import network.mandala.runtime.http.Reply;
+import network.mandala.wallet.MoneyMetrics;
+import network.mandala.wallet.chain.Arc;
+import network.mandala.wallet.chain.BlockHeadersService;
+import network.mandala.wallet.chain.FakeArc;
+import network.mandala.wallet.chain.FakeHeaders;
+import network.mandala.wallet.chain.WalletKeys;
+import network.mandala.wallet.payment.Payments;
+import network.mandala.wallet.payment.Verifier;
+import network.mandala.wallet.payment.Verifiers;
 
 /**
  * Signed calls with all that is behind them, and a stand-in for the proxy and its agent in front.
@@ -88,7 +88,7 @@ final class CallRig implements AutoCloseable {
     payments =
         new Payments(
             new WalletKeys(NODE, List.of()),
-            SESSION_KEYS,
+            SESSION_KEYS.paymentPrefixKeys(),
             Duration.ofMinutes(15),
             new Verifiers(new Verifier.Chain(arcClient, headersClient), testnet),
             database,

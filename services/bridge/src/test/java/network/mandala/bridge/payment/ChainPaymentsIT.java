@@ -14,16 +14,17 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import network.mandala.accounting.money.EntryKind;
 import network.mandala.accounting.money.Network;
-import network.mandala.bridge.chain.PlayCoins;
-import network.mandala.bridge.chain.PlayCoins.Paid;
 import network.mandala.bridge.testing.RawClient;
 import network.mandala.bridge.testing.RawClient.Answer;
-import network.mandala.bridge.wallet.PlayWallet;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.identity.bsv.WalletKey;
 import network.mandala.ledger.journal.Entry;
 import network.mandala.ledger.journal.EntryQuery;
 import network.mandala.ledger.testing.MySqlServer;
+import network.mandala.wallet.chain.PlayCoins;
+import network.mandala.wallet.chain.PlayCoins.Paid;
+import network.mandala.wallet.payment.PaymentState;
+import network.mandala.wallet.spend.PlayWallet;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -125,8 +126,8 @@ class ChainPaymentsIT {
   void aBlockIsBelievedWhenItsHeaderIs() {
     send();
     var root =
-        network.mandala.bridge.chain.MerklePath.parse(
-                network.mandala.bridge.chain.PlayCoins.path(paid.id()))
+        network.mandala.wallet.chain.MerklePath.parse(
+                network.mandala.wallet.chain.PlayCoins.path(paid.id()))
             .rootFor(paid.id());
     play.headers.denies(root.root());
     play.arc.says(paid.id(), "MINED");
@@ -204,8 +205,7 @@ class ChainPaymentsIT {
         pay(owner, other, 50, second, SUFFIX, twice.beef()), "another transaction spends the same");
 
     assertThat(play.balance(other)).isZero();
-    assertThat(play.payments.find(twice.id()).orElseThrow().state())
-        .isEqualTo(PaymentState.CONTESTED);
+    assertThat(play.payments.state(twice.id())).isEqualTo(PaymentState.CONTESTED);
   }
 
   @Test
@@ -429,7 +429,7 @@ class ChainPaymentsIT {
     play.makeDue();
     var work = new ArrayList<Callable<Object>>();
     for (int i = 0; i < 8; i++) {
-      work.add(() -> play.due.round());
+      work.add(() -> play.payments.round());
       work.add(this::send);
     }
 
@@ -449,7 +449,7 @@ class ChainPaymentsIT {
   }
 
   private void is(PaymentState state, long balance) {
-    assertThat(play.payments.find(paid.id()).orElseThrow().state()).isEqualTo(state);
+    assertThat(play.payments.state(paid.id())).isEqualTo(state);
     assertThat(play.balance(project)).isEqualTo(balance);
     assertThat(mysql.ledger().audit(List.of()).run().findings()).isEmpty();
   }

@@ -168,7 +168,7 @@ public final class PaymentCases {
   }
 
   private static Answer header(Server server, String payment) {
-    return call(server, path(server.project.get()), Map.of(PaymentHeader.NAME, payment));
+    return call(server, path(server.project.get()), Map.of(PaymentEndpoints.HEADER, payment));
   }
 
   private static Answer unpriced(Server server, String more) {

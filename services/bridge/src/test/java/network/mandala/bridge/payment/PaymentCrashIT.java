@@ -52,7 +52,7 @@ class PaymentCrashIT {
 
         play.makeDue();
         if (statement % 2 == 0) {
-          play.due.round();
+          play.payments.round();
         }
         var again = pay(owner, project, 100, prefix, SUFFIX, beef);
         assertThat(again.status()).as("statement %d: %s", statement, again).isEqualTo(200);

@@ -21,17 +21,10 @@ import network.mandala.accounting.money.Satoshis;
 import network.mandala.bridge.audit.Audit;
 import network.mandala.bridge.auth.Authenticator;
 import network.mandala.bridge.auth.Handshake;
-import network.mandala.bridge.chain.Arc;
-import network.mandala.bridge.chain.BlockHeadersService;
-import network.mandala.bridge.chain.FakeArc;
-import network.mandala.bridge.chain.FakeHeaders;
-import network.mandala.bridge.chain.PlayCoins;
-import network.mandala.bridge.chain.WalletKeys;
 import network.mandala.bridge.limit.LimitSettings;
 import network.mandala.bridge.limit.Limits;
 import network.mandala.bridge.log.JdbiProjectLogs;
 import network.mandala.bridge.metric.BridgeMetrics;
-import network.mandala.bridge.metric.MoneyMetrics;
 import network.mandala.bridge.project.ProjectAccess;
 import network.mandala.bridge.project.ProjectStore;
 import network.mandala.bridge.route.RequestPipeline;
@@ -55,6 +48,18 @@ import network.mandala.identity.bsv.WalletKey;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.database.LedgerDatabase;
 import network.mandala.runtime.http.HttpServer;
+import network.mandala.wallet.MoneyMetrics;
+import network.mandala.wallet.chain.Arc;
+import network.mandala.wallet.chain.BlockHeadersService;
+import network.mandala.wallet.chain.FakeArc;
+import network.mandala.wallet.chain.FakeHeaders;
+import network.mandala.wallet.chain.PlayCoins;
+import network.mandala.wallet.chain.WalletKeys;
+import network.mandala.wallet.payment.Payments;
+import network.mandala.wallet.payment.StoredPayments;
+import network.mandala.wallet.payment.TopUps;
+import network.mandala.wallet.payment.Verifier;
+import network.mandala.wallet.payment.Verifiers;
 
 /** The routes of payments with all that is behind them; only ARC and the block headers play. */
 public final class PlayPayments implements AutoCloseable {
@@ -71,8 +76,7 @@ public final class PlayPayments implements AutoCloseable {
   final FakeArc arc;
   final FakeHeaders headers;
   final Ledger ledger;
-  final JdbiPayments payments;
-  final DuePayments due;
+  final StoredPayments payments;
   final JdbiProjectLogs logs;
   final SimpleMeterRegistry counted = new SimpleMeterRegistry();
   final Verifiers verifiers;
@@ -107,7 +111,7 @@ public final class PlayPayments implements AutoCloseable {
     var all =
         new Payments(
             new WalletKeys(NODE, List.of()),
-            keys,
+            keys.paymentPrefixKeys(),
             PREFIX_LIFE,
             verifiers,
             database,
@@ -115,11 +119,7 @@ public final class PlayPayments implements AutoCloseable {
             metrics,
             clock,
             RANDOM);
-    this.payments = new JdbiPayments(ledger.database());
-    this.due =
-        new DuePayments(
-            payments,
-            new PaymentWork(payments, verifiers, (before, after) -> all.publish(before, after)));
+    this.payments = new StoredPayments(ledger.database(), verifiers, all);
     var pay =
         new PaymentEndpoints(
             all.topUps(),
@@ -162,7 +162,7 @@ public final class PlayPayments implements AutoCloseable {
   TopUps topUpsWith(WalletKeys keys) {
     return new Payments(
             keys,
-            SessionKeys.parse("ab".repeat(32)),
+            SessionKeys.parse("ab".repeat(32)).paymentPrefixKeys(),
             PREFIX_LIFE,
             verifiers,
             ledger.database(),
@@ -265,7 +265,7 @@ public final class PlayPayments implements AutoCloseable {
     return caller.sign(
         "POST",
         path(project),
-        new TreeMap<>(Map.of("content-type", "application/json", PaymentHeader.NAME, header)),
+        new TreeMap<>(Map.of("content-type", "application/json", PaymentEndpoints.HEADER, header)),
         ("{\"amount\":" + amount + "}").getBytes(java.nio.charset.StandardCharsets.UTF_8));
   }
 
@@ -285,7 +285,7 @@ public final class PlayPayments implements AutoCloseable {
   void follow() {
     makeDue();
     // Those of other tests are in the same table.
-    while (due.round() > 0) {
+    while (payments.round() > 0) {
       continue;
     }
   }

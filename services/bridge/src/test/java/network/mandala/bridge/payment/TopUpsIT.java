@@ -19,13 +19,14 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import network.mandala.accounting.money.EntryKind;
 import network.mandala.accounting.money.Network;
-import network.mandala.bridge.chain.WalletKeys;
 import network.mandala.bridge.testing.RawClient;
 import network.mandala.bridge.testing.RawClient.Answer;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.identity.bsv.WalletKey;
 import network.mandala.ledger.journal.EntryQuery;
 import network.mandala.ledger.testing.MySqlServer;
+import network.mandala.wallet.chain.WalletKeys;
+import network.mandala.wallet.payment.PaymentState;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -104,7 +105,7 @@ class TopUpsIT {
     assertThat(answer.body().toString())
         .isEqualTo("{\"message\":\"Paid 1000 sats. New balance: 1000\"}");
     assertThat(play.balance(project)).isEqualTo(1000);
-    assertThat(play.payments.find(paid.id()).orElseThrow().state()).isEqualTo(PaymentState.TRUSTED);
+    assertThat(play.payments.state(paid.id())).isEqualTo(PaymentState.TRUSTED);
   }
 
   /** Some published clients take any answer but 402 for a payment that was made. */
@@ -311,7 +312,7 @@ class TopUpsIT {
     var project = play.project(OWNER, Network.TEST);
     var prefix = prefix(owner, project, 10);
     var stolen =
-        new network.mandala.bridge.chain.PlayCoins.Paid(
+        new network.mandala.wallet.chain.PlayCoins.Paid(
             utxos(OWNER).pay(10, script(OWNER, prefix, SUFFIX)).transaction(),
             utxos(OWNER).pay(10, script(OWNER, prefix, SUFFIX)).unproven(),
             utxos(OTHER).utxo(1));

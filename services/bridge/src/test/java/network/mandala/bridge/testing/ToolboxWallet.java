@@ -8,15 +8,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import network.mandala.accounting.money.Network;
-import network.mandala.bridge.chain.Transaction;
-import network.mandala.bridge.chain.TxId;
 import network.mandala.identity.bsv.WalletKey;
+import network.mandala.wallet.chain.MockChainServices.MockChain;
+import network.mandala.wallet.chain.Transaction;
+import network.mandala.wallet.chain.TxId;
 
 /**
  * The published {@code @bsv/wallet-toolbox} behind the HTTP interface of BSV Desktop, and the mock
  * chain on which it pays. Thread-safe.
  */
-public final class ToolboxWallet implements AutoCloseable {
+public final class ToolboxWallet implements MockChain, AutoCloseable {
   private static final int USUAL_PORT = 3321;
 
   private final NodeProgram program;
@@ -43,6 +44,7 @@ public final class ToolboxWallet implements AutoCloseable {
     return "http://127.0.0.1:" + port;
   }
 
+  @Override
   public Network network() {
     return network;
   }
@@ -58,12 +60,14 @@ public final class ToolboxWallet implements AutoCloseable {
   }
 
   /** Whether the chain accepts it, or did so before. */
+  @Override
   public boolean broadcast(Transaction transaction) {
     var hex = HexFormat.of().formatHex(transaction.bytes());
     return ask(Map.of("ask", "broadcast", "hex", hex)).booleanValue();
   }
 
   /** What the chain has accepted since its newest block. */
+  @Override
   public List<Transaction> unmined() {
     return ask("unmined")
         .valueStream()
@@ -71,10 +75,12 @@ public final class ToolboxWallet implements AutoCloseable {
         .toList();
   }
 
+  @Override
   public void mine() {
     ask("mine");
   }
 
+  @Override
   public List<TxId> newestBlock() {
     return ask("block").valueStream().map(id -> new TxId(id.asText())).toList();
   }

@@ -1,8 +1,0 @@
-package network.mandala.bridge.chain;
-
-/** Malformed or invalid blockchain data. */
-public final class InvalidChainData extends IllegalArgumentException {
-  InvalidChainData(String message) {
-    super(message);
-  }
-}
