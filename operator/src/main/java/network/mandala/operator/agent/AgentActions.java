@@ -227,7 +227,7 @@ final class AgentActions {
           case AgentPlan.Run run when run.target().content().isScheduled() -> OptionalInt.empty();
           case AgentPlan.Run run when run.pause() != null -> AgentReplicas.toZero(live.get());
           case AgentPlan.Run run ->
-              AgentSleep.isAsleep(observed, run, now)
+              AgentSleep.isAsleep(observed.traffic(), run, now)
                   ? toZeroUnlessRequested(observed, live.get())
                   : AgentReplicas.toWrite(observed, run.target().content(), live.get());
           case AgentPlan.Suspend suspend -> AgentReplicas.toZero(live.get());
@@ -262,7 +262,7 @@ final class AgentActions {
           .filter(deployment -> QuotaDiagnosis.fitsAgain(observed, deployment))
           .forEach(deployment -> touch(deployment, now));
     }
-    AgentDatabases.lackingPods(observed, plan.databases(observed))
+    AgentDatabases.lackingPods(observed.databases(), plan.databases(observed))
         .forEach(server -> touch(server, now));
   }
 

@@ -143,7 +143,10 @@ public final class AgentChildren {
   private DesiredObjects unrestricted(AgentPlan plan) {
     return switch (plan) {
       case AgentPlan.Leave leave -> {
-        var traffic = AgentTraffic.whileHeld(observed, now);
+        var traffic =
+            AgentPlan.held(observed)
+                .map(held -> AgentTraffic.whileHeld(observed.traffic(), held, now))
+                .orElse(List.of());
         yield new DesiredObjects(
             traffic, traffic.isEmpty() ? Set.of() : Set.of(EndpointSlice.class));
       }
@@ -181,7 +184,7 @@ public final class AgentChildren {
     // Callers of a protected agent must not depend on any other write.
     desired.addAll(
         AgentAccess.isProtected(observed.spec()) ? 0 : desired.size(),
-        AgentTraffic.desired(observed, run, now));
+        AgentTraffic.desired(observed.traffic(), run, now));
     if (content.hasFrontend()) {
       var spec = observed.spec().frontend();
       desired.add(
@@ -190,7 +193,7 @@ public final class AgentChildren {
         desired.add(AgentDisruptionBudget.ofFrontend(observed.names()));
       }
       desired.add(AgentService.ofFrontend(observed.names()));
-      desired.addAll(AgentRoutes.frontendRoutes(observed));
+      desired.addAll(AgentRoutes.frontendRoutes(observed.traffic()));
     }
     if (!content.isScheduled() && AgentReplicas.isAutoscaled(observed, content)) {
       desired.add(AgentAutoscaler.desired(observed.names(), observed.spec().scaling()));
@@ -230,11 +233,11 @@ public final class AgentChildren {
         && observed.frontend().deployment() != null) {
       desired.add(frontend(observed, suspend.project(), suspend.target().content()).desired(0));
     }
-    if (AgentFunds.isUnpaid(observed)) {
-      desired.addAll(AgentRoutes.activator(observed));
-      desired.addAll(AgentRoutes.routes(observed));
+    if (AgentFunds.isUnpaid(observed.traffic())) {
+      desired.addAll(AgentRoutes.activator(observed.traffic()));
+      desired.addAll(AgentRoutes.routes(observed.traffic()));
       if (observed.spec().frontend() != null) {
-        desired.addAll(AgentRoutes.frontendRoutes(observed));
+        desired.addAll(AgentRoutes.frontendRoutes(observed.traffic()));
       }
     }
     desired.addAll(RetainedObjects.of(observed, desired, observed.status().releases()));
@@ -308,7 +311,8 @@ public final class AgentChildren {
       }
       for (var database : plan.databases(observed)) {
         if (request.target().equals(database.engine().word())) {
-          DatabaseOneOffs.pod(observed, database, OneOff.jobName(observed.name(), request.id()))
+          DatabaseOneOffs.pod(
+                  observed.databases(), database, OneOff.jobName(observed.name(), request.id()))
               .ifPresent(pod -> jobs.add(OneOffJob.of(observed.names(), request, pod, Map.of())));
         }
       }
@@ -318,7 +322,7 @@ public final class AgentChildren {
 
   private List<HasMetadata> databases(AgentPlan plan) {
     return AgentDatabases.desired(
-        observed, plan.databases(observed), plan instanceof AgentPlan.Suspend);
+        observed.databases(), plan.databases(observed), plan instanceof AgentPlan.Suspend);
   }
 
   private Optional<HasMetadata> volume() {

@@ -149,7 +149,7 @@ record AgentDecision(AgentPlan plan, List<Action> actions) {
     actions.add(
         plan.unresolvedImage(observed).<Action>map(ResolveTag::new).orElseGet(ForgetTags::new));
     if (plan instanceof AgentPlan.Run run) {
-      AgentCertificates.due(observed, now).stream()
+      AgentCertificates.due(observed.traffic(), now).stream()
           .map(OrderCertificate::new)
           .forEach(actions::add);
       StartingPods.needingForwarder(observed, run, now)
@@ -160,7 +160,7 @@ record AgentDecision(AgentPlan plan, List<Action> actions) {
     if (observed.settings().acme()) {
       actions.add(new CleanUpChallenges());
     }
-    observed.changedDomains().stream().map(WakeClaimants::new).forEach(actions::add);
+    observed.traffic().changedDomains().stream().map(WakeClaimants::new).forEach(actions::add);
     if (observed.specChanged()) {
       actions.add(new WakeFrontends());
     }
@@ -180,15 +180,15 @@ record AgentDecision(AgentPlan plan, List<Action> actions) {
   }
 
   private static Optional<CloseRoutes> closing(Observed observed) {
-    var routes = AgentAccess.liveRoutes(observed);
+    var routes = AgentAccess.liveRoutes(observed.traffic());
     return (observed.isPublic() && !AgentAccess.isProtected(observed.spec()))
             || routes.isEmpty()
-            || AgentAccess.isApplied(observed)
+            || AgentAccess.isApplied(observed.traffic())
         ? Optional.empty()
         : Optional.of(
             new CloseRoutes(
-                observed.misread() == null ? AgentTraffic.closing(observed) : List.of(),
-                AgentAccess.isExposed(observed) ? routes : List.of()));
+                observed.misread() == null ? AgentTraffic.closing(observed.traffic()) : List.of(),
+                AgentAccess.isExposed(observed.traffic()) ? routes : List.of()));
   }
 
   /** Only as the first attempt. A template exists only after an earlier build of the agent. */
@@ -196,8 +196,8 @@ record AgentDecision(AgentPlan plan, List<Action> actions) {
     if (!(plan.build() instanceof BuildStep.Underway(var input, _))
         || observed.status().build() == null
         || observed.isFork()
-        || Builds.recorded(observed, input) != null
-        || Builds.job(observed, input).isPresent()) {
+        || Builds.recorded(observed.builds(), input) != null
+        || Builds.job(observed.builds(), input).isPresent()) {
       return Optional.empty();
     }
     var planned = Labels.annotation(observed.agent(), ResourceAnnotations.PLAN);
@@ -213,12 +213,13 @@ record AgentDecision(AgentPlan plan, List<Action> actions) {
     stopped.addAll(EgressPlan.jobsToStop(observed, now));
     var resumed = new ArrayList<>(PlannedCommands.jobsToResume(observed, plan));
     for (var database : databases) {
-      var turn = new DatabaseTurn(observed, database, plan instanceof AgentPlan.Suspend);
+      var turn =
+          new DatabaseTurn(observed.databases(), database, plan instanceof AgentPlan.Suspend);
       stopped.addAll(turn.jobsToStop(now));
       turn.jobToResume().ifPresent(resumed::add);
     }
     if (plan.build() instanceof BuildStep.Underway(var input, _)) {
-      Builds.job(observed, input)
+      Builds.job(observed.builds(), input)
           .filter(BuildQueue::isWaiting)
           .filter(
               job ->
@@ -228,7 +229,7 @@ record AgentDecision(AgentPlan plan, List<Action> actions) {
                       observed.settings().build().dockerfiles()))
           .ifPresent(resumed::add);
     }
-    var marks = DatabaseWork.newMarks(observed, databases);
+    var marks = DatabaseWork.newMarks(observed.databases(), databases);
     return Stream.<Stream<? extends Action>>of(
             stopped.stream().map(StopJob::new),
             resumed.stream().map(ResumeJob::new),

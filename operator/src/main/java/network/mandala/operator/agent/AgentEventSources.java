@@ -33,7 +33,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
+import network.mandala.crds.project.ProjectStatus;
 import network.mandala.operator.agent.domain.DomainClaim;
 import network.mandala.operator.agent.release.AgentRevision;
 import network.mandala.operator.agent.release.AgentSecrets;
@@ -173,6 +175,15 @@ final class AgentEventSources {
 
   Optional<Project> project(String name) {
     return projects.get(new ResourceID(name));
+  }
+
+  /** Empty until the namespace's project has an ID. */
+  Optional<String> projectId(String namespace) {
+    return Namespaces.projectOf(namespace)
+        .flatMap(this::project)
+        .map(Project::getStatus)
+        .map(ProjectStatus::projectId)
+        .filter(id -> !id.isEmpty());
   }
 
   List<Pod> podsIn(String namespace) {

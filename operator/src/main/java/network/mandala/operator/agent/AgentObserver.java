@@ -44,6 +44,7 @@ import network.mandala.operator.agent.observed.DomainDecision;
 import network.mandala.operator.agent.observed.LiveDeployment;
 import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.agent.observed.ObservedFrontend;
+import network.mandala.operator.agent.observed.ObservedQuota;
 import network.mandala.operator.agent.observed.Siblings;
 import network.mandala.operator.agent.plan.AgentRoutes;
 import network.mandala.operator.agent.plan.DataJobs;
@@ -164,7 +165,7 @@ final class AgentObserver {
                 pods.stream())
             .toList(),
         live.get(false),
-        RestorePause.isDue(cached) ? loadOtherWorkloads(cached, client) : List.of());
+        RestorePause.isDue(cached.databases()) ? loadOtherWorkloads(cached, client) : List.of());
   }
 
   private static List<HasMetadata> loadOtherWorkloads(Observed cached, KubernetesClient client) {
@@ -216,15 +217,17 @@ final class AgentObserver {
         all(PersistentVolumeClaim.class, context),
         pods,
         domains(agent, project, context, now),
-        both(agent, sources::quotasIn),
+        new ObservedQuota(
+            both(agent, sources::quotasIn),
+            lacksPods(jobs, context, deployment, frontend.deployment(), egressProxy)
+                ? both(agent, sources::podsIn)
+                : List.of()),
         activity,
         activity != null || needsActivator(agent, open) ? activator.address() : "",
         tag(agent.getSpec().source().image()),
         certificate.names(),
         ledgerClient.prices().orElse(null),
-        lacksPods(jobs, context, deployment, frontend.deployment(), egressProxy)
-            ? both(agent, sources::podsIn)
-            : List.of(),
+        account(namespace),
         symptoms.load(pods, deployment, now),
         siblings(agent, revisions, jobs),
         access.load(agent, project, deployment, activity, now),
@@ -399,5 +402,9 @@ final class AgentObserver {
         .getSecondaryResourcesAsStream(kind)
         .sorted(Comparator.comparing((R child) -> child.getMetadata().getName()))
         .toList();
+  }
+
+  private String account(String namespace) {
+    return ledgerClient.apiKeys().flatMap(_ -> sources.projectId(namespace)).orElse("");
   }
 }

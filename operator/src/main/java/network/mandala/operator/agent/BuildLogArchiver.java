@@ -85,7 +85,7 @@ final class BuildLogArchiver {
               ? Optional.of(BuildInput.jobName(observed.name(), known.key()))
               : Optional.empty();
       case BuildStep.Stopped stopped -> {
-        var recorded = Builds.recorded(observed, stopped.input());
+        var recorded = Builds.recorded(observed.builds(), stopped.input());
         yield recorded == null || recorded.finishedAt() == null
             ? Optional.of(stopped.input().jobName())
             : Optional.empty();

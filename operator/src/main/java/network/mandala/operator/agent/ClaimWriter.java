@@ -92,7 +92,8 @@ record ClaimWriter(KubernetesClient client, Duration keepFor) {
         if (successor.isEmpty()) {
           // The end of a task may be what allows this removal, and the status does not have it yet.
           changes.putAll(
-              ClaimChanges.savedStatus(claim, DatabaseWork.statusesWithResults(observed)));
+              ClaimChanges.savedStatus(
+                  claim, DatabaseWork.statusesWithResults(observed.databases())));
         }
         annotate(claim, changes);
       } else if (!claim.claim().getMetadata().getOwnerReferences().isEmpty()) {

@@ -39,7 +39,7 @@ final class RetainedObjects {
             revisions,
             secretsKept(observed, revisions, jobs),
             AgentSecrets.desired(observed, revisions, jobs),
-            AgentCertificates.kept(observed))
+            AgentCertificates.kept(observed.traffic()))
         .flatMap(List::stream)
         .map(object -> (HasMetadata) object)
         .filter(object -> !names.contains(id(object)))

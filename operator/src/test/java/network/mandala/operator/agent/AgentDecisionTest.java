@@ -25,7 +25,7 @@ class AgentDecisionTest {
 
   @Test
   void anOpenRouteOfAPrivateAgentIsClosedBeforeAnythingElse() {
-    var route = AgentRoutes.ingress(AnAgent.asking("source: {image: a}").observed());
+    var route = AgentRoutes.ingress(AnAgent.asking("source: {image: a}").observed().traffic());
     var agent = AnAgent.asking("{source: {image: a}, access: private}").with(route);
 
     assertThat(AgentDecision.of(agent.observed(), NOW).actions())
@@ -73,7 +73,7 @@ class AgentDecisionTest {
 
   @Test
   void aGitAgentWithoutItsPlanStillStopsAndCloses() {
-    var route = AgentRoutes.ingress(replaced("access: public").observed());
+    var route = AgentRoutes.ingress(replaced("access: public").observed().traffic());
 
     assertThat(AgentDecision.of(replaced("suspend: true").observed(), NOW).plan())
         .isInstanceOf(AgentPlan.Suspend.class);

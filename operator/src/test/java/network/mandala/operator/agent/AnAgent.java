@@ -44,6 +44,7 @@ import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.agent.observed.ObservedAccess;
 import network.mandala.operator.agent.observed.ObservedFrontend;
 import network.mandala.operator.agent.observed.ObservedGateway;
+import network.mandala.operator.agent.observed.ObservedQuota;
 import network.mandala.operator.agent.observed.Siblings;
 import network.mandala.operator.agent.observed.Symptoms;
 import network.mandala.operator.agent.plan.AgentRoutes;
@@ -464,7 +465,7 @@ public final class AnAgent {
     frontend =
         new ObservedFrontend(
             pods,
-            AgentRoutes.frontendIngress(observed()),
+            AgentRoutes.frontendIngress(observed().traffic()),
             frontend.shortNameOwner(),
             frontend.tag());
     return this;
@@ -517,13 +518,13 @@ public final class AnAgent {
         List.copyOf(claims),
         List.copyOf(pods),
         DomainClaim.of(agent.getSpec()).stream().map(this::decision).toList(),
-        List.copyOf(quotas),
+        new ObservedQuota(List.copyOf(quotas), neighbors),
         activity,
         activatorAddress,
         tag,
         certificate,
         prices,
-        neighbors,
+        account,
         symptoms,
         siblings,
         access,
@@ -537,6 +538,12 @@ public final class AnAgent {
   }
 
   private Siblings siblings = Siblings.NONE;
+  private String account = "";
+
+  public AnAgent withAccount(String id) {
+    account = id;
+    return this;
+  }
 
   public AnAgent beside(Agent other) {
     siblings =

@@ -80,7 +80,7 @@ class FrontendReleasesTest {
     var agent = AnAgent.asking(WITH_FRONTEND);
     var target = agent.target("a:1");
     agent.recorded(target).running(target, 1, 1).serving(target, 1, 1);
-    agent.with(AgentRoutes.ingress(agent.observed()));
+    agent.with(AgentRoutes.ingress(agent.observed().traffic()));
     // Recorded in one pass, active in the next.
     agent.with(status(agent)).with(status(agent));
 
@@ -116,7 +116,7 @@ class FrontendReleasesTest {
     var agent = AnAgent.asking(WITH_FRONTEND);
     var target = agent.target("a:1");
     agent.recorded(target).running(target, 1, 1).serving(target, 0, 1);
-    agent.with(AgentRoutes.ingress(agent.observed()));
+    agent.with(AgentRoutes.ingress(agent.observed().traffic()));
 
     var missing =
         agent.with(APod.ofFrontend(target).waiting("ErrImagePull", "not found").pod()).observed();

@@ -35,14 +35,14 @@ class ReadableAddressTest {
     var agent = agent(field, ADDRESS).behindTheActivator();
 
     assertThat(hostsOfLease(agent)).containsExactly(READABLE, BY_ID);
-    assertThat(AgentRoutes.ingress(agent.observed()).getSpec().getRules())
+    assertThat(AgentRoutes.ingress(agent.observed().traffic()).getSpec().getRules())
         .map(
             rule ->
                 rule.getHost()
                     + " "
                     + rule.getHttp().getPaths().getFirst().getBackend().getService().getName())
         .containsExactly(READABLE + " hello-door", BY_ID + " hello-door");
-    assertThat(AgentRoutes.routes(agent.behind(ObservedGateway.NONE).observed()))
+    assertThat(AgentRoutes.routes(agent.behind(ObservedGateway.NONE).observed().traffic()))
         .map(route -> ((HTTPRoute) route).getSpec())
         .map(
             spec ->
@@ -53,10 +53,13 @@ class ReadableAddressTest {
 
   @Test
   void anOpenRouteOfTheReadableHostAloneCountsAsExposed() {
-    var open = AgentRoutes.routes(agent("", ADDRESS).behind(ObservedGateway.NONE).observed());
+    var open =
+        AgentRoutes.routes(agent("", ADDRESS).behind(ObservedGateway.NONE).observed().traffic());
     var live = new ObservedGateway(List.of((HTTPRoute) open.getLast()), true, List.of());
 
-    assertThat(AgentAccess.isExposed(agent("access: private", ADDRESS).behind(live).observed()))
+    assertThat(
+            AgentAccess.isExposed(
+                agent("access: private", ADDRESS).behind(live).observed().traffic()))
         .isTrue();
   }
 
@@ -79,11 +82,11 @@ class ReadableAddressTest {
 
   @Test
   void bothHostsShareOneCertificateWhicheverIsTheMainOne() {
-    var tls = AgentRoutes.ingress(agent("", ADDRESS).observed()).getSpec().getTls();
+    var tls = AgentRoutes.ingress(agent("", ADDRESS).observed().traffic()).getSpec().getTls();
     var other = agent("", new ProjectAddress(ADDRESS.label(), false));
 
     assertThat(tls).map(IngressTLS::getHosts).containsExactly(List.of(BY_ID, READABLE));
-    assertThat(AgentRoutes.ingress(other.observed()).getSpec().getTls()).isEqualTo(tls);
+    assertThat(AgentRoutes.ingress(other.observed().traffic()).getSpec().getTls()).isEqualTo(tls);
   }
 
   @ParameterizedTest
@@ -113,7 +116,7 @@ class ReadableAddressTest {
   void everyHostOfAFrontendIsAnOriginThatItsAgentIsTold() {
     var observed = agent("frontend: {image: b}", ADDRESS).observed();
 
-    assertThat(AgentRoutes.frontendIngress(observed).getSpec().getRules())
+    assertThat(AgentRoutes.frontendIngress(observed.traffic()).getSpec().getRules())
         .hasSize(4)
         .map(rule -> "https://" + rule.getHost())
         .containsExactly(observed.names().frontendOrigins().split(",", -1));
@@ -121,7 +124,7 @@ class ReadableAddressTest {
 
   private static String[] hostsOfLease(AnAgent agent) {
     return Labels.annotation(
-            AgentRoutes.activator(agent.observed()).getFirst(), ObjectAnnotations.HOSTS)
+            AgentRoutes.activator(agent.observed().traffic()).getFirst(), ObjectAnnotations.HOSTS)
         .split(" ", -1);
   }
 

@@ -3,6 +3,7 @@ package network.mandala.operator.agent.diagnosis;
 import java.util.Optional;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.operator.agent.observed.Observed;
+import network.mandala.operator.agent.observed.ObservedJobs;
 import network.mandala.operator.agent.release.Target;
 import network.mandala.operator.build.BuildInput;
 import network.mandala.operator.reconcile.Labels;
@@ -31,7 +32,7 @@ public final class LostNodeDiagnosis {
   }
 
   /** A Job with a failure policy replaces a pod only when it has ended. */
-  public static Optional<Problem> ofBuild(Observed observed, BuildInput build) {
+  public static Optional<Problem> ofBuild(ObservedJobs observed, BuildInput build) {
     return LostPod.among(
             observed.podsOf(Labels.COMPONENT_BUILD).stream()
                 .filter(pod -> pod.getMetadata().getName().startsWith(build.jobName())))

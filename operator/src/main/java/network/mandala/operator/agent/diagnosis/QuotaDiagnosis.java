@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.util.Optional;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.operator.agent.observed.Observed;
+import network.mandala.operator.agent.observed.ObservedJobs;
 import network.mandala.operator.build.BuildInput;
 import network.mandala.operator.build.BuildJob;
 import network.mandala.operator.database.DatabaseEngine;
@@ -24,7 +25,7 @@ public final class QuotaDiagnosis {
   private QuotaDiagnosis() {}
 
   /** For a build without a pod. The quota may be full, or the Job may be new. */
-  public static Problem ofBuild(Observed observed, BuildInput input) {
+  public static Problem ofBuild(ObservedJobs observed, BuildInput input) {
     var pod =
         BuildJob.desired(input, observed.settings().build()).getSpec().getTemplate().getSpec();
     var shortage = shortage(observed, input.namespace(), pod);
@@ -49,7 +50,8 @@ public final class QuotaDiagnosis {
         .filter(_ -> observed.volumes().find(observed.names().volume()).isEmpty())
         .map(
             storage ->
-                QuotaShortage.ofVolume(observed.namespace(), observed.quotas(), storage.size())
+                QuotaShortage.ofVolume(
+                        observed.namespace(), observed.quota().quotas(), storage.size())
                     .words())
         .filter(words -> !words.isEmpty())
         .map(
@@ -74,7 +76,7 @@ public final class QuotaDiagnosis {
   }
 
   /** For a Job without a pod; empty if the pod fits the quota. */
-  public static Optional<Problem> ofJob(Observed observed, Job job, String subject) {
+  public static Optional<Problem> ofJob(ObservedJobs observed, Job job, String subject) {
     return Optional.of(
             shortage(observed, observed.namespace(), job.getSpec().getTemplate().getSpec()).words())
         .filter(words -> !words.isEmpty())
@@ -87,7 +89,7 @@ public final class QuotaDiagnosis {
 
   /** For a database without a pod; empty if the pod fits the quota. */
   public static Optional<Problem> ofDatabase(
-      Observed observed, DatabaseEngine engine, StatefulSet server) {
+      ObservedJobs observed, DatabaseEngine engine, StatefulSet server) {
     var words =
         shortage(observed, observed.namespace(), server.getSpec().getTemplate().getSpec()).words();
     return words.isEmpty()
@@ -131,8 +133,9 @@ public final class QuotaDiagnosis {
     return shortage(observed, observed.namespace(), deployment.getSpec().getTemplate().getSpec());
   }
 
-  private static QuotaShortage shortage(Observed observed, String namespace, PodSpec pod) {
-    return QuotaShortage.of(namespace, observed.quotas(), observed.neighbors(), pod);
+  private static QuotaShortage shortage(ObservedJobs observed, String namespace, PodSpec pod) {
+    return QuotaShortage.of(
+        namespace, observed.quota().quotas(), observed.quota().neighbors(), pod);
   }
 
   /**

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import network.mandala.operator.agent.observed.Observed;
+import network.mandala.operator.agent.observed.ObservedJobs;
 import network.mandala.operator.agent.release.AgentSecrets;
 import network.mandala.operator.database.DatabaseCredentials;
 import network.mandala.operator.reconcile.Problem;
@@ -34,7 +34,7 @@ public final class Redaction {
   }
 
   /** Redacts the agent's plain and secret variables. */
-  public static Redaction of(Observed observed) {
+  public static Redaction of(ObservedJobs observed) {
     return new Redaction(
         Stream.concat(observed.spec().env().values().stream(), AgentSecrets.values(observed))
             .toList());

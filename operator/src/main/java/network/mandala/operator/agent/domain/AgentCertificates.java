@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import network.mandala.crds.agent.DomainCertificate;
 import network.mandala.crds.agent.DomainStatus;
 import network.mandala.operator.agent.observed.DomainDecision;
-import network.mandala.operator.agent.observed.Observed;
+import network.mandala.operator.agent.observed.ObservedTraffic;
 import network.mandala.operator.certificate.CertificateFailure;
 import network.mandala.operator.certificate.CertificateRequest;
 import network.mandala.operator.certificate.CertificateSecret;
@@ -25,7 +25,7 @@ public final class AgentCertificates {
   private AgentCertificates() {}
 
   /** The Secrets that are used, and those of domains that may be routed again. */
-  public static List<Secret> kept(Observed observed) {
+  public static List<Secret> kept(ObservedTraffic observed) {
     var names =
         DomainClaim.of(observed.spec()).stream()
             .map(DomainClaim::host)
@@ -38,20 +38,20 @@ public final class AgentCertificates {
   }
 
   /** Certificates that are missing or due for renewal. */
-  public static List<CertificateRequest> due(Observed observed, Instant now) {
+  public static List<CertificateRequest> due(ObservedTraffic observed, Instant now) {
     return routed(observed)
         .filter(host -> CertificateSecret.isDue(observed.secrets(), host, now))
         .map(host -> request(observed, host))
         .toList();
   }
 
-  private static Stream<String> routed(Observed observed) {
+  private static Stream<String> routed(ObservedTraffic observed) {
     return observed.settings().acme()
         ? AgentHosts.in(observed, DomainDecision.Routing.ROUTED).map(DomainDecision::host)
         : Stream.empty();
   }
 
-  private static CertificateRequest request(Observed observed, String host) {
+  private static CertificateRequest request(ObservedTraffic observed, String host) {
     var agent = observed.agent();
     var metadata = observed.names().metadata(observed.name());
     return new CertificateRequest(

@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.DomainTarget;
 import network.mandala.operator.agent.observed.DomainDecision;
-import network.mandala.operator.agent.observed.Observed;
+import network.mandala.operator.agent.observed.ObservedTraffic;
 
 /** The host names of an agent. */
 public final class AgentHosts {
@@ -13,32 +13,33 @@ public final class AgentHosts {
   private AgentHosts() {}
 
   /** The agent's own host names and its routed domains. */
-  public static List<String> routed(Observed observed) {
+  public static List<String> routed(ObservedTraffic observed) {
     return Stream.concat(
             observed.names().hosts(observed.name()).stream(), domains(observed, DomainTarget.AGENT))
         .toList();
   }
 
   /** The domains routed to a target. */
-  static Stream<String> domains(Observed observed, DomainTarget target) {
+  static Stream<String> domains(ObservedTraffic observed, DomainTarget target) {
     return in(observed, DomainDecision.Routing.ROUTED)
         .filter(decision -> decision.status().leadsTo() == target)
         .map(DomainDecision::host);
   }
 
   /** Domains that another agent has, or that the installation reserves. */
-  public static List<DomainDecision> refused(Observed observed) {
+  public static List<DomainDecision> refused(ObservedTraffic observed) {
     return in(observed, DomainDecision.Routing.TAKEN, DomainDecision.Routing.RESERVED).toList();
   }
 
   /** Unverified domains, without their aliases. */
-  public static List<DomainDecision> unverified(Observed observed) {
+  public static List<DomainDecision> unverified(ObservedTraffic observed) {
     return in(observed, DomainDecision.Routing.UNVERIFIED)
         .filter(decision -> !decision.isImplied())
         .toList();
   }
 
-  public static Stream<DomainDecision> in(Observed observed, DomainDecision.Routing... routings) {
+  public static Stream<DomainDecision> in(
+      ObservedTraffic observed, DomainDecision.Routing... routings) {
     var wanted = Set.of(routings);
     return observed.domains().stream().filter(decision -> wanted.contains(decision.routing()));
   }

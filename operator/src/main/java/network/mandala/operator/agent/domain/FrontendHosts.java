@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import network.mandala.crds.agent.DomainTarget;
 import network.mandala.operator.agent.observed.AgentNames;
-import network.mandala.operator.agent.observed.Observed;
+import network.mandala.operator.agent.observed.ObservedTraffic;
 
 /**
  * The host names of a frontend. Each has its own; the first in a project also has the short one.
@@ -14,7 +14,7 @@ public final class FrontendHosts {
   private FrontendHosts() {}
 
   /** The routed host names, the preferred one first. */
-  public static List<String> routed(Observed observed) {
+  public static List<String> routed(ObservedTraffic observed) {
     var hosts = new ArrayList<String>();
     if (observed.frontend().shortNameOwner().isEmpty()) {
       hosts.addAll(observed.names().hosts(AgentNames.SHORT_FRONTEND));
@@ -24,11 +24,11 @@ public final class FrontendHosts {
     return List.copyOf(hosts);
   }
 
-  public static String url(Observed observed) {
+  public static String url(ObservedTraffic observed) {
     return observed.settings().url().of(routed(observed).getFirst());
   }
 
-  public static String shortName(Observed observed) {
+  public static String shortName(ObservedTraffic observed) {
     return observed.names().host(AgentNames.SHORT_FRONTEND);
   }
 }

@@ -3,7 +3,6 @@ package network.mandala.operator.agent.observed;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.ResourceQuota;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -13,17 +12,12 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import network.mandala.accounting.price.PriceList;
 import network.mandala.agent.application.Applications;
 import network.mandala.agent.volume.AgentClaim;
-import network.mandala.crds.agent.Access;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.agent.AgentSpec;
-import network.mandala.crds.agent.AgentStatus;
-import network.mandala.crds.agent.DomainStatus;
 import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.identity.HexId;
@@ -34,7 +28,7 @@ import network.mandala.operator.reconcile.Problem;
 import network.mandala.operator.registry.TagAnswer;
 
 /**
- * A snapshot of one agent and its surroundings.
+ * A snapshot of one agent and its surroundings. The rules of a subject get only their part of it.
  *
  * @param deployment null when there is none
  * @param schedule null when there is none
@@ -46,13 +40,12 @@ import network.mandala.operator.registry.TagAnswer;
  * @param claims of volumes
  * @param pods of all its components
  * @param domains what is decided about each domain of the spec
- * @param quotas of the namespace, and of that where a Dockerfile is built
  * @param activity records the last request; null if there is none
  * @param activatorAddress empty if the activator is absent or not needed
  * @param tag the registry's answer for the spec's image tag; null if there is none yet
  * @param certificate the provider's wildcard certificate; null if there is none
  * @param prices null without a ledger, or until they are loaded
- * @param neighbors all managed pods in these namespaces, to explain a full quota
+ * @param account the project's ID in the ledger; empty without a ledger, or until it has one
  * @param symptoms of a pod that runs and is not ready; null when there is none
  * @param storedPlan the registry's answer for a plan of its repository; null if there is none
  * @param misread set if the Agent or its Project has a field that this release does not know, or if
@@ -75,20 +68,58 @@ public record Observed(
     List<PersistentVolumeClaim> claims,
     List<Pod> pods,
     List<DomainDecision> domains,
-    List<ResourceQuota> quotas,
+    ObservedQuota quota,
     Lease activity,
     String activatorAddress,
     TagAnswer tag,
     ProvidedNames certificate,
     PriceList prices,
-    List<Pod> neighbors,
+    String account,
     Symptoms symptoms,
     Siblings siblings,
     ObservedAccess access,
     PlanAnswer storedPlan,
-    Problem misread) {
+    Problem misread)
+    implements ObservedJobs {
 
   private static final int LONGEST_NAME = 200;
+
+  public ObservedBuilds builds() {
+    return new ObservedBuilds(
+        agent, settings, project, jobs, pods, secrets, quota, siblings.buildQueue());
+  }
+
+  public ObservedDatabases databases() {
+    return new ObservedDatabases(
+        agent,
+        settings,
+        project,
+        jobs,
+        pods,
+        secrets,
+        quota,
+        servers,
+        volumes(),
+        deployment,
+        siblings);
+  }
+
+  public ObservedTraffic traffic() {
+    return new ObservedTraffic(
+        agent,
+        settings,
+        project,
+        deployment,
+        ingress,
+        gateway,
+        frontend,
+        domains,
+        secrets,
+        certificate,
+        activity,
+        activatorAddress,
+        access);
+  }
 
   /** With what was read past the caches. */
   public Observed withWork(
@@ -139,84 +170,18 @@ public record Observed(
         claims,
         livePods,
         domains,
-        quotas,
+        quota,
         activity,
         activatorAddress,
         tag,
         certificate,
         prices,
-        neighbors,
+        account,
         symptoms,
         others,
         access,
         storedPlan,
         misread);
-  }
-
-  public String name() {
-    return agent.getMetadata().getName();
-  }
-
-  public String namespace() {
-    return agent.getMetadata().getNamespace();
-  }
-
-  public String projectName() {
-    return names().project();
-  }
-
-  /** Distinguishes the project from a later one of the same name. */
-  public String projectUid() {
-    return project instanceof ProjectGate.Open open ? open.uid() : "";
-  }
-
-  public AgentSpec spec() {
-    return agent.getSpec();
-  }
-
-  /** Whether the spec asks for a program that requests can reach. */
-  public boolean wantsPort() {
-    return isPublic() && spec().schedule() == null && !spec().ports().isEmpty();
-  }
-
-  /** Whether it has a URL, though perhaps for members only. */
-  public boolean isPublic() {
-    return spec().effectiveAccess() != Access.PRIVATE;
-  }
-
-  /** Whether it runs the code of a stranger's pull request. */
-  public boolean isFork() {
-    return !Labels.label(agent, LabelKeys.FORK).isEmpty();
-  }
-
-  /** Whether its routes are HTTPRoutes instead of Ingresses. */
-  public boolean usesGateway() {
-    return settings.ingress().gateway().isSet();
-  }
-
-  public AgentStatus status() {
-    return agent.getStatus() == null ? AgentStatus.empty() : agent.getStatus();
-  }
-
-  /** The spec was changed since the status was written. */
-  public boolean specChanged() {
-    return !agent.getMetadata().getGeneration().equals(status().observedGeneration());
-  }
-
-  /** Domains whose verification changed, and so possibly their owner. */
-  public List<String> changedDomains() {
-    return domains.stream()
-        .map(DomainDecision::status)
-        .filter(
-            now ->
-                status().domains().stream()
-                    .filter(before -> before.host().equals(now.host()))
-                    .noneMatch(
-                        before ->
-                            before.state() == now.state()
-                                && Objects.equals(before.missingSince(), now.missingSince())))
-        .map(DomainStatus::host)
-        .toList();
   }
 
   /** Who pushed the current spec; null if unknown. */
@@ -253,17 +218,6 @@ public record Observed(
   public AgentClaims volumes() {
     return new AgentClaims(
         agent.getMetadata().getUid(), claims.stream().map(AgentClaim::new).toList());
-  }
-
-  public AgentNames names() {
-    return new AgentNames(
-        name(), namespace(), settings.domain(), settings.url(), project.address());
-  }
-
-  public List<Pod> podsOf(String component) {
-    return pods.stream()
-        .filter(pod -> component.equals(pod.getMetadata().getLabels().get(LabelKeys.COMPONENT)))
-        .toList();
   }
 
   /** The agent's own pods that carry this release label. */

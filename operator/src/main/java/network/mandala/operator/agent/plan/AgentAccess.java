@@ -12,7 +12,7 @@ import network.mandala.crds.agent.Access;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.metadata.ObjectAnnotations;
-import network.mandala.operator.agent.observed.Observed;
+import network.mandala.operator.agent.observed.ObservedTraffic;
 import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.reconcile.Problem;
 
@@ -43,44 +43,44 @@ public final class AgentAccess {
   }
 
   /** The pods of forks cannot reach the activator, so they call each other directly. */
-  static boolean usesProxy(Observed observed) {
+  static boolean usesProxy(ObservedTraffic observed) {
     return wantsProxy(observed.spec())
         && !observed.activatorAddress().isEmpty()
         && (observed.isPublic() || !observed.isFork());
   }
 
-  static boolean isLeavingProxy(Observed observed) {
+  static boolean isLeavingProxy(ObservedTraffic observed) {
     return knowsProxy(observed.activity())
         && !usesProxy(observed)
         && !observed.activatorAddress().isEmpty();
   }
 
   /** The policy that its Lease is to have; empty without the proxy. */
-  static String desiredPolicy(Observed observed) {
+  static String desiredPolicy(ObservedTraffic observed) {
     return usesProxy(observed)
         ? AccessPolicy.of(observed.projectName(), observed.spec()).orElseThrow().json()
         : "";
   }
 
   /** The policy that its Lease has; empty if it has none. */
-  static String livePolicy(Observed observed) {
+  static String livePolicy(ObservedTraffic observed) {
     return observed.activity() == null
         ? ""
         : Labels.annotation(observed.activity(), ObjectAnnotations.ACCESS);
   }
 
   /** Whether it may have routes at all. */
-  public static boolean mayBeRouted(Observed observed) {
+  public static boolean mayBeRouted(ObservedTraffic observed) {
     return isProtected(observed.spec()) ? usesProxy(observed) : observed.isPublic();
   }
 
   /** Whether the live Lease and routes let in those whom the spec does. */
-  public static boolean isApplied(Observed observed) {
+  public static boolean isApplied(ObservedTraffic observed) {
     return livePolicy(observed).equals(desiredPolicy(observed)) && !isExposed(observed);
   }
 
   /** Whether a live route lets anybody in, though the spec does not. */
-  public static boolean isExposed(Observed observed) {
+  public static boolean isExposed(ObservedTraffic observed) {
     if (observed.isPublic() && !isProtected(observed.spec())) {
       return false;
     }
@@ -91,7 +91,7 @@ public final class AgentAccess {
   }
 
   /** Those of the agent, without its frontend's. */
-  public static List<HasMetadata> liveRoutes(Observed observed) {
+  public static List<HasMetadata> liveRoutes(ObservedTraffic observed) {
     return Stream.<HasMetadata>concat(
             Stream.ofNullable(observed.ingress()), observed.gateway().routes().stream())
         .filter(route -> (route.getMetadata().getName() + ".").startsWith(observed.name() + "."))
@@ -113,7 +113,7 @@ public final class AgentAccess {
   }
 
   /** Why callers cannot be checked in this installation. */
-  public static Optional<Problem> obstacle(Observed observed) {
+  public static Optional<Problem> obstacle(ObservedTraffic observed) {
     if (!isProtected(observed.spec())) {
       return Optional.empty();
     }

@@ -1,5 +1,6 @@
 package network.mandala.operator.agent.plan;
 
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -8,20 +9,24 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.agent.volume.AgentClaim;
+import network.mandala.crds.agent.AgentCondition;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.Database;
 import network.mandala.crds.agent.DatabaseState;
 import network.mandala.crds.agent.DatabaseStatus;
 import network.mandala.crds.agent.Retain;
+import network.mandala.crds.condition.Actor;
 import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.agent.diagnosis.QuotaDiagnosis;
 import network.mandala.operator.agent.observed.LiveDeployment;
-import network.mandala.operator.agent.observed.Observed;
+import network.mandala.operator.agent.observed.ObservedDatabases;
 import network.mandala.operator.agent.release.DatabaseUse;
 import network.mandala.operator.agent.release.ReleaseContent;
 import network.mandala.operator.database.DatabaseBackups;
@@ -34,7 +39,9 @@ import network.mandala.operator.database.DatabaseStatefulSet;
 import network.mandala.operator.database.DatabaseTask;
 import network.mandala.operator.database.PostgresVersion;
 import network.mandala.operator.project.ProjectGate;
+import network.mandala.operator.reconcile.Conditions;
 import network.mandala.operator.reconcile.Labels;
+import network.mandala.operator.reconcile.Problem;
 
 /** The databases of an agent: their desired objects, readiness and status. */
 public final class AgentDatabases {
@@ -48,7 +55,7 @@ public final class AgentDatabases {
    * and then recreated.
    */
   public static List<HasMetadata> desired(
-      Observed observed, List<DatabaseInput> inputs, boolean stopping) {
+      ObservedDatabases observed, List<DatabaseInput> inputs, boolean stopping) {
     return inputs.stream()
         .flatMap(
             input ->
@@ -68,7 +75,7 @@ public final class AgentDatabases {
 
   /** Another template would restart the server. One that does not answer gets it at once. */
   private static StatefulSet heldWhileInUse(
-      Observed observed, DatabaseInput input, StatefulSet desired) {
+      ObservedDatabases observed, DatabaseInput input, StatefulSet desired) {
     var work = new DatabaseWork(observed, input.engine());
     if (work.server().filter(DatabaseStatefulSet::isRolledOut).isPresent() && work.isInUse()) {
       desired.getMetadata().getAnnotations().put(ObjectAnnotations.CREATE_ONCE, "true");
@@ -76,18 +83,19 @@ public final class AgentDatabases {
     return desired;
   }
 
-  private static boolean mayRotate(Observed observed, DatabaseInput input) {
+  private static boolean mayRotate(ObservedDatabases observed, DatabaseInput input) {
     var work = new DatabaseWork(observed, input.engine());
     return work.wantsRotation() && !work.isInUse();
   }
 
   /** The server answers, and is not about to restart. */
-  static boolean isFree(Observed observed, DatabaseInput input) {
+  static boolean isFree(ObservedDatabases observed, DatabaseInput input) {
     return !new DatabaseWork(observed, input.engine()).wantsRestart()
         && problem(observed, input).isReady();
   }
 
-  public static List<DatabaseStatus> statuses(Observed observed, List<DatabaseInput> inputs) {
+  public static List<DatabaseStatus> statuses(
+      ObservedDatabases observed, List<DatabaseInput> inputs) {
     return inputs.stream()
         .map(
             input -> {
@@ -107,12 +115,31 @@ public final class AgentDatabases {
         .toList();
   }
 
-  public static List<DatabaseHealth> health(Observed observed, List<DatabaseInput> inputs) {
-    return inputs.stream().map(input -> problem(observed, input)).toList();
+  /** The condition DatabasesReady reports the worst database. It is null if the agent has none. */
+  public static Condition condition(ObservedDatabases observed, List<DatabaseInput> inputs) {
+    var health = inputs.stream().map(input -> problem(observed, input)).toList();
+    if (health.isEmpty()) {
+      return null;
+    }
+    return health.stream()
+        .filter(problem -> !problem.isReady())
+        .min(Comparator.comparing(problem -> problem.reason().actor() == Actor.NOBODY))
+        .map(
+            problem ->
+                Conditions.unmet(
+                    AgentCondition.DATABASES_READY,
+                    new Problem(problem.reason(), problem.message())))
+        .orElseGet(
+            () ->
+                Conditions.met(
+                    AgentCondition.DATABASES_READY,
+                    AgentReason.DATABASES_ANSWER,
+                    health.stream().map(DatabaseHealth::message).collect(Collectors.joining(" "))));
   }
 
   /** Servers without a pod although it fits the quota: their controller is backing off. */
-  public static List<StatefulSet> lackingPods(Observed observed, List<DatabaseInput> inputs) {
+  public static List<StatefulSet> lackingPods(
+      ObservedDatabases observed, List<DatabaseInput> inputs) {
     return inputs.stream()
         .filter(input -> problem(observed, input).reason() == AgentReason.DATABASE_PREPARING)
         .filter(input -> pods(observed, Labels.COMPONENT_DATABASE, input.engine()).isEmpty())
@@ -121,7 +148,7 @@ public final class AgentDatabases {
   }
 
   /** The databases in the spec. */
-  static List<DatabaseInput> named(Observed observed, boolean stopped) {
+  static List<DatabaseInput> named(ObservedDatabases observed, boolean stopped) {
     return Arrays.stream(DatabaseEngine.values())
         .flatMap(
             engine ->
@@ -131,14 +158,14 @@ public final class AgentDatabases {
   }
 
   /** Whether every database that a release uses is ready. */
-  static boolean areReadyFor(Observed observed, ReleaseContent content) {
+  static boolean areReadyFor(ObservedDatabases observed, ReleaseContent content) {
     return inputs(observed, false, content).stream()
         .filter(input -> uses(content, input.engine()))
         .allMatch(input -> problem(observed, input).isReady());
   }
 
   /** Databases that a release uses and the spec no longer has. */
-  static List<String> missing(Observed observed, ReleaseContent content) {
+  static List<String> missing(ObservedDatabases observed, ReleaseContent content) {
     return content.databases().stream()
         .map(DatabaseUse::engine)
         .filter(
@@ -155,7 +182,8 @@ public final class AgentDatabases {
    *
    * @param complete the fully rolled out release; null while a rollback is still possible
    */
-  static List<DatabaseInput> inputs(Observed observed, boolean stopped, ReleaseContent complete) {
+  static List<DatabaseInput> inputs(
+      ObservedDatabases observed, boolean stopped, ReleaseContent complete) {
     var inputs = new ArrayList<DatabaseInput>();
     for (var engine : DatabaseEngine.values()) {
       engine
@@ -176,7 +204,7 @@ public final class AgentDatabases {
   }
 
   /** A stop lets a migration, a backup or a restore end. */
-  private static boolean staysUp(Observed observed, DatabaseEngine engine) {
+  private static boolean staysUp(ObservedDatabases observed, DatabaseEngine engine) {
     return server(observed, engine)
             .filter(server -> LiveDeployment.orZero(server.getSpec().getReplicas()) > 0)
             .isPresent()
@@ -184,7 +212,7 @@ public final class AgentDatabases {
   }
 
   private static DatabaseInput input(
-      Observed observed, DatabaseEngine engine, Database database, boolean stopped) {
+      ObservedDatabases observed, DatabaseEngine engine, Database database, boolean stopped) {
     return new DatabaseInput(
         observed.projectName(),
         observed.namespace(),
@@ -202,7 +230,7 @@ public final class AgentDatabases {
         engine == DatabaseEngine.POSTGRES ? version(observed, database) : null);
   }
 
-  private static PostgresVersion version(Observed observed, Database database) {
+  private static PostgresVersion version(ObservedDatabases observed, Database database) {
     return PostgresVersion.choose(
         database.version(),
         volume(observed, DatabaseEngine.POSTGRES)
@@ -215,7 +243,7 @@ public final class AgentDatabases {
         observed.settings().images().postgres());
   }
 
-  private static DatabaseInput.Claims claims(Observed observed, DatabaseEngine engine) {
+  private static DatabaseInput.Claims claims(ObservedDatabases observed, DatabaseEngine engine) {
     var volumes = observed.volumes();
     var data = DatabaseInput.name(observed.name(), engine);
     var backups = DatabaseBackups.volumeOf(observed.name(), engine);
@@ -234,7 +262,7 @@ public final class AgentDatabases {
   }
 
   /** Reconstructs a database that was removed from the spec from its live objects. */
-  private static Optional<Database> live(Observed observed, DatabaseEngine engine) {
+  private static Optional<Database> live(ObservedDatabases observed, DatabaseEngine engine) {
     var volume = volume(observed, engine);
     if (observed
         .volumes()
@@ -256,7 +284,7 @@ public final class AgentDatabases {
                     DatabaseStatefulSet.authenticationOf(server)));
   }
 
-  private static DatabaseHealth problem(Observed observed, DatabaseInput input) {
+  private static DatabaseHealth problem(ObservedDatabases observed, DatabaseInput input) {
     var server = server(observed, input.engine()).orElse(null);
     var pods = pods(observed, Labels.COMPONENT_DATABASE, input.engine());
     var problem = DatabaseDiagnosis.of(input, server, pods, observed.settings().registryHost());
@@ -291,18 +319,20 @@ public final class AgentDatabases {
     return problem;
   }
 
-  private static Optional<StatefulSet> server(Observed observed, DatabaseEngine engine) {
+  private static Optional<StatefulSet> server(ObservedDatabases observed, DatabaseEngine engine) {
     return new DatabaseWork(observed, engine).server();
   }
 
-  private static Optional<PersistentVolumeClaim> volume(Observed observed, DatabaseEngine engine) {
+  private static Optional<PersistentVolumeClaim> volume(
+      ObservedDatabases observed, DatabaseEngine engine) {
     return observed
         .volumes()
         .find(DatabaseInput.name(observed.name(), engine))
         .map(AgentClaim::claim);
   }
 
-  private static List<Pod> pods(Observed observed, String component, DatabaseEngine engine) {
+  private static List<Pod> pods(
+      ObservedDatabases observed, String component, DatabaseEngine engine) {
     return observed.podsOf(component).stream()
         .filter(pod -> engine.word().equals(pod.getMetadata().getLabels().get(LabelKeys.DATABASE)))
         .toList();

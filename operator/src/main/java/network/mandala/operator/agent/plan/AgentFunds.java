@@ -5,6 +5,8 @@ import java.util.Optional;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.agent.observed.Observed;
+import network.mandala.operator.agent.observed.ObservedAgent;
+import network.mandala.operator.agent.observed.ObservedTraffic;
 import network.mandala.operator.funding.ProjectFunds;
 import network.mandala.operator.project.ProjectGate;
 import network.mandala.operator.reconcile.Problem;
@@ -31,7 +33,7 @@ public final class AgentFunds {
                 "Project %s is suspended for insufficient balance: no pods run%s; %s. Top it up ('mandala project get %s' shows the amount). The agent then resumes automatically."
                     .formatted(
                         project.name(),
-                        isUnpaid(observed) ? ", and its hosts answer with 402" : "",
+                        isUnpaid(observed.traffic()) ? ", and its hosts answer with 402" : "",
                         project.funds().stage() == ProjectFunds.Stage.RECLAIMED
                             ? "its volumes were deleted, its releases are kept"
                             : "data and releases are kept",
@@ -39,7 +41,7 @@ public final class AgentFunds {
   }
 
   /** Tells the 402 page where the project is paid; empty if it has no address. */
-  static Map<String, String> depositAnnotations(Observed observed) {
+  static Map<String, String> depositAnnotations(ObservedAgent observed) {
     return observed.project() instanceof ProjectGate.Open open
             && open.funds().depositAddress() != null
         ? Map.of(
@@ -49,7 +51,7 @@ public final class AgentFunds {
   }
 
   /** Whether the activator answers the agent's requests with 402, or with 403 for a block. */
-  public static boolean isUnpaid(Observed observed) {
+  public static boolean isUnpaid(ObservedTraffic observed) {
     return observed.project() instanceof ProjectGate.Open open
         && open.funds().isSuspended()
         && !AgentReplicas.isSuspended(observed)
@@ -57,7 +59,7 @@ public final class AgentFunds {
         && !observed.activatorAddress().isEmpty();
   }
 
-  static boolean isLimited(Observed observed) {
+  static boolean isLimited(ObservedAgent observed) {
     return observed.project() instanceof ProjectGate.Open open
         && open.funds().stage() == ProjectFunds.Stage.LIMITED;
   }

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.Release;
@@ -19,6 +20,7 @@ import network.mandala.operator.agent.release.Releases;
 import network.mandala.operator.agent.release.Rollout;
 import network.mandala.operator.agent.release.Target;
 import network.mandala.operator.build.BuildInput;
+import network.mandala.operator.build.BuildState;
 import network.mandala.operator.database.DatabaseInput;
 import network.mandala.operator.funding.ProjectFunds;
 import network.mandala.operator.project.ProjectGate;
@@ -101,14 +103,16 @@ public sealed interface AgentPlan {
   default List<DatabaseInput> databases(Observed observed) {
     return switch (this) {
       case Leave leave -> List.of();
-      case Await await -> AgentDatabases.inputs(observed, false, null);
+      case Await await -> AgentDatabases.inputs(observed.databases(), false, null);
       case Suspend suspend ->
           suspend.project().funds().stage() == ProjectFunds.Stage.RECLAIMED
               ? List.of()
-              : AgentDatabases.inputs(observed, true, null);
+              : AgentDatabases.inputs(observed.databases(), true, null);
       case Run run ->
           AgentDatabases.inputs(
-              observed, false, isComplete(observed, run) ? run.target().content() : null);
+              observed.databases(),
+              false,
+              isComplete(observed, run) ? run.target().content() : null);
     };
   }
 
@@ -133,6 +137,17 @@ public sealed interface AgentPlan {
     }
     return build() instanceof BuildStep.Unresolved unresolved
         ? Optional.of(unresolved.image())
+        : Optional.empty();
+  }
+
+  /** What goes on running while a Git agent waits for its plan; empty if it does not wait. */
+  static Optional<Run> held(Observed observed) {
+    return FetchHold.applies(observed) && observed.project() instanceof ProjectGate.Open project
+        ? RecordedReleases.current(observed)
+            .map(
+                target ->
+                    new Run(
+                        project, target, observed.status().releases(), new BuildStep.None(), null))
         : Optional.empty();
   }
 
@@ -171,7 +186,8 @@ public sealed interface AgentPlan {
     var target = run.target();
     var pause =
         run.databases(observed).stream()
-            .filter(database -> new DatabaseTurn(observed, database, false).stopsAgent())
+            .filter(
+                database -> new DatabaseTurn(observed.databases(), database, false).stopsAgent())
             .findAny()
             .map(
                 database ->
@@ -184,7 +200,7 @@ public sealed interface AgentPlan {
                                 .formatted(database.engine().title()))))
             .or(
                 () ->
-                    RestorePause.of(observed, target)
+                    RestorePause.of(observed.databases(), target)
                         .or(() -> ApplicationGate.pauseAfterRollback(observed, target, run.build()))
                         .map(why -> new BuildStep.Releasing(target, false, why)))
             .or(
@@ -229,7 +245,7 @@ public sealed interface AgentPlan {
                   .orElseGet(() -> runDesired(observed, project, runnable.target(), now))
               : runDesired(observed, project, runnable.target(), now);
       case DesiredRelease.Unbuilt unbuilt ->
-          Builds.hasStarted(observed, unbuilt.input())
+          Builds.hasStarted(observed.builds(), unbuilt.input())
               ? runBuild(observed, project, unbuilt.input(), now)
               : AgentFunds.gate(observed, project)
                   .<BuildStep>map(BuildStep.Refused::new)
@@ -249,7 +265,11 @@ public sealed interface AgentPlan {
   /** A started build has passed the balance check, so its release is not checked again. */
   private static AgentPlan runBuild(
       Observed observed, ProjectGate.Open project, BuildInput input, Instant now) {
-    return switch (Builds.step(observed, input, now)) {
+    Function<BuildState.Succeeded, Target> release =
+        built ->
+            DesiredRelease.target(
+                observed, built.image(), built.siteImage(), input.source(), input.key());
+    return switch (Builds.step(observed.builds(), input, release, now)) {
       case BuildStep.Done done -> runDesired(observed, project, done.target(), now);
       // The first release's volume is created only after its build.
       case BuildStep.Underway underway when RecordedReleases.current(observed).isEmpty() ->
@@ -304,7 +324,7 @@ public sealed interface AgentPlan {
   }
 
   private static List<String> missingData(Observed observed, ReleaseContent content) {
-    var missing = new ArrayList<>(AgentDatabases.missing(observed, content));
+    var missing = new ArrayList<>(AgentDatabases.missing(observed.databases(), content));
     if (content.hasVolume()
         && observed.spec().storage() == null
         && observed
@@ -327,7 +347,7 @@ public sealed interface AgentPlan {
   /** A release that starts before its database would crash and be marked as failed. */
   private static boolean waitsForDatabases(Observed observed, Target desired) {
     boolean applied = Rollout.ofPods(observed, desired) != Rollout.NOT_APPLIED;
-    return !applied && !AgentDatabases.areReadyFor(observed, desired.content());
+    return !applied && !AgentDatabases.areReadyFor(observed.databases(), desired.content());
   }
 
   private static AgentPlan runPinned(Observed observed, ProjectGate.Open project, Instant now) {

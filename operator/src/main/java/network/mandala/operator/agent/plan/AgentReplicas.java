@@ -5,6 +5,8 @@ import java.util.OptionalInt;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.agent.AgentType;
 import network.mandala.operator.agent.observed.Observed;
+import network.mandala.operator.agent.observed.ObservedAgent;
+import network.mandala.operator.agent.observed.ObservedTraffic;
 import network.mandala.operator.agent.release.ReleaseContent;
 import network.mandala.operator.reconcile.Deployments;
 
@@ -28,7 +30,7 @@ public final class AgentReplicas {
   }
 
   /** Whether the tenant has suspended the agent. */
-  static boolean isSuspended(Observed observed) {
+  static boolean isSuspended(ObservedAgent observed) {
     var replicas = observed.spec().scaling().replicas();
     return observed.spec().suspend() || (replicas != null && replicas == 0);
   }
@@ -36,7 +38,7 @@ public final class AgentReplicas {
   /** The replica count to write; empty if it is correct or the autoscaler owns it. */
   public static OptionalInt toWrite(Observed observed, ReleaseContent content, Deployment live) {
     int present = Deployments.replicas(live);
-    if (present == 0 && !AgentDatabases.areReadyFor(observed, content)) {
+    if (present == 0 && !AgentDatabases.areReadyFor(observed.databases(), content)) {
       // After a suspension its databases come first.
       return OptionalInt.empty();
     }
@@ -61,7 +63,7 @@ public final class AgentReplicas {
   }
 
   /** Whether the agent can scale to zero, which needs the activator. */
-  public static boolean maySleep(Observed observed) {
+  public static boolean maySleep(ObservedTraffic observed) {
     return wantsSleep(observed)
         && !polls(observed.spec())
         && (observed.isPublic() || !observed.isFork())
@@ -74,7 +76,7 @@ public final class AgentReplicas {
   }
 
   /** Whether the spec asks for sleep. A fixed replica count takes precedence. */
-  public static boolean wantsSleep(Observed observed) {
+  public static boolean wantsSleep(ObservedAgent observed) {
     var scaling = observed.spec().scaling();
     return scaling.sleep() != null && scaling.replicas() == null;
   }

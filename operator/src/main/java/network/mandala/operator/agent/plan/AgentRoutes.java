@@ -18,7 +18,7 @@ import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.agent.domain.AgentHosts;
 import network.mandala.operator.agent.domain.FrontendHosts;
 import network.mandala.operator.agent.observed.LiveDeployment;
-import network.mandala.operator.agent.observed.Observed;
+import network.mandala.operator.agent.observed.ObservedTraffic;
 import network.mandala.operator.agent.release.Target;
 import network.mandala.operator.agent.workload.ActivatorObjects;
 import network.mandala.operator.agent.workload.AgentHttpRoutes;
@@ -35,11 +35,11 @@ public final class AgentRoutes {
   private AgentRoutes() {}
 
   /** The backend: the agent's Service or the activator's. */
-  static String serviceFor(Observed observed) {
+  static String serviceFor(ObservedTraffic observed) {
     return needsActivator(observed) ? observed.names().activatorService() : observed.name();
   }
 
-  public static Service service(Observed observed, Target target) {
+  public static Service service(ObservedTraffic observed, Target target) {
     var service = AgentService.desired(observed.names(), target.content().ports());
     if (leadsToPods(observed)) {
       // Its EndpointSlices inherit the label, and the activator watches no others.
@@ -49,7 +49,7 @@ public final class AgentRoutes {
   }
 
   /** The agent's Ingress, or its HTTPRoutes. */
-  public static List<? extends HasMetadata> routes(Observed observed) {
+  public static List<? extends HasMetadata> routes(ObservedTraffic observed) {
     if (!AgentAccess.mayBeRouted(observed)) {
       return List.of();
     }
@@ -60,7 +60,7 @@ public final class AgentRoutes {
   }
 
   /** The frontend's Ingress, or its HTTPRoutes. */
-  public static List<? extends HasMetadata> frontendRoutes(Observed observed) {
+  public static List<? extends HasMetadata> frontendRoutes(ObservedTraffic observed) {
     return observed.usesGateway()
         ? httpRoutes(observed)
             .desired(
@@ -70,21 +70,21 @@ public final class AgentRoutes {
         : List.of(frontendIngress(observed));
   }
 
-  private static AgentHttpRoutes httpRoutes(Observed observed) {
+  private static AgentHttpRoutes httpRoutes(ObservedTraffic observed) {
     return new AgentHttpRoutes(observed.names(), observed.settings().ingress().gateway());
   }
 
-  private static String frontendService(Observed observed) {
+  private static String frontendService(ObservedTraffic observed) {
     var agent = observed.names();
     return AgentFunds.isUnpaid(observed) ? agent.activatorService() : agent.frontend();
   }
 
-  public static Ingress ingress(Observed observed) {
+  public static Ingress ingress(ObservedTraffic observed) {
     return new AgentIngress(observed.names(), observed.settings(), observed.secrets())
         .desired(observed.name(), serviceFor(observed), AgentHosts.routed(observed));
   }
 
-  public static Ingress frontendIngress(Observed observed) {
+  public static Ingress frontendIngress(ObservedTraffic observed) {
     var agent = observed.names();
     return new AgentIngress(agent, observed.settings(), observed.secrets())
         .desired(agent.frontend(), frontendService(observed), FrontendHosts.routed(observed));
@@ -102,7 +102,7 @@ public final class AgentRoutes {
   }
 
   /** Whether the activator passes requests on to its pods. */
-  private static boolean leadsToPods(Observed observed) {
+  private static boolean leadsToPods(ObservedTraffic observed) {
     return !observed.activatorAddress().isEmpty()
         && (wantsActivator(observed.spec())
             || isLeavingSleep(observed)
@@ -110,19 +110,19 @@ public final class AgentRoutes {
   }
 
   /** Sleep was taken out of the spec while it slept: requests are held until a pod is ready. */
-  private static boolean isLeavingSleep(Observed observed) {
+  private static boolean isLeavingSleep(ObservedTraffic observed) {
     return observed.activity() != null
         && !observed.activity().getMetadata().getAnnotations().containsKey(ObjectAnnotations.UNPAID)
         && observed.deployment() != null
         && LiveDeployment.readyPods(observed.deployment()) == 0;
   }
 
-  private static boolean needsActivator(Observed observed) {
+  private static boolean needsActivator(ObservedTraffic observed) {
     return leadsToPods(observed) || AgentFunds.isUnpaid(observed);
   }
 
   /** The activator's objects, the Lease first; empty if requests go directly to the pods. */
-  public static List<HasMetadata> activator(Observed observed) {
+  public static List<HasMetadata> activator(ObservedTraffic observed) {
     if (!observed.isPublic()) {
       return AgentAccess.usesProxy(observed) || AgentAccess.isLeavingProxy(observed)
           ? List.of(lease(observed))
@@ -133,12 +133,12 @@ public final class AgentRoutes {
         : List.of();
   }
 
-  private static Lease lease(Observed observed) {
+  private static Lease lease(ObservedTraffic observed) {
     return ActivatorObjects.lease(observed.names(), idleSeconds(observed), annotations(observed));
   }
 
   /** The port for public agents refuses one whose Lease still has a policy. */
-  private static EndpointSlice slice(Observed observed) {
+  private static EndpointSlice slice(ObservedTraffic observed) {
     return AgentAccess.usesProxy(observed) || !AgentAccess.livePolicy(observed).isEmpty()
         ? ActivatorObjects.slice(
             observed.names(), observed.activatorAddress(), AgentActivity.ACCESS_PORT)
@@ -146,7 +146,7 @@ public final class AgentRoutes {
   }
 
   /** The activator's objects, marked so that it holds requests. */
-  public static List<HasMetadata> holdingActivator(Observed observed) {
+  public static List<HasMetadata> holdingActivator(ObservedTraffic observed) {
     var objects = activator(observed);
     objects.stream()
         .filter(Lease.class::isInstance)
@@ -160,12 +160,12 @@ public final class AgentRoutes {
   }
 
   /** The value is not used for an agent that never sleeps. */
-  private static int idleSeconds(Observed observed) {
+  private static int idleSeconds(ObservedTraffic observed) {
     var sleep = observed.spec().scaling().sleep();
     return sleep == null ? new Sleep(null).afterIdleSeconds() : sleep.afterIdleSeconds();
   }
 
-  private static Map<String, String> annotations(Observed observed) {
+  private static Map<String, String> annotations(ObservedTraffic observed) {
     var annotations = new TreeMap<String, String>();
     boolean unpaid = AgentFunds.isUnpaid(observed);
     var hosts = new ArrayList<>(AgentHosts.routed(observed));

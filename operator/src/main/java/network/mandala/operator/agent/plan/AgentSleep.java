@@ -9,7 +9,7 @@ import java.util.Optional;
 import network.mandala.crds.agent.ReleaseState;
 import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.agent.observed.LiveDeployment;
-import network.mandala.operator.agent.observed.Observed;
+import network.mandala.operator.agent.observed.ObservedTraffic;
 import network.mandala.operator.agent.release.Releases;
 import network.mandala.operator.agent.release.Rollout;
 import network.mandala.operator.agent.workload.ReadinessTimeouts;
@@ -24,12 +24,12 @@ public final class AgentSleep {
 
   private AgentSleep() {}
 
-  public static boolean isAsleep(Observed observed, AgentPlan.Run run, Instant now) {
+  public static boolean isAsleep(ObservedTraffic observed, AgentPlan.Run run, Instant now) {
     return sleepsAt(observed, run).filter(begin -> !now.isBefore(begin)).isPresent();
   }
 
   /** True from before the scale-down until the Deployment has observed the scale-up. */
-  public static boolean holdsRequests(Observed observed, AgentPlan.Run run, Instant now) {
+  public static boolean holdsRequests(ObservedTraffic observed, AgentPlan.Run run, Instant now) {
     if (isAsleep(observed, run, now)) {
       return true;
     }
@@ -45,7 +45,7 @@ public final class AgentSleep {
   }
 
   /** Whether it is scaling up from zero and has no ready pod yet. */
-  public static boolean isWaking(Observed observed, AgentPlan.Run run, Instant now) {
+  public static boolean isWaking(ObservedTraffic observed, AgentPlan.Run run, Instant now) {
     return sleepsAt(observed, run).filter(now::isBefore).isPresent() && !hasReadyPods(observed);
   }
 
@@ -53,7 +53,7 @@ public final class AgentSleep {
    * When it sleeps unless a request arrives; in the past if it is asleep. Empty if it may not
    * sleep, which includes a release that is not active yet.
    */
-  static Optional<Instant> sleepsAt(Observed observed, AgentPlan.Run run) {
+  static Optional<Instant> sleepsAt(ObservedTraffic observed, AgentPlan.Run run) {
     if (!AgentReplicas.maySleep(observed)
         || !run.target().content().hasPort()
         || observed.activity() == null
@@ -67,7 +67,7 @@ public final class AgentSleep {
     return Optional.of(lastUse(observed).plus(idleTimeout(observed, run)));
   }
 
-  private static Instant lastUse(Observed observed) {
+  private static Instant lastUse(ObservedTraffic observed) {
     var lease = observed.activity();
     var lastRequest =
         Optional.ofNullable(lease.getSpec().getRenewTime())
@@ -86,7 +86,7 @@ public final class AgentSleep {
   }
 
   /** A starting pod gets at least its startup timeout. */
-  private static Duration idleTimeout(Observed observed, AgentPlan.Run run) {
+  private static Duration idleTimeout(ObservedTraffic observed, AgentPlan.Run run) {
     var idle = Duration.ofSeconds(observed.spec().scaling().sleep().afterIdleSeconds());
     var replicas = observed.deployment().getSpec().getReplicas();
     if (hasReadyPods(observed) || (replicas != null && replicas == 0)) {
@@ -97,7 +97,7 @@ public final class AgentSleep {
     return start.compareTo(idle) > 0 ? start : idle;
   }
 
-  private static boolean hasReadyPods(Observed observed) {
+  private static boolean hasReadyPods(ObservedTraffic observed) {
     var status = observed.deployment().getStatus();
     return status != null && LiveDeployment.orZero(status.getReadyReplicas()) > 0;
   }

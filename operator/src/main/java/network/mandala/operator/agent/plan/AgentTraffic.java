@@ -8,12 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import network.mandala.crds.metadata.ObjectAnnotations;
-import network.mandala.operator.agent.git.FetchHold;
 import network.mandala.operator.agent.observed.LiveDeployment;
-import network.mandala.operator.agent.observed.Observed;
+import network.mandala.operator.agent.observed.ObservedTraffic;
 import network.mandala.operator.agent.workload.ActivatorObjects;
 import network.mandala.operator.agent.workload.AgentService;
-import network.mandala.operator.project.ProjectGate;
 import network.mandala.operator.reconcile.Labels;
 
 /**
@@ -32,7 +30,8 @@ public final class AgentTraffic {
   private AgentTraffic() {}
 
   /** Empty for a release without a port. */
-  public static List<HasMetadata> desired(Observed observed, AgentPlan.Run run, Instant now) {
+  public static List<HasMetadata> desired(
+      ObservedTraffic observed, AgentPlan.Run run, Instant now) {
     if (!run.target().content().hasPort()) {
       return List.of();
     }
@@ -63,7 +62,7 @@ public final class AgentTraffic {
   }
 
   /** What puts live routes behind the proxy, whatever the plan; empty if they must be deleted. */
-  public static List<HasMetadata> closing(Observed observed) {
+  public static List<HasMetadata> closing(ObservedTraffic observed) {
     var lease = observed.activity();
     return AgentAccess.mayBeRouted(observed)
         ? fromOutside(
@@ -76,23 +75,17 @@ public final class AgentTraffic {
    * What gives a held agent the access of its spec; empty if it has that. Its routes otherwise stay
    * as they are, since its spec lacks the planned sleep and affinity.
    */
-  public static List<HasMetadata> whileHeld(Observed observed, Instant now) {
-    if (!FetchHold.applies(observed)
-        || !(observed.project() instanceof ProjectGate.Open project)
-        || !observed.isPublic()
-        || (AgentAccess.isApplied(observed)
-            && !AgentAccess.isLeavingProxy(observed)
-            && !AgentAccess.liveRoutes(observed).isEmpty())) {
-      return List.of();
-    }
-    var releases = observed.status().releases();
-    return RecordedReleases.current(observed)
-        .map(target -> new AgentPlan.Run(project, target, releases, new BuildStep.None(), null))
-        .map(run -> desired(observed, run, now))
-        .orElse(List.of());
+  public static List<HasMetadata> whileHeld(
+      ObservedTraffic observed, AgentPlan.Run held, Instant now) {
+    return !observed.isPublic()
+            || (AgentAccess.isApplied(observed)
+                && !AgentAccess.isLeavingProxy(observed)
+                && !AgentAccess.liveRoutes(observed).isEmpty())
+        ? List.of()
+        : desired(observed, held, now);
   }
 
-  private static List<HasMetadata> fromOutside(Observed observed, boolean holding) {
+  private static List<HasMetadata> fromOutside(ObservedTraffic observed, boolean holding) {
     var objects =
         new ArrayList<>(
             holding ? AgentRoutes.holdingActivator(observed) : AgentRoutes.activator(observed));
@@ -101,7 +94,7 @@ public final class AgentTraffic {
   }
 
   /** Present while its Service leads to both the pods and the activator. */
-  private static Optional<Instant> overlapStart(Observed observed, Instant now) {
+  private static Optional<Instant> overlapStart(ObservedTraffic observed, Instant now) {
     if (!AgentAccess.isLeavingProxy(observed)) {
       return Optional.empty();
     }
@@ -117,7 +110,8 @@ public final class AgentTraffic {
   }
 
   /** The operator's own writes cause no event, so it asks for the next step. */
-  static Optional<Duration> untilNextStep(Observed observed, AgentPlan.Run run, Instant now) {
+  static Optional<Duration> untilNextStep(
+      ObservedTraffic observed, AgentPlan.Run run, Instant now) {
     if (!run.target().content().hasPort()) {
       return Optional.empty();
     }
@@ -133,7 +127,7 @@ public final class AgentTraffic {
         : Optional.empty();
   }
 
-  private static boolean hasReadyPods(Observed observed) {
+  private static boolean hasReadyPods(ObservedTraffic observed) {
     return observed.deployment() != null && LiveDeployment.readyPods(observed.deployment()) > 0;
   }
 }

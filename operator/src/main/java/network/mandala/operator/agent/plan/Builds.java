@@ -6,14 +6,15 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import network.mandala.crds.agent.AgentCondition;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.BuildStatus;
 import network.mandala.crds.condition.ConditionReason;
 import network.mandala.crds.condition.StatusConditions;
 import network.mandala.operator.agent.diagnosis.QuotaDiagnosis;
-import network.mandala.operator.agent.observed.Observed;
-import network.mandala.operator.agent.release.DesiredRelease;
+import network.mandala.operator.agent.observed.ObservedBuilds;
+import network.mandala.operator.agent.release.Target;
 import network.mandala.operator.build.BuildInput;
 import network.mandala.operator.build.BuildState;
 import network.mandala.operator.build.ExceededLimits;
@@ -36,7 +37,14 @@ public final class Builds {
 
   private Builds() {}
 
-  static BuildStep step(Observed observed, BuildInput input, Instant now) {
+  /**
+   * @param release makes the release of the images that a build has pushed
+   */
+  static BuildStep step(
+      ObservedBuilds observed,
+      BuildInput input,
+      Function<BuildState.Succeeded, Target> release,
+      Instant now) {
     if (!isPrepared(observed, input)) {
       return new BuildStep.Unprepared(
           input,
@@ -53,10 +61,7 @@ public final class Builds {
       return afterRecordedFailure(observed, input, now);
     }
     return switch (BuildState.of(job.orElse(null), observed.pods())) {
-      case BuildState.Succeeded success ->
-          new BuildStep.Done(
-              DesiredRelease.target(
-                  observed, success.image(), success.siteImage(), input.source(), input.key()));
+      case BuildState.Succeeded success -> new BuildStep.Done(release.apply(success));
       case BuildState.Failed failure ->
           (failure.retryable() && isTimeToRetry(observed, input, now))
                   || isLimitRaised(observed, input, failure.reason(), failure.message())
@@ -78,38 +83,39 @@ public final class Builds {
   }
 
   /** Only its pods say why a finished Job has failed, and the one that is gone may be the last. */
-  private static boolean isReadable(Job job, Observed observed) {
+  private static boolean isReadable(Job job, ObservedBuilds observed) {
     long pods = observed.pods().stream().filter(pod -> Jobs.belongsTo(pod, job)).count();
     return !job.isMarkedForDeletion()
         && (!Jobs.isFinished(job)
             || pods >= Objects.requireNonNullElse(job.getStatus().getFailed(), 1));
   }
 
-  public static Optional<Job> job(Observed observed, BuildInput input) {
+  public static Optional<Job> job(ObservedBuilds observed, BuildInput input) {
     return observed.jobs().stream()
         .filter(job -> job.getMetadata().getName().equals(input.jobName()))
         .filter(job -> input.namespace().equals(job.getMetadata().getNamespace()))
         .findFirst();
   }
 
-  static boolean hasStarted(Observed observed, BuildInput input) {
+  static boolean hasStarted(ObservedBuilds observed, BuildInput input) {
     return job(observed, input).isPresent();
   }
 
   /** A build namespace gets its quota last, after its network policies. */
-  private static boolean isPrepared(Observed observed, BuildInput input) {
+  private static boolean isPrepared(ObservedBuilds observed, BuildInput input) {
     return input.namespace().equals(observed.namespace())
-        || observed.quotas().stream()
+        || observed.quota().quotas().stream()
             .anyMatch(quota -> input.namespace().equals(quota.getMetadata().getNamespace()));
   }
 
   /** The build recorded in the status; null if it had another input. */
-  public static BuildStatus recorded(Observed observed, BuildInput input) {
+  public static BuildStatus recorded(ObservedBuilds observed, BuildInput input) {
     var build = observed.status().build();
     return build != null && input.key().equals(build.key()) ? build : null;
   }
 
-  private static BuildStep afterRecordedFailure(Observed observed, BuildInput input, Instant now) {
+  private static BuildStep afterRecordedFailure(
+      ObservedBuilds observed, BuildInput input, Instant now) {
     var built =
         StatusConditions.find(observed.status().conditions(), AgentCondition.BUILT.word())
             .filter(condition -> Conditions.FALSE.equals(condition.getStatus()));
@@ -127,14 +133,14 @@ public final class Builds {
   }
 
   private static boolean isLimitRaised(
-      Observed observed, BuildInput input, AgentReason reason, String message) {
+      ObservedBuilds observed, BuildInput input, AgentReason reason, String message) {
     var recorded = recorded(observed, input);
     return recorded != null
         && ExceededLimits.isRaised(reason, message, recorded.limits(), observed.settings().build());
   }
 
   /** It counts from the build's end, so that another pass does not put the retry off. */
-  static Duration untilRetry(Observed observed, Instant now) {
+  static Duration untilRetry(ObservedBuilds observed, Instant now) {
     return Optional.ofNullable(observed.status().build())
         .map(build -> build.finishedAt())
         .map(end -> Duration.between(now, Instant.parse(end).plus(RETRY)))
@@ -142,7 +148,7 @@ public final class Builds {
         .orElse(RETRY);
   }
 
-  private static boolean isTimeToRetry(Observed observed, BuildInput input, Instant now) {
+  private static boolean isTimeToRetry(ObservedBuilds observed, BuildInput input, Instant now) {
     var recorded = recorded(observed, input);
     return recorded != null
         && recorded.finishedAt() != null

@@ -75,7 +75,7 @@ public final class CostEstimate {
   static PricingContext pricingContext(Observed observed) {
     var tee = observed.settings().teeRuntimeClassName();
     return new PricingContext(
-        AgentReplicas.maySleep(observed),
+        AgentReplicas.maySleep(observed.traffic()),
         !tee.isEmpty()
             && observed.project() instanceof ProjectGate.Open open
             && tee.equals(open.runtimeClassName()),
@@ -84,7 +84,7 @@ public final class CostEstimate {
 
   /** An agent that may sleep has no pods while it does, one with a schedule none between runs. */
   private static int fewest(Observed observed) {
-    return AgentReplicas.maySleep(observed) || observed.spec().schedule() != null
+    return AgentReplicas.maySleep(observed.traffic()) || observed.spec().schedule() != null
         ? 0
         : observed.spec().scaling().min();
   }
@@ -112,7 +112,7 @@ public final class CostEstimate {
   /** Volumes are charged even while the servers are stopped. */
   private static BigDecimal databases(Observed observed, OperatorConfig.Prices prices) {
     boolean stopped = AgentReplicas.isSuspended(observed);
-    return AgentDatabases.named(observed, stopped).stream()
+    return AgentDatabases.named(observed.databases(), stopped).stream()
         .map(
             database ->
                 cost(database.guaranteedCores(), prices.cpuPerCore5Min())

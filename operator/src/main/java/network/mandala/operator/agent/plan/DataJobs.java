@@ -12,7 +12,7 @@ import network.mandala.crds.agent.PodLabels;
 import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.operator.agent.diagnosis.QuotaDiagnosis;
 import network.mandala.operator.agent.observed.LiveDeployment;
-import network.mandala.operator.agent.observed.Observed;
+import network.mandala.operator.agent.observed.ObservedJobs;
 import network.mandala.operator.agent.release.AgentSecrets;
 import network.mandala.operator.database.DatabaseBackups;
 import network.mandala.operator.database.DatabaseEngine;
@@ -52,12 +52,12 @@ public final class DataJobs {
     return !Jobs.isFinished(job) && !job.isMarkedForDeletion();
   }
 
-  static boolean hasBegun(Observed observed, Job job) {
+  static boolean hasBegun(ObservedJobs observed, Job job) {
     return isOpen(job) && !Jobs.isSuspended(job) && !isStuck(observed, job);
   }
 
   /** It has run nothing, and something keeps it from starting. It may give way to other work. */
-  static boolean isStuck(Observed observed, Job job) {
+  static boolean isStuck(ObservedJobs observed, Job job) {
     if (!isOpen(job) || Jobs.isSuspended(job)) {
       return false;
     }
@@ -73,7 +73,7 @@ public final class DataJobs {
     return pods.stream().allMatch(DataJobs::cannotStart) && !(isRetry && isRestore(observed, job));
   }
 
-  private static boolean isRestore(Observed observed, Job job) {
+  private static boolean isRestore(ObservedJobs observed, Job job) {
     return DatabaseEngine.parse(Labels.label(job, LabelKeys.DATABASE))
         .filter(
             engine -> DatabaseBackups.isRestoreOf(DatabaseInput.name(observed.name(), engine), job))
@@ -81,7 +81,7 @@ public final class DataJobs {
   }
 
   /** The pod of a deleted Job has some seconds to end. */
-  static Stream<Pod> endingPods(Observed observed) {
+  static Stream<Pod> endingPods(ObservedJobs observed) {
     return observed.pods().stream()
         .filter(
             pod ->
@@ -91,7 +91,7 @@ public final class DataJobs {
         .filter(pod -> observed.jobs().stream().noneMatch(job -> Jobs.belongsTo(pod, job)));
   }
 
-  static Stream<Pod> pods(Observed observed, Job job) {
+  static Stream<Pod> pods(ObservedJobs observed, Job job) {
     return observed.pods().stream().filter(pod -> Jobs.belongsTo(pod, job));
   }
 

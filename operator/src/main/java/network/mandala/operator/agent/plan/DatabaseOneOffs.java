@@ -2,7 +2,7 @@ package network.mandala.operator.agent.plan;
 
 import io.fabric8.kubernetes.api.model.PodSpec;
 import java.util.Optional;
-import network.mandala.operator.agent.observed.Observed;
+import network.mandala.operator.agent.observed.ObservedDatabases;
 import network.mandala.operator.database.DatabaseInput;
 import network.mandala.operator.database.DatabaseTools;
 
@@ -12,7 +12,8 @@ public final class DatabaseOneOffs {
   private DatabaseOneOffs() {}
 
   /** Empty if its Job must go, to come back without that volume. */
-  public static Optional<PodSpec> pod(Observed observed, DatabaseInput input, String jobName) {
+  public static Optional<PodSpec> pod(
+      ObservedDatabases observed, DatabaseInput input, String jobName) {
     var backups = input.claims().liveBackups();
     if (backups == null || OverfullVolumes.allowsWrites(observed, backups)) {
       return Optional.of(DatabaseTools.pod(input, backups != null));

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import network.mandala.operator.agent.observed.Observed;
+import network.mandala.operator.agent.observed.ObservedDatabases;
 import network.mandala.operator.database.DatabaseEngine;
 import network.mandala.operator.database.DatabaseInput;
 import network.mandala.operator.database.DatabaseTask;
@@ -18,7 +18,7 @@ import network.mandala.operator.reconcile.Labels;
  * Whose turn it is at one database. What has begun ends first. Then comes a restart, then a backup,
  * a restore, the deletion of a backup, and a release command, which no restore runs beside. Pure.
  */
-public record DatabaseTurn(Observed observed, DatabaseInput database, boolean stopping) {
+public record DatabaseTurn(ObservedDatabases observed, DatabaseInput database, boolean stopping) {
   private static final Duration LONGEST_WAIT = Duration.ofMinutes(3);
 
   /** The suspended Job that may start now. */

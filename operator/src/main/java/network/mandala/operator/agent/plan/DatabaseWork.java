@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import network.mandala.crds.agent.DatabaseStatus;
 import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.metadata.ObjectAnnotations;
-import network.mandala.operator.agent.observed.Observed;
+import network.mandala.operator.agent.observed.ObservedDatabases;
 import network.mandala.operator.agent.release.DatabaseUse;
 import network.mandala.operator.database.DatabaseBackups;
 import network.mandala.operator.database.DatabaseEngine;
@@ -24,13 +24,14 @@ import network.mandala.operator.reconcile.Jobs;
 import network.mandala.operator.reconcile.Labels;
 
 /** What is asked of one database, and what is at work on it. Pure. */
-public record DatabaseWork(Observed observed, DatabaseEngine engine) {
-  static Stream<DatabaseWork> all(Observed observed) {
+public record DatabaseWork(ObservedDatabases observed, DatabaseEngine engine) {
+  static Stream<DatabaseWork> all(ObservedDatabases observed) {
     return Stream.of(DatabaseEngine.values()).map(engine -> new DatabaseWork(observed, engine));
   }
 
   /** The requests that may never start again, as the annotations that their Agent still lacks. */
-  public static Map<String, String> newMarks(Observed observed, List<DatabaseInput> databases) {
+  public static Map<String, String> newMarks(
+      ObservedDatabases observed, List<DatabaseInput> databases) {
     var marks = new TreeMap<String, String>();
     for (var engine : DatabaseEngine.values()) {
       boolean exists = databases.stream().anyMatch(database -> database.engine() == engine);
@@ -40,7 +41,7 @@ public record DatabaseWork(Observed observed, DatabaseEngine engine) {
   }
 
   /** The stored statuses, with the results of the Jobs that have ended since they were written. */
-  public static List<DatabaseStatus> statusesWithResults(Observed observed) {
+  public static List<DatabaseStatus> statusesWithResults(ObservedDatabases observed) {
     return observed.status().databases().stream()
         .flatMap(
             stored ->

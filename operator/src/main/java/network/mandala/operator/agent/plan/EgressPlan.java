@@ -138,7 +138,7 @@ public final class EgressPlan {
     return plan instanceof AgentPlan.Run run
         && !plan.runsNoPods()
         && !run.target().content().isScheduled()
-        && !AgentSleep.isAsleep(observed, run, now);
+        && !AgentSleep.isAsleep(observed.traffic(), run, now);
   }
 
   private static Stream<Pod> exposedPods(Observed observed, Instant now) {

@@ -25,6 +25,6 @@ public final class LiveReads {
             || observed.servers().stream()
                 .anyMatch(server -> LiveDeployment.orZero(server.getSpec().getReplicas()) > 0)
         : open.findAny().isPresent()
-            || DatabaseWork.all(observed).anyMatch(DatabaseWork::hasRequest);
+            || DatabaseWork.all(observed.databases()).anyMatch(DatabaseWork::hasRequest);
   }
 }

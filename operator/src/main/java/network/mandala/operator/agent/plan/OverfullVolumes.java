@@ -9,6 +9,7 @@ import network.mandala.agent.volume.DataPart;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.agent.observed.Observed;
+import network.mandala.operator.agent.observed.ObservedAgent;
 import network.mandala.operator.project.ProjectGate;
 import network.mandala.operator.reconcile.Problem;
 
@@ -36,7 +37,7 @@ public final class OverfullVolumes {
    * Whether one-off pods may mount this volume of backups. The Jobs keep to its size, but a shell
    * need not.
    */
-  public static boolean allowsWrites(Observed observed, AgentClaim backups) {
+  public static boolean allowsWrites(ObservedAgent observed, AgentClaim backups) {
     return !observed.settings().stopsOverfullVolumes()
         || !(observed.project() instanceof ProjectGate.Open project)
         || fitsQuota(backups, project);

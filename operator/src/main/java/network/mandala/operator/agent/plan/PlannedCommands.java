@@ -99,7 +99,7 @@ public final class PlannedCommands {
                         || (Jobs.isSuspended(job) && isInterrupted(observed)))
             .isPresent()
         && (plan.releasing().noneMatch(step -> step.target().id().equals(run.release()))
-            || DatabaseWork.all(observed).anyMatch(DatabaseWork::wantsRestart)
+            || DatabaseWork.all(observed.databases()).anyMatch(DatabaseWork::wantsRestart)
             || (plan.build() instanceof BuildStep.Releasing desired
                 && desired.why().equals(ReleaseGate.AFTER_EARLIER)));
   }

@@ -10,6 +10,8 @@ import network.mandala.crds.agent.ReleaseCommandRun;
 import network.mandala.crds.agent.ReleaseCommandState;
 import network.mandala.operator.agent.diagnosis.Redaction;
 import network.mandala.operator.agent.observed.Observed;
+import network.mandala.operator.agent.observed.ObservedAgent;
+import network.mandala.operator.agent.observed.ObservedJobs;
 import network.mandala.operator.agent.release.AgentRevision;
 import network.mandala.operator.agent.release.ReleaseContent;
 import network.mandala.operator.agent.release.Releases;
@@ -55,7 +57,7 @@ public final class ReleaseCommands {
   }
 
   /** Whether one has begun, or may at any moment. */
-  static boolean isRunning(Observed observed) {
+  static boolean isRunning(ObservedJobs observed) {
     return DataJobs.endingPods(observed).anyMatch(DataJobs::isReleaseCommand)
         || observed.status().releaseCommands().stream()
             .anyMatch(run -> advance(observed, run).state() == ReleaseCommandState.RUNNING)
@@ -82,11 +84,11 @@ public final class ReleaseCommands {
     return content.releaseCommand() != null && !content.releaseCommand().equals("true");
   }
 
-  static String attempt(Observed observed) {
+  static String attempt(ObservedAgent observed) {
     return Hashes.hex(String.valueOf(observed.spec().restartedAt()), 8);
   }
 
-  static Optional<Job> job(Observed observed, String name) {
+  static Optional<Job> job(ObservedJobs observed, String name) {
     return jobs(observed)
         .filter(job -> job.getMetadata().getName().equals(name) && !job.isMarkedForDeletion())
         .findFirst();
@@ -115,7 +117,7 @@ public final class ReleaseCommands {
   }
 
   /** A restart during a run does not ask for another, because nobody has seen this one fail. */
-  static ReleaseCommandRun advance(Observed observed, ReleaseCommandRun run) {
+  static ReleaseCommandRun advance(ObservedJobs observed, ReleaseCommandRun run) {
     if (run.state() != ReleaseCommandState.RUNNING) {
       return run;
     }
@@ -146,7 +148,7 @@ public final class ReleaseCommands {
         failure.orElse(null));
   }
 
-  private static Optional<String> failure(Observed observed, Job job) {
+  private static Optional<String> failure(ObservedJobs observed, Job job) {
     // The deadline kills the pod, whose exit code then explains nothing.
     boolean isLate =
         Stream.of("FailureTarget", "Failed")
@@ -177,7 +179,7 @@ public final class ReleaseCommands {
         .or(() -> Jobs.condition(job, "Failed").map(_ -> STOPPED));
   }
 
-  static Stream<Job> jobs(Observed observed) {
+  static Stream<Job> jobs(ObservedJobs observed) {
     return observed.jobs().stream().filter(DataJobs::isReleaseCommand);
   }
 }

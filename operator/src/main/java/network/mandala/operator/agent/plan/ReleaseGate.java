@@ -123,7 +123,7 @@ final class ReleaseGate {
             .filter(claim -> migrated.contains(claim.dataId()))
             .map(AgentClaim::name)
             .toList();
-    return DatabaseWork.all(observed)
+    return DatabaseWork.all(observed.databases())
         .filter(work -> AgentDatabases.uses(target.content(), work.engine()))
         .filter(work -> !work.replacedClaims().allMatch(migratedClaims::contains))
         .findFirst()
@@ -148,8 +148,8 @@ final class ReleaseGate {
   }
 
   private static Optional<Problem> database(Observed observed, Target target) {
-    return AgentDatabases.areReadyFor(observed, target.content())
-            && DatabaseWork.all(observed)
+    return AgentDatabases.areReadyFor(observed.databases(), target.content())
+            && DatabaseWork.all(observed.databases())
                 .filter(work -> AgentDatabases.uses(target.content(), work.engine()))
                 .allMatch(DatabaseWork::admitsReleaseCommand)
         ? Optional.empty()

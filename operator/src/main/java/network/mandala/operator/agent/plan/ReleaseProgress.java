@@ -211,7 +211,7 @@ final class ReleaseProgress {
   }
 
   private static boolean isAtFault(Observed observed, Target target, Instant now) {
-    return AgentDatabases.areReadyFor(observed, target.content())
+    return AgentDatabases.areReadyFor(observed.databases(), target.content())
         && AgentDiagnosis.of(observed, target, now)
             .filter(problem -> EXTERNAL_CAUSES.contains(problem.reason()))
             .isEmpty();

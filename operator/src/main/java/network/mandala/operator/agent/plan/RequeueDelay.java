@@ -41,7 +41,7 @@ public final class RequeueDelay {
   public static Duration after(Observed observed, AgentPlan plan, Problem fault, Instant now) {
     var delays = new ArrayList<>(List.of(observed.settings().driftCheck()));
     if (fault != null
-        || !AgentHosts.refused(observed).isEmpty()
+        || !AgentHosts.refused(observed.traffic()).isEmpty()
         || isRefused(observed.deployment())
         || isRefused(observed.egressProxy())
         || isRefused(observed.frontend().deployment())
@@ -49,11 +49,14 @@ public final class RequeueDelay {
       delays.add(AFTER_REFUSAL);
     }
     observed.domains().forEach(domain -> delays.add(domain.recheck()));
-    if (AgentFunds.isUnpaid(observed) && AgentAccess.isLeavingProxy(observed)) {
+    if (AgentFunds.isUnpaid(observed.traffic()) && AgentAccess.isLeavingProxy(observed.traffic())) {
       // Leaving the access proxy takes two passes, and no pod's event causes the second.
       delays.add(AFTER_REFUSAL);
     }
-    if (plan instanceof AgentPlan.Leave && !AgentTraffic.whileHeld(observed, now).isEmpty()) {
+    if (plan instanceof AgentPlan.Leave
+        && AgentPlan.held(observed)
+            .filter(held -> !AgentTraffic.whileHeld(observed.traffic(), held, now).isEmpty())
+            .isPresent()) {
       delays.add(AFTER_REFUSAL);
     }
     ofBuild(observed, plan.build(), now).ifPresent(delays::add);
@@ -69,19 +72,19 @@ public final class RequeueDelay {
         delays.add(AFTER_REFUSAL);
       }
       if (fault == null) {
-        AgentTraffic.untilNextStep(observed, run, now).ifPresent(delays::add);
+        AgentTraffic.untilNextStep(observed.traffic(), run, now).ifPresent(delays::add);
       }
       if (Rollout.of(observed, run.target()) != Rollout.COMPLETE
-          && !AgentSleep.isAsleep(observed, run, now)) {
+          && !AgentSleep.isAsleep(observed.traffic(), run, now)) {
         // A running pod that stays unready causes no event.
         delays.add(ReadinessTimeouts.REPORT_AFTER.plusSeconds(1));
       }
       TerminatingPods.routedFor(observed, run.target(), now)
           .ifPresent(left -> delays.add(left.plusMillis(1)));
-      AgentSleep.sleepsAt(observed, run)
+      AgentSleep.sleepsAt(observed.traffic(), run)
           .filter(now::isBefore)
           .ifPresent(begin -> delays.add(Duration.between(now, begin).plusMillis(1)));
-      if (AgentReplicas.maySleep(observed) && observed.activity() == null) {
+      if (AgentReplicas.maySleep(observed.traffic()) && observed.activity() == null) {
         // This pass creates the Lease, and the operator's own write causes no event.
         delays.add(Duration.ofSeconds(observed.spec().scaling().sleep().afterIdleSeconds()));
       }
@@ -117,7 +120,8 @@ public final class RequeueDelay {
             || plan.databases(observed).stream()
                 .anyMatch(
                     database ->
-                        new DatabaseTurn(observed, database, plan instanceof AgentPlan.Suspend)
+                        new DatabaseTurn(
+                                observed.databases(), database, plan instanceof AgentPlan.Suspend)
                             .lacksJob());
     if (makesJob && fault == null) {
       return Optional.of(NEXT_STEP);
@@ -148,7 +152,7 @@ public final class RequeueDelay {
       case BuildStep.Unresolved _ -> Optional.of(AFTER_REFUSAL);
       case BuildStep.Refused refused when refused.why().reason() == AgentReason.QUOTA_EXCEEDED ->
           Optional.of(AFTER_REFUSAL);
-      case BuildStep.Stopped _ -> Optional.of(Builds.untilRetry(observed, now));
+      case BuildStep.Stopped _ -> Optional.of(Builds.untilRetry(observed.builds(), now));
       case BuildStep.None _, BuildStep.Done _, BuildStep.Refused _, BuildStep.Releasing _ ->
           Optional.empty();
     };

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentReason;
-import network.mandala.operator.agent.observed.Observed;
+import network.mandala.operator.agent.observed.ObservedDatabases;
 import network.mandala.operator.agent.release.PodCredentials;
 import network.mandala.operator.agent.release.ReleaseContent;
 import network.mandala.operator.agent.release.Target;
@@ -33,7 +33,7 @@ public final class RestorePause {
   }
 
   /** Why this agent may have no pods; empty if it may. */
-  static Optional<Problem> of(Observed observed, Target target) {
+  static Optional<Problem> of(ObservedDatabases observed, Target target) {
     return owners(observed.name(), target.content())
         .map(observed.siblings().agents()::get)
         .filter(owner -> owner != null && hasOpenRestore(owner))
@@ -47,12 +47,12 @@ public final class RestorePause {
   }
 
   /** Whether the next decision may begin a restore, and must then know the other agents' pods. */
-  public static boolean isDue(Observed observed) {
+  public static boolean isDue(ObservedDatabases observed) {
     return new DatabaseWork(observed, ENGINE).pending().anyMatch(DatabaseTask.RESTORE::equals);
   }
 
   /** Whether another agent still has a pod that uses this agent's MySQL, or is about to get one. */
-  static boolean awaitsOthers(Observed observed) {
+  static boolean awaitsOthers(ObservedDatabases observed) {
     var database = DatabaseInput.name(observed.name(), ENGINE);
     return observed.siblings().workloads().stream()
         .anyMatch(

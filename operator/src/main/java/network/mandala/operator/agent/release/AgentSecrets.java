@@ -23,6 +23,7 @@ import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.crds.reference.SecretKey;
 import network.mandala.operator.agent.observed.Observed;
+import network.mandala.operator.agent.observed.ObservedJobs;
 import network.mandala.operator.reconcile.Labels;
 
 /**
@@ -140,7 +141,7 @@ public final class AgentSecrets {
     }
   }
 
-  public static Stream<String> values(Observed observed) {
+  public static Stream<String> values(ObservedJobs observed) {
     return observed.secrets().stream()
         .filter(secret -> isRedacted(secret) && secret.getData() != null)
         .flatMap(secret -> secret.getData().values().stream())

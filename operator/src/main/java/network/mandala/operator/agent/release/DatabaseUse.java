@@ -6,6 +6,8 @@ import java.util.Arrays;
 import java.util.List;
 import network.mandala.crds.agent.DatabaseAnnotations;
 import network.mandala.operator.agent.observed.Observed;
+import network.mandala.operator.agent.observed.ObservedAgent;
+import network.mandala.operator.agent.observed.ObservedJobs;
 import network.mandala.operator.database.DatabaseCredentials;
 import network.mandala.operator.database.DatabaseEngine;
 import network.mandala.operator.database.DatabaseEnvironment;
@@ -47,7 +49,7 @@ public record DatabaseUse(String engine, String rotation, List<String> variables
   }
 
   /** The rotation of the live Secret, or the requested one if there is no Secret. */
-  public static String currentRotation(Observed observed, DatabaseEngine engine) {
+  public static String currentRotation(ObservedJobs observed, DatabaseEngine engine) {
     var name = DatabaseInput.name(observed.name(), engine);
     return observed.secrets().stream()
         .filter(secret -> secret.getMetadata().getName().equals(name))
@@ -56,7 +58,7 @@ public record DatabaseUse(String engine, String rotation, List<String> variables
         .orElseGet(() -> requestedRotation(observed, engine));
   }
 
-  public static String requestedRotation(Observed observed, DatabaseEngine engine) {
+  public static String requestedRotation(ObservedAgent observed, DatabaseEngine engine) {
     var annotations = observed.agent().getMetadata().getAnnotations();
     return annotations == null
         ? ""

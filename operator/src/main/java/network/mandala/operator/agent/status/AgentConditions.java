@@ -14,8 +14,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.AgentCondition;
 import network.mandala.crds.agent.AgentReason;
-import network.mandala.crds.condition.Actor;
-import network.mandala.operator.agent.diagnosis.LostNodeDiagnosis;
 import network.mandala.operator.agent.domain.FrontendHosts;
 import network.mandala.operator.agent.git.FetchHold;
 import network.mandala.operator.agent.git.GitFetch;
@@ -28,7 +26,6 @@ import network.mandala.operator.agent.plan.AgentRoutes;
 import network.mandala.operator.agent.plan.BuildStep;
 import network.mandala.operator.agent.plan.EgressPlan;
 import network.mandala.operator.agent.release.Releases;
-import network.mandala.operator.database.DatabaseHealth;
 import network.mandala.operator.project.ProjectGate;
 import network.mandala.operator.reconcile.Conditions;
 import network.mandala.operator.reconcile.Problem;
@@ -66,30 +63,30 @@ final class AgentConditions {
           conditions.withReady(
               fault,
               null,
-              conditions.built(await.build()),
-              conditions.databases(plan),
+              BuildStatuses.condition(observed.builds(), await.build()),
+              AgentDatabases.condition(observed.databases(), plan.databases(observed)),
               notRolledOut(plan),
               observed.wantsPort() ? Conditions.pending(AgentCondition.ROUTED) : null,
-              DomainConditions.verified(observed),
-              observed.wantsPort() ? DomainConditions.certified(observed, now) : null,
+              DomainConditions.verified(observed.traffic()),
+              observed.wantsPort() ? DomainConditions.certified(observed.traffic(), now) : null,
               conditions.awaitedFrontend());
       case AgentPlan.Run run ->
           conditions.withReady(
               fault,
               run,
-              conditions.built(run.build()),
-              conditions.databases(plan),
+              BuildStatuses.condition(observed.builds(), run.build()),
+              AgentDatabases.condition(observed.databases(), plan.databases(observed)),
               run.pause() == null
                       && targetsDesiredRelease(run)
                       && !VolumeNotes.isRestoring(observed)
                   ? RolloutCondition.of(observed, run, now)
                   : notRolledOut(plan),
               observed.isPublic() && run.target().content().hasPort()
-                  ? DomainConditions.routed(observed)
+                  ? DomainConditions.routed(observed.traffic())
                   : null,
-              DomainConditions.verified(observed),
+              DomainConditions.verified(observed.traffic()),
               observed.isPublic() && run.target().content().hasPort()
-                  ? DomainConditions.certified(observed, now)
+                  ? DomainConditions.certified(observed.traffic(), now)
                   : null,
               FrontendCondition.of(observed, run.target().content(), now));
       case AgentPlan.Suspend suspend -> conditions.suspended(suspend);
@@ -136,7 +133,7 @@ final class AgentConditions {
                         type != AgentCondition.DATABASES_READY
                             || !suspend.databases(observed).isEmpty())
                 .map(type -> unmet(type, suspend.why())),
-            Stream.ofNullable(DomainConditions.verified(observed)))
+            Stream.ofNullable(DomainConditions.verified(observed.traffic())))
         .toList();
   }
 
@@ -162,28 +159,6 @@ final class AgentConditions {
                 QuotaDemand.of(observed.spec()).explain(project.quota(), condition.getMessage()))
             .build()
         : condition;
-  }
-
-  /** Reports the worst database; null if the agent has none. */
-  private Condition databases(AgentPlan plan) {
-    var health = AgentDatabases.health(observed, plan.databases(observed));
-    if (health.isEmpty()) {
-      return null;
-    }
-    return health.stream()
-        .filter(problem -> !problem.isReady())
-        .min(Comparator.comparing(problem -> problem.reason().actor() == Actor.NOBODY))
-        .map(
-            problem ->
-                unmet(
-                    AgentCondition.DATABASES_READY,
-                    new Problem(problem.reason(), problem.message())))
-        .orElseGet(
-            () ->
-                met(
-                    AgentCondition.DATABASES_READY,
-                    AgentReason.DATABASES_ANSWER,
-                    health.stream().map(DatabaseHealth::message).collect(Collectors.joining(" "))));
   }
 
   /** Null when the agent has no frontend. */
@@ -280,44 +255,19 @@ final class AgentConditions {
     if (AgentReplicas.wantsSleep(observed) && observed.isFork() && !observed.isPublic()) {
       return " It does not sleep: the pods of a fork cannot wake a private agent.";
     }
-    return AgentReplicas.wantsSleep(observed) && !AgentReplicas.maySleep(observed)
+    return AgentReplicas.wantsSleep(observed) && !AgentReplicas.maySleep(observed.traffic())
         ? " It does not sleep: this installation has no activator to wake it."
         : "";
   }
 
   private String frontend(AgentPlan.Run run) {
     return run != null && run.target().content().hasFrontend()
-        ? ", its frontend at " + FrontendHosts.url(observed)
+        ? ", its frontend at " + FrontendHosts.url(observed.traffic())
         : "";
   }
 
   private static boolean isRolledOut(Condition step) {
     return AgentCondition.ROLLED_OUT.word().equals(step.getType());
-  }
-
-  private Condition built(BuildStep step) {
-    return switch (step) {
-      case BuildStep.None none ->
-          met(AgentCondition.BUILT, AgentReason.IMAGE_GIVEN, "No build is needed.");
-      case BuildStep.Done done ->
-          met(
-              AgentCondition.BUILT,
-              AgentReason.BUILT,
-              "Built from %s.".formatted(done.target().source()));
-      case BuildStep.Unprepared unprepared -> unmet(AgentCondition.BUILT, unprepared.why());
-      case BuildStep.Underway underway ->
-          unmet(
-              AgentCondition.BUILT,
-              LostNodeDiagnosis.ofBuild(observed, underway.input()).orElse(underway.progress()));
-      case BuildStep.Again again ->
-          unmet(
-              AgentCondition.BUILT,
-              new Problem(AgentReason.BUILDING, "Building: retrying the build."));
-      case BuildStep.Releasing releasing -> built(releasing.built());
-      case BuildStep.Stopped stopped -> unmet(AgentCondition.BUILT, stopped.why());
-      case BuildStep.Unresolved unresolved -> unmet(AgentCondition.BUILT, unresolved.why());
-      case BuildStep.Refused refused -> unmet(AgentCondition.BUILT, refused.why());
-    };
   }
 
   /** Names the release that serves instead of the desired one. */

@@ -54,7 +54,7 @@ public final class AgentStatuses {
         target == null ? before.source() : emptyToNull(target.source()),
         plan instanceof AgentPlan.Leave
             ? before.build()
-            : BuildStatuses.of(observed, plan.build(), now),
+            : BuildStatuses.of(observed.builds(), plan.build(), now),
         target == null ? before.release() : serving(plan, target),
         releases(observed, plan),
         pods == null ? 0 : LiveDeployment.orZero(pods.getReplicas()),
@@ -100,7 +100,7 @@ public final class AgentStatuses {
   private static String frontendUrl(Observed observed, Target target) {
     boolean has =
         target == null ? observed.spec().frontend() != null : target.content().hasFrontend();
-    return has ? FrontendHosts.url(observed) : null;
+    return has ? FrontendHosts.url(observed.traffic()) : null;
   }
 
   private static List<Release> releases(Observed observed, AgentPlan plan) {
@@ -112,7 +112,7 @@ public final class AgentStatuses {
   private static List<DatabaseStatus> databases(Observed observed, AgentPlan plan) {
     return plan instanceof AgentPlan.Leave
         ? observed.status().databases()
-        : AgentDatabases.statuses(observed, plan.databases(observed));
+        : AgentDatabases.statuses(observed.databases(), plan.databases(observed));
   }
 
   /** The active release, or the target if none is active yet. */

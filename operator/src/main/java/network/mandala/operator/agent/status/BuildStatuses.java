@@ -1,23 +1,34 @@
 package network.mandala.operator.agent.status;
 
+import static network.mandala.operator.reconcile.Conditions.met;
+import static network.mandala.operator.reconcile.Conditions.unmet;
+
+import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
+import network.mandala.crds.agent.AgentCondition;
+import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.BuildStatus;
-import network.mandala.operator.agent.observed.Observed;
+import network.mandala.operator.agent.diagnosis.LostNodeDiagnosis;
+import network.mandala.operator.agent.observed.ObservedBuilds;
 import network.mandala.operator.agent.plan.BuildStep;
 import network.mandala.operator.agent.plan.Builds;
 import network.mandala.operator.agent.release.Target;
 import network.mandala.operator.build.BuildInput;
 import network.mandala.operator.build.ExceededLimits;
+import network.mandala.operator.reconcile.Problem;
 
-/** Computes {@code status.build}, which outlives the Job so that nothing is built twice. */
-final class BuildStatuses {
+/**
+ * Computes the condition Built, and {@code status.build}, which outlives the Job so that nothing is
+ * built twice.
+ */
+public final class BuildStatuses {
 
   private BuildStatuses() {}
 
   /** Null when nothing was built. */
-  static BuildStatus of(Observed observed, BuildStep step, Instant now) {
+  public static BuildStatus of(ObservedBuilds observed, BuildStep step, Instant now) {
     var before = observed.status().build();
     var time = now.truncatedTo(ChronoUnit.SECONDS).toString();
     return switch (step) {
@@ -66,7 +77,7 @@ final class BuildStatuses {
   }
 
   /** A Job keeps the limits that it was created with. */
-  private static Map<String, Long> limits(Observed observed, BuildInput input) {
+  private static Map<String, Long> limits(ObservedBuilds observed, BuildInput input) {
     var recorded = Builds.recorded(observed, input);
     return recorded != null
             && Builds.job(observed, input).filter(job -> !job.isMarkedForDeletion()).isPresent()
@@ -75,10 +86,36 @@ final class BuildStatuses {
   }
 
   /** Null if the build had no frontend directory. */
-  private static String site(Observed observed, Target target) {
+  private static String site(ObservedBuilds observed, Target target) {
     var frontend = observed.spec().frontend();
     return frontend == null || frontend.directory() == null
         ? null
         : target.content().frontendImage();
+  }
+
+  /** The condition Built. */
+  public static Condition condition(ObservedBuilds observed, BuildStep step) {
+    return switch (step) {
+      case BuildStep.None none ->
+          met(AgentCondition.BUILT, AgentReason.IMAGE_GIVEN, "No build is needed.");
+      case BuildStep.Done done ->
+          met(
+              AgentCondition.BUILT,
+              AgentReason.BUILT,
+              "Built from %s.".formatted(done.target().source()));
+      case BuildStep.Unprepared unprepared -> unmet(AgentCondition.BUILT, unprepared.why());
+      case BuildStep.Underway underway ->
+          unmet(
+              AgentCondition.BUILT,
+              LostNodeDiagnosis.ofBuild(observed, underway.input()).orElse(underway.progress()));
+      case BuildStep.Again again ->
+          unmet(
+              AgentCondition.BUILT,
+              new Problem(AgentReason.BUILDING, "Building: retrying the build."));
+      case BuildStep.Releasing releasing -> condition(observed, releasing.built());
+      case BuildStep.Stopped stopped -> unmet(AgentCondition.BUILT, stopped.why());
+      case BuildStep.Unresolved unresolved -> unmet(AgentCondition.BUILT, unresolved.why());
+      case BuildStep.Refused refused -> unmet(AgentCondition.BUILT, refused.why());
+    };
   }
 }

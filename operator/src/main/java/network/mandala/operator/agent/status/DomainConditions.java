@@ -16,7 +16,7 @@ import network.mandala.operator.agent.domain.AgentCertificates;
 import network.mandala.operator.agent.domain.AgentHosts;
 import network.mandala.operator.agent.domain.FrontendHosts;
 import network.mandala.operator.agent.observed.DomainDecision;
-import network.mandala.operator.agent.observed.Observed;
+import network.mandala.operator.agent.observed.ObservedTraffic;
 import network.mandala.operator.agent.plan.AgentAccess;
 import network.mandala.operator.reconcile.Conditions;
 import network.mandala.operator.reconcile.Problem;
@@ -30,7 +30,7 @@ final class DomainConditions {
 
   private DomainConditions() {}
 
-  static Condition routed(Observed observed) {
+  static Condition routed(ObservedTraffic observed) {
     var obstacle = AgentAccess.obstacle(observed);
     if (obstacle.isPresent()) {
       return unmet(AgentCondition.ROUTED, obstacle.get());
@@ -75,7 +75,7 @@ final class DomainConditions {
   }
 
   /** Null for an agent without domains. */
-  static Condition verified(Observed observed) {
+  static Condition verified(ObservedTraffic observed) {
     if (observed.domains().isEmpty()) {
       return null;
     }
@@ -98,7 +98,7 @@ final class DomainConditions {
   }
 
   /** Null if no host needs a certificate. HTTP works regardless. */
-  static Condition certified(Observed observed, Instant now) {
+  static Condition certified(ObservedTraffic observed, Instant now) {
     var domains =
         observed.usesGateway()
             ? new GatewayConditions(observed).domainsCertified()
@@ -110,7 +110,7 @@ final class DomainConditions {
   }
 
   /** Whether the wildcard certificate covers the built-in host names; null without one. */
-  private static Condition ownCertified(Observed observed, Instant now) {
+  private static Condition ownCertified(ObservedTraffic observed, Instant now) {
     var given = observed.certificate();
     if (given == null
         || observed.settings().ingress().certManager()
@@ -147,7 +147,7 @@ final class DomainConditions {
     return unmet(AgentCondition.CERTIFIED, new Problem(AgentReason.HOST_NOT_COVERED, message));
   }
 
-  private static Condition domainsCertified(Observed observed) {
+  private static Condition domainsCertified(ObservedTraffic observed) {
     var routed =
         AgentHosts.in(observed, DomainDecision.Routing.ROUTED)
             .filter(decision -> !decision.isImplied())

@@ -27,7 +27,7 @@ final class FrontendCondition {
     }
     var diagnosis = FrontendDiagnosis.of(observed, content, now);
     var rollout = Rollout.ofFrontend(observed, content);
-    if ((observed.usesGateway() || observed.frontend().ingress() != null)
+    if ((observed.traffic().usesGateway() || observed.frontend().ingress() != null)
         && answers(observed.frontend().deployment(), rollout)) {
       var running =
           Conditions.met(
@@ -35,11 +35,11 @@ final class FrontendCondition {
               AgentReason.RUNNING,
               "Answers at %s.%s%s"
                   .formatted(
-                      String.join(", ", FrontendHosts.routed(observed)),
+                      String.join(", ", FrontendHosts.routed(observed.traffic())),
                       shortName(observed),
                       diagnosis.map(problem -> " " + problem.message()).orElse("")));
-      return observed.usesGateway()
-          ? new GatewayConditions(observed)
+      return observed.traffic().usesGateway()
+          ? new GatewayConditions(observed.traffic())
               .findUnserved(AgentCondition.FRONTEND_READY, DomainTarget.FRONTEND)
               .orElse(running)
           : running;
@@ -78,6 +78,6 @@ final class FrontendCondition {
     return owner.isEmpty()
         ? ""
         : " Host name %s is already used by agent %s."
-            .formatted(FrontendHosts.shortName(observed), owner);
+            .formatted(FrontendHosts.shortName(observed.traffic()), owner);
   }
 }

@@ -11,13 +11,13 @@ import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.DomainTarget;
 import network.mandala.operator.agent.domain.AgentHosts;
 import network.mandala.operator.agent.observed.DomainDecision;
-import network.mandala.operator.agent.observed.Observed;
+import network.mandala.operator.agent.observed.ObservedTraffic;
 import network.mandala.operator.config.GatewayRef;
 import network.mandala.operator.reconcile.Conditions;
 import network.mandala.operator.reconcile.Problem;
 
 /** What the Gateway's listeners and its verdicts on HTTPRoutes mean for an agent's conditions. */
-record GatewayConditions(Observed observed) {
+record GatewayConditions(ObservedTraffic observed) {
 
   /**
    * The condition to report while the Gateway does not serve a target; empty once it does. A custom

@@ -63,7 +63,7 @@ final class RolloutCondition {
     if (run.target().content().isScheduled()) {
       return ScheduledRuns.condition(observed, run.target(), now);
     }
-    if (AgentSleep.isAsleep(observed, run, now)) {
+    if (AgentSleep.isAsleep(observed.traffic(), run, now)) {
       return met(
           AgentCondition.ROLLED_OUT,
           AgentReason.SLEEPING,
@@ -98,7 +98,7 @@ final class RolloutCondition {
                                             observed.settings().rolloutTimeout())
                                         .toSeconds()),
                                 observed.name()))
-                    : AgentSleep.isWaking(observed, run, now)
+                    : AgentSleep.isWaking(observed.traffic(), run, now)
                         ? new Problem(AgentReason.WAKING, "Waking up. " + pods(run.target()) + ".")
                         : new Problem(
                             AgentReason.ROLLING_OUT,

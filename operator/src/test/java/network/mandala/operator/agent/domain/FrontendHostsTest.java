@@ -15,17 +15,20 @@ class FrontendHostsTest {
   void theFirstFrontendOfAProjectHasTheShortNameToo() {
     var observed = AGENT.with(ObservedFrontend.none()).observed();
 
-    assertThat(FrontendHosts.routed(observed))
+    assertThat(FrontendHosts.routed(observed.traffic()))
         .containsExactly("frontend.demo.example.org", "hello-frontend.demo.example.org");
-    assertThat(FrontendHosts.url(observed)).isEqualTo("https://frontend.demo.example.org/");
+    assertThat(FrontendHosts.url(observed.traffic()))
+        .isEqualTo("https://frontend.demo.example.org/");
   }
 
   @Test
   void anotherOneHasItsOwnName() {
     var observed = AGENT.with(new ObservedFrontend(null, null, "other", null)).observed();
 
-    assertThat(FrontendHosts.routed(observed)).containsExactly("hello-frontend.demo.example.org");
-    assertThat(FrontendHosts.url(observed)).isEqualTo("https://hello-frontend.demo.example.org/");
+    assertThat(FrontendHosts.routed(observed.traffic()))
+        .containsExactly("hello-frontend.demo.example.org");
+    assertThat(FrontendHosts.url(observed.traffic()))
+        .isEqualTo("https://hello-frontend.demo.example.org/");
   }
 
   @Test

@@ -578,7 +578,11 @@ class AgentPlanTest {
 
     var lease =
         AgentRoutes.activator(
-                AnAgent.asking("source: {image: a}").in(poor).behindTheActivator().observed())
+                AnAgent.asking("source: {image: a}")
+                    .in(poor)
+                    .behindTheActivator()
+                    .observed()
+                    .traffic())
             .getFirst();
 
     assertThat(lease.getMetadata().getAnnotations())

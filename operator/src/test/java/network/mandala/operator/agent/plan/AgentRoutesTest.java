@@ -24,11 +24,15 @@ class AgentRoutesTest {
     var agent =
         AnAgent.asking("{source: {image: a}, scaling: {" + scaling + "}}").behindTheActivator();
 
-    var told = AgentRoutes.activator(agent.observed()).getFirst().getMetadata().getAnnotations();
+    var told =
+        AgentRoutes.activator(agent.observed().traffic()).getFirst().getMetadata().getAnnotations();
 
     assertThat(told.containsKey(ObjectAnnotations.STAYS_AWAKE)).isEqualTo(staysAwake);
     assertThat(told.containsKey(ObjectAnnotations.SESSION_AFFINITY)).isEqualTo(affinity);
-    assertThat(AgentRoutes.service(agent.observed(), agent.target("a")).getMetadata().getLabels())
+    assertThat(
+            AgentRoutes.service(agent.observed().traffic(), agent.target("a"))
+                .getMetadata()
+                .getLabels())
         .containsKey(LabelKeys.ACTIVITY);
   }
 
@@ -38,6 +42,6 @@ class AgentRoutesTest {
     var agent = AnAgent.asking("source: {image: a}").behindTheActivator().askedFor(AnAgent.NOW);
     agent.running(agent.target("a"), ready, 1);
 
-    assertThat(AgentRoutes.serviceFor(agent.observed())).isEqualTo(service);
+    assertThat(AgentRoutes.serviceFor(agent.observed().traffic())).isEqualTo(service);
   }
 }

@@ -36,7 +36,7 @@ class AgentSleepTest {
       int ready, int wanted, int askedAgo, int readyFor, boolean asleep) {
     var agent = sleepy(SPEC, ready, wanted, NOW.minusSeconds(askedAgo), NOW.minusSeconds(readyFor));
 
-    assertThat(AgentSleep.isAsleep(agent.observed(), run(agent), NOW)).isEqualTo(asleep);
+    assertThat(AgentSleep.isAsleep(agent.observed().traffic(), run(agent), NOW)).isEqualTo(asleep);
   }
 
   @ParameterizedTest
@@ -49,11 +49,11 @@ class AgentSleepTest {
             1,
             NOW.minusSeconds(9999),
             null);
-    agent.with(AgentRoutes.ingress(agent.observed()));
+    agent.with(AgentRoutes.ingress(agent.observed().traffic()));
 
     var status = AgentStatuses.of(agent.observed(), plan(agent), null, NOW);
 
-    assertThat(AgentSleep.isAsleep(agent.observed(), run(agent), NOW)).isFalse();
+    assertThat(AgentSleep.isAsleep(agent.observed().traffic(), run(agent), NOW)).isFalse();
     assertThat(status.conditions().getFirst().getMessage()).contains("polls for messages");
   }
 
@@ -65,10 +65,12 @@ class AgentSleepTest {
     agent
         .observed()
         .activity()
-        .setMetadata(AgentRoutes.holdingActivator(agent.observed()).getFirst().getMetadata());
+        .setMetadata(
+            AgentRoutes.holdingActivator(agent.observed().traffic()).getFirst().getMetadata());
     agent.observed().deployment().getMetadata().setGeneration(generation);
 
-    assertThat(AgentSleep.holdsRequests(agent.observed(), run(agent), NOW)).isEqualTo(held);
+    assertThat(AgentSleep.holdsRequests(agent.observed().traffic(), run(agent), NOW))
+        .isEqualTo(held);
   }
 
   @Test
@@ -77,17 +79,17 @@ class AgentSleepTest {
 
     // The default startup timeout is five minutes.
     var starting = sleepy(spec, 0, 1, NOW.minusSeconds(299), null);
-    assertThat(AgentSleep.isAsleep(starting.observed(), run(starting), NOW)).isFalse();
-    assertThat(AgentSleep.isWaking(starting.observed(), run(starting), NOW)).isTrue();
+    assertThat(AgentSleep.isAsleep(starting.observed().traffic(), run(starting), NOW)).isFalse();
+    assertThat(AgentSleep.isWaking(starting.observed().traffic(), run(starting), NOW)).isTrue();
     var hanging = sleepy(spec, 0, 1, NOW.minusSeconds(300), null);
-    assertThat(AgentSleep.isAsleep(hanging.observed(), run(hanging), NOW)).isTrue();
+    assertThat(AgentSleep.isAsleep(hanging.observed().traffic(), run(hanging), NOW)).isTrue();
   }
 
   @Test
   void aNewReleaseHasToShowThatItRunsFirst() {
     var agent = sleepy(SPEC, 0, 0, NOW.minusSeconds(9999), null);
     var asleep = agent.with(AgentStatuses.of(agent.observed(), plan(agent), null, NOW)).observed();
-    assertThat(AgentSleep.isAsleep(asleep, run(agent), NOW)).isTrue();
+    assertThat(AgentSleep.isAsleep(asleep.traffic(), run(agent), NOW)).isTrue();
 
     var changed =
         AnAgent.asking(SPEC.replace("image: a", "image: b"))
@@ -96,7 +98,7 @@ class AgentSleepTest {
             .behindTheActivator()
             .askedFor(NOW.minusSeconds(9999));
 
-    assertThat(AgentSleep.isAsleep(changed.observed(), run(changed), NOW)).isFalse();
+    assertThat(AgentSleep.isAsleep(changed.observed().traffic(), run(changed), NOW)).isFalse();
     assertThat(
             AgentReplicas.toWrite(
                 changed.observed(), run(changed).target().content(), asleep.deployment()))
@@ -112,13 +114,13 @@ class AgentSleepTest {
             1,
             NOW.minusSeconds(9999),
             null);
-    assertThat(AgentSleep.isAsleep(fixed.observed(), run(fixed), NOW)).isFalse();
+    assertThat(AgentSleep.isAsleep(fixed.observed().traffic(), run(fixed), NOW)).isFalse();
 
     var alone = AnAgent.asking(SPEC).askedFor(NOW.minusSeconds(9999));
     var target = alone.target("a");
     alone.recorded(target).running(target, 1, 1);
     alone.with(AgentStatuses.of(alone.observed(), plan(alone), null, NOW));
-    alone.with(AgentRoutes.ingress(alone.observed()));
+    alone.with(AgentRoutes.ingress(alone.observed().traffic()));
     var status = AgentStatuses.of(alone.observed(), plan(alone), null, NOW);
     assertThat(StatusConditions.find(status.conditions(), "Ready").orElseThrow().getMessage())
         .endsWith("It does not sleep: this installation has no activator to wake it.");
@@ -127,7 +129,7 @@ class AgentSleepTest {
   @Test
   void asleepItIsReadyAndSaysSo() {
     var agent = sleepy(SPEC, 0, 0, NOW.minusSeconds(9999), null);
-    agent.with(AgentRoutes.ingress(agent.observed()));
+    agent.with(AgentRoutes.ingress(agent.observed().traffic()));
 
     var status = AgentStatuses.of(agent.observed(), plan(agent), null, NOW);
 
@@ -145,7 +147,7 @@ class AgentSleepTest {
   @Test
   void wokenItIsOnItsWay() {
     var agent = sleepy(SPEC, 0, 1, NOW.minusSeconds(2), null);
-    agent.with(AgentRoutes.ingress(agent.observed()));
+    agent.with(AgentRoutes.ingress(agent.observed().traffic()));
 
     var ready =
         StatusConditions.find(
@@ -162,7 +164,7 @@ class AgentSleepTest {
     var target = agent.target("a");
     agent.recorded(target).running(target, 1, 1);
     agent.with(AgentStatuses.of(agent.observed(), plan(agent), null, NOW));
-    agent.with(AgentRoutes.ingress(agent.observed()));
+    agent.with(AgentRoutes.ingress(agent.observed().traffic()));
 
     assertThat(RequeueDelay.after(agent.observed(), plan(agent), null, NOW))
         .isEqualTo(Duration.ofSeconds(60));
@@ -171,13 +173,13 @@ class AgentSleepTest {
   @Test
   void itIsRequeuedWhenItIsTimeToSleep() {
     var agent = sleepy(SPEC, 1, 1, NOW.minusSeconds(590), NOW.minusSeconds(9999));
-    agent.with(AgentRoutes.ingress(agent.observed()));
+    agent.with(AgentRoutes.ingress(agent.observed().traffic()));
 
     assertThat(RequeueDelay.after(agent.observed(), plan(agent), null, NOW))
         .isBetween(Duration.ofSeconds(10), Duration.ofSeconds(11));
 
     var asleep = sleepy(SPEC, 0, 0, NOW.minusSeconds(9999), null);
-    asleep.with(AgentRoutes.ingress(asleep.observed()));
+    asleep.with(AgentRoutes.ingress(asleep.observed().traffic()));
     assertThat(RequeueDelay.after(asleep.observed(), plan(asleep), null, NOW))
         .isEqualTo(AnAgent.SETTINGS.driftCheck());
   }

@@ -48,7 +48,7 @@ class AgentTrafficTest {
     var agent = agent(spec);
 
     assertThat(describe(traffic(agent, NOW))).isEqualTo("hello");
-    assertThat(AgentAccess.obstacle(agent.observed()).orElseThrow().reason())
+    assertThat(AgentAccess.obstacle(agent.observed().traffic()).orElseThrow().reason())
         .isEqualTo(AgentReason.ACCESS_UNAVAILABLE);
   }
 
@@ -89,24 +89,25 @@ class AgentTrafficTest {
   @Test
   void everyHttpRouteLeadsToTheProxy() {
     var open = agent("domains: [a.test]").behind(ObservedGateway.NONE);
-    var direct = AgentRoutes.routes(open.observed()).stream().map(HTTPRoute.class::cast).toList();
+    var direct =
+        AgentRoutes.routes(open.observed().traffic()).stream().map(HTTPRoute.class::cast).toList();
     var agent = agent("access: members, domains: [a.test]").behindTheActivator();
     agent.behind(new ObservedGateway(direct, true, List.of()));
 
-    assertThat(AgentAccess.isExposed(agent.observed())).isTrue();
-    assertThat(describe(AgentTraffic.closing(agent.observed())))
+    assertThat(AgentAccess.isExposed(agent.observed().traffic())).isTrue();
+    assertThat(describe(AgentTraffic.closing(agent.observed().traffic())))
         .isEqualTo("policy, hello-door, hello-door:8085, route>hello-door, route>hello-door");
   }
 
   @Test
   void aRouteToTheActivatorIsOpenUntilTheLeaseHasThePolicy() {
     var agent = agent("access: members").behindTheActivator().askedFor(NOW);
-    agent.with(AgentRoutes.ingress(agent.observed()));
-    assertThat(AgentAccess.isExposed(agent.observed())).isTrue();
+    agent.with(AgentRoutes.ingress(agent.observed().traffic()));
+    assertThat(AgentAccess.isExposed(agent.observed().traffic())).isTrue();
 
     step(agent, NOW);
 
-    assertThat(AgentAccess.isApplied(agent.observed())).isTrue();
+    assertThat(AgentAccess.isApplied(agent.observed().traffic())).isTrue();
   }
 
   @Test
@@ -144,7 +145,7 @@ class AgentTrafficTest {
     var run =
         new AgentPlan.Run(
             AnAgent.PROJECT, agent.target("a"), List.of(), new BuildStep.None(), null);
-    return AgentTraffic.desired(agent.observed(), run, now);
+    return AgentTraffic.desired(agent.observed().traffic(), run, now);
   }
 
   /** The next step observes the Lease of this one. */

@@ -44,7 +44,10 @@ class DatabaseOneOffsTest {
 
   private static Optional<PodSpec> pod(AnAgent agent) {
     var observed = agent.observed();
-    return DatabaseOneOffs.pod(observed, AgentDatabases.named(observed, false).getFirst(), "tools");
+    return DatabaseOneOffs.pod(
+        observed.databases(),
+        AgentDatabases.named(observed.databases(), false).getFirst(),
+        "tools");
   }
 
   private static AnAgent withBackupsOfMib(int used) {

@@ -93,7 +93,7 @@ class DatabaseRemovalTest {
             .behindTheActivator()
             .askedFor(NOW.minusSeconds(9999));
     var before = AnAgent.asking("{source: {image: a}, databases: {redis: {}}}").observed();
-    var redis = AgentDatabases.named(before, false).getFirst();
+    var redis = AgentDatabases.named(before.databases(), false).getFirst();
     for (var object : DatabaseObjects.desired(redis, new SecureRandom())) {
       if (object instanceof StatefulSet server) {
         agent.with(server);

@@ -27,7 +27,7 @@ class TerminatingPodsTest {
         .recorded(target)
         .running(target, 1, 1)
         .with(old)
-        .with(AgentRoutes.ingress(agent.observed()));
+        .with(AgentRoutes.ingress(agent.observed().traffic()));
     agent.with(
         AgentStatuses.of(agent.observed(), AgentPlan.decide(agent.observed(), now), null, now));
 

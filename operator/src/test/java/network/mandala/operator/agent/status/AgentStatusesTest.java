@@ -80,7 +80,7 @@ class AgentStatusesTest {
     agent.with(status(agent, null));
     var active = status(agent, null);
 
-    agent.running(target, 2, 3).with(active).with(AgentRoutes.ingress(agent.observed()));
+    agent.running(target, 2, 3).with(active).with(AgentRoutes.ingress(agent.observed().traffic()));
     agent.with(
         APod.of(target).waiting("CrashLoopBackOff", "").endedBefore(1, "Error", "boom", 3).pod());
     var status = status(agent, null);
@@ -191,7 +191,9 @@ class AgentStatusesTest {
     var agent = AnAgent.asking("{source: {image: a}, domains: [a.example.org]}");
 
     assertThat(ready(status).getReason()).isEqualTo(AgentReason.ROLLING_OUT.word());
-    assertThat(ready(status(agent.with(AgentRoutes.ingress(agent.observed())), null)).getReason())
+    assertThat(
+            ready(status(agent.with(AgentRoutes.ingress(agent.observed().traffic())), null))
+                .getReason())
         .isEqualTo(AgentReason.HOST_TAKEN.word());
   }
 
@@ -202,7 +204,7 @@ class AgentStatusesTest {
             .unverified("shop.test");
     var target = agent.target("a");
     agent.recorded(target).running(target, 1, 1);
-    agent.with(status(agent, null)).with(AgentRoutes.ingress(agent.observed()));
+    agent.with(status(agent, null)).with(AgentRoutes.ingress(agent.observed().traffic()));
 
     var status = status(agent, null);
 
@@ -214,7 +216,7 @@ class AgentStatusesTest {
             "Routed True Routed",
             "DomainsVerified False DomainUnverified");
     assertThat(ready(status).getMessage()).contains("Answers at", "shop.test: It was judged.");
-    assertThat(AgentHosts.routed(agent.observed()))
+    assertThat(AgentHosts.routed(agent.observed().traffic()))
         .containsExactly("hello.demo.example.org", "proved.test");
     assertThat(status.domains()).hasSize(2);
   }
@@ -246,7 +248,10 @@ class AgentStatusesTest {
   void aClosedProjectChangesOnlyWhetherItIsReady() {
     var agent = AnAgent.asking("source: {image: 'a:1'}");
     var target = agent.target("a:1");
-    agent.recorded(target).running(target, 1, 1).with(AgentRoutes.ingress(agent.observed()));
+    agent
+        .recorded(target)
+        .running(target, 1, 1)
+        .with(AgentRoutes.ingress(agent.observed().traffic()));
     agent.with(status(agent, null));
     var before = status(agent, null);
 

@@ -45,7 +45,9 @@ class DomainConditionsTest {
 
   @Test
   void withoutOneNothingIsSaid() {
-    assertThat(DomainConditions.certified(AnAgent.asking("source: {image: a}").observed(), NOW))
+    assertThat(
+            DomainConditions.certified(
+                AnAgent.asking("source: {image: a}").observed().traffic(), NOW))
         .isNull();
   }
 
@@ -55,6 +57,6 @@ class DomainConditionsTest {
 
   private static Condition certified(ProvidedNames provided) {
     var agent = AnAgent.asking("{source: {image: a}, frontend: {image: f}}").below(provided);
-    return DomainConditions.certified(agent.observed(), NOW);
+    return DomainConditions.certified(agent.observed().traffic(), NOW);
   }
 }

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.operator.agent.AnAgent;
-import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.agent.observed.ObservedGateway;
+import network.mandala.operator.agent.observed.ObservedTraffic;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,10 +59,11 @@ class GatewayConditionsTest {
     assertThat(DomainConditions.certified(observed, NOW).getReason()).isEqualTo(reason);
   }
 
-  private static Observed observed(ObservedGateway gateway) {
+  private static ObservedTraffic observed(ObservedGateway gateway) {
     return AnAgent.asking("{source: {image: a}, domains: [api.shop.test]}")
         .behind(gateway)
-        .observed();
+        .observed()
+        .traffic();
   }
 
   private static HTTPRoute route(String host, String verdicts) {
