@@ -11,20 +11,23 @@ import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPRoute;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.kubernetes.tenant.OneOff;
+import network.mandala.operator.agent.observed.AgentSettings;
 import network.mandala.operator.agent.observed.LiveDeployment;
 import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.agent.plan.AgentAccess;
@@ -58,13 +61,8 @@ import network.mandala.operator.agent.workload.ContainerEnvironment;
 import network.mandala.operator.agent.workload.FrontendDeployment;
 import network.mandala.operator.agent.workload.OneOffJob;
 import network.mandala.operator.agent.workload.ReleaseJob;
-import network.mandala.operator.build.BuildGrantSecret;
-import network.mandala.operator.build.BuildInput;
-import network.mandala.operator.build.BuildJob;
-import network.mandala.operator.build.BuildSandbox;
 import network.mandala.operator.funding.ProjectFunds;
 import network.mandala.operator.project.ProjectGate;
-import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.reconcile.NetworkWait;
 
 /** The child objects that a plan needs, in the order in which they are applied. */
@@ -104,23 +102,33 @@ public final class AgentChildren {
           Deployment.class);
 
   private final Observed observed;
-  private final Function<BuildInput, Secret> grants;
   private final Instant now;
+  private final RandomGenerator random;
 
-  /**
-   * @param grants issues the registry credential of a build
-   */
-  AgentChildren(Observed observed, Function<BuildInput, Secret> grants, Instant now) {
+  AgentChildren(Observed observed, Instant now, RandomGenerator random) {
     this.observed = observed;
-    this.grants = grants;
     this.now = now;
+    this.random = random;
   }
 
   /**
    * @param desired in the order in which they are applied
    * @param kinds whose other objects are pruned
    */
-  record DesiredObjects(List<HasMetadata> desired, Set<Class<? extends HasMetadata>> kinds) {}
+  record DesiredObjects(List<HasMetadata> desired, Set<Class<? extends HasMetadata>> kinds) {
+    /** HTTPRoutes go wherever Ingresses do, but they are watched only with a Gateway. */
+    List<AgentAction> apply(AgentSettings settings) {
+      var pruned = new HashSet<>(kinds);
+      if (kinds.contains(Ingress.class) && !settings.ingress().gateway().isSet()) {
+        return List.of(
+            new AgentAction.ApplyChildren(desired, pruned), new AgentAction.DeleteHttpRoutes());
+      }
+      if (kinds.contains(Ingress.class)) {
+        pruned.add(HTTPRoute.class);
+      }
+      return List.of(new AgentAction.ApplyChildren(desired, pruned));
+    }
+  }
 
   /** The objects that store a release. They must exist before the status lists it. */
   List<HasMetadata> records(AgentPlan plan) {
@@ -137,7 +145,7 @@ public final class AgentChildren {
   DesiredObjects desired(AgentPlan plan) {
     var objects = unrestricted(plan);
     return new DesiredObjects(
-        EgressPlan.restrict(observed, plan, objects.desired(), now), objects.kinds());
+        EgressPlan.restrict(observed, plan, objects.desired(), now, random), objects.kinds());
   }
 
   private DesiredObjects unrestricted(AgentPlan plan) {
@@ -322,7 +330,7 @@ public final class AgentChildren {
 
   private List<HasMetadata> databases(AgentPlan plan) {
     return AgentDatabases.desired(
-        observed.databases(), plan.databases(observed), plan instanceof AgentPlan.Suspend);
+        observed.databases(), plan.databases(observed), plan instanceof AgentPlan.Suspend, random);
   }
 
   private Optional<HasMetadata> volume() {
@@ -331,7 +339,7 @@ public final class AgentChildren {
   }
 
   private List<HasMetadata> beforeRollout(AgentPlan plan) {
-    var objects = new ArrayList<>(building(plan.build()));
+    var objects = new ArrayList<>(new BuildActions(observed.builds(), plan.build()).children(now));
     var kept = PlannedCommands.keptJobs(observed, plan);
     objects.addAll(kept);
     var starting = plan.releasing().filter(BuildStep.Releasing::needsJob).findFirst();
@@ -359,59 +367,5 @@ public final class AgentChildren {
         .filter(
             name -> !name.isEmpty() && name.equals(EnvironmentSecret.nameFor(observed.name(), env)))
         .map(_ -> EnvironmentSecret.desired(observed.names(), env));
-  }
-
-  private List<HasMetadata> building(BuildStep step) {
-    return switch (step) {
-      case BuildStep.None none -> List.of();
-      case BuildStep.Done done ->
-          // Keep the Job until it expires, so that its log stays readable.
-          jobs(BuildInput.jobName(observed.name(), done.target().buildKey()));
-      case BuildStep.Unresolved unresolved -> List.of();
-      case BuildStep.Refused refused -> List.of();
-      case BuildStep.Unprepared unprepared -> List.of();
-      case BuildStep.Releasing releasing -> building(releasing.built());
-      case BuildStep.Again again -> List.of();
-      case BuildStep.Stopped stopped -> jobs(stopped.input().jobName());
-      case BuildStep.Underway underway -> {
-        var objects = new ArrayList<HasMetadata>();
-        grant(underway.input()).ifPresent(objects::add);
-        objects.add(
-            BuildSandbox.apply(
-                BuildJob.desired(
-                    underway.input(),
-                    observed.isFork()
-                        ? observed.settings().build().withoutCache()
-                        : observed.settings().build()),
-                observed.project()));
-        yield objects;
-      }
-    };
-  }
-
-  private List<HasMetadata> jobs(String name) {
-    return observed.jobs().stream()
-        .filter(job -> job.getMetadata().getName().equals(name))
-        .map(job -> (HasMetadata) job)
-        .toList();
-  }
-
-  /**
-   * A build's credential. An unused one that expires soon is left out, so it is pruned and then
-   * issued again.
-   */
-  private Optional<Secret> grant(BuildInput input) {
-    var held =
-        observed.secrets().stream()
-            .filter(secret -> secret.getMetadata().getName().equals(input.jobName()))
-            .filter(secret -> input.namespace().equals(secret.getMetadata().getNamespace()))
-            .findFirst();
-    if (held.isEmpty()) {
-      return Optional.of(grants.apply(input));
-    }
-    return held.filter(
-        secret ->
-            BuildGrantSecret.isFresh(secret, now)
-                || !observed.podsOf(Labels.COMPONENT_BUILD).isEmpty());
   }
 }

@@ -13,6 +13,7 @@ import network.mandala.operator.agent.domain.WildcardCertificate;
 import network.mandala.operator.agent.git.StoredPlans;
 import network.mandala.operator.agent.observed.AgentSettings;
 import network.mandala.operator.agent.plan.OverfullVolumes;
+import network.mandala.operator.agent.status.AgentEvents;
 import network.mandala.operator.build.BuildGrants;
 import network.mandala.operator.certificate.Certificates;
 import network.mandala.operator.controller.ControllerContext;
@@ -127,13 +128,13 @@ public final class AgentController {
             new SymptomReader(client),
             new AccessReader(activatorPods, ledgerClient),
             platform.crds());
-    var claims = new ClaimWriter(client, config.keepRemovedData());
+
     var modelKeys = new ModelKeys(client, ledgerClient, eventSources);
     repeat(
         context,
         ClaimSweep.INTERVAL,
         "claim-sweep",
-        new ClaimSweep(platform, eventSources, claims));
+        new ClaimSweep(platform, eventSources, new ClaimWriter(client), config.keepRemovedData()));
     repeat(
         context,
         Duration.ofMinutes(1),
@@ -141,25 +142,24 @@ public final class AgentController {
         () -> logs.catchUp(eventSources.pods().toList()));
     repeat(context, ModelKeys.CHECK_INTERVAL, "model-keys", modelKeys::deleteRevoked);
     repeat(context, Duration.ofHours(1), "log-expiry", logs::expire);
-    var actions =
-        new AgentActions(
-            platform,
-            new BuildGrants(context.registry().grants(), settings.registryHost(), settings.build()),
-            modelKeys,
-            routes,
-            claims);
+    var grants =
+        new BuildGrants(context.registry().grants(), settings.registryHost(), settings.build());
     var usage = new ImagesInUse(eventSources, client, config.inference().sharedProjects());
-    var removal = new AgentRemoval(cleaner, eventSources, usage);
+
     var effects =
         new AgentEffects(
             platform,
-            actions,
             eventSources,
             certificates,
             new TagWaiters(tags),
             plans,
-            new PodlessBuilds(context.registry(), platform.clock()));
-    var reconciler = new AgentReconciler(platform, eventSources, observer, effects, removal);
+            new PodlessBuilds(context.registry(), platform.clock()),
+            new BuildLogArchiver(client),
+            new GrantIssuer(client, grants),
+            modelKeys,
+            new AgentEvents(platform.events(), platform.metrics()),
+            new AgentRemoval(cleaner, eventSources, usage));
+    var reconciler = new AgentReconciler(platform.clock(), eventSources, observer, effects);
     context
         .operator()
         .register(

@@ -1,240 +1,117 @@
 package network.mandala.operator.agent;
 
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.OwnerReference;
-import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.random.RandomGenerator;
 import network.mandala.agent.application.Applications;
 import network.mandala.agent.application.ServicePin;
-import network.mandala.crds.agent.Agent;
-import network.mandala.crds.metadata.ResourceAnnotations;
-import network.mandala.operator.agent.domain.AgentCertificates;
-import network.mandala.operator.agent.git.FetchHold;
-import network.mandala.operator.agent.git.GitChange;
-import network.mandala.operator.agent.git.GitFetch;
-import network.mandala.operator.agent.git.PlanChange;
 import network.mandala.operator.agent.observed.Observed;
-import network.mandala.operator.agent.plan.AgentAccess;
 import network.mandala.operator.agent.plan.AgentPlan;
-import network.mandala.operator.agent.plan.AgentTraffic;
-import network.mandala.operator.agent.plan.BuildStep;
-import network.mandala.operator.agent.plan.Builds;
-import network.mandala.operator.agent.plan.DatabaseTurn;
-import network.mandala.operator.agent.plan.DatabaseWork;
 import network.mandala.operator.agent.plan.EgressPlan;
 import network.mandala.operator.agent.plan.PlannedCommands;
+import network.mandala.operator.agent.plan.RequeueDelay;
 import network.mandala.operator.agent.plan.StartingPods;
 import network.mandala.operator.agent.status.AgentStatuses;
 import network.mandala.operator.agent.status.ScheduledRuns;
-import network.mandala.operator.build.BuildInput;
-import network.mandala.operator.build.BuildQueue;
-import network.mandala.operator.build.PodlessBuild;
-import network.mandala.operator.certificate.CertificateRequest;
-import network.mandala.operator.image.TopLayerImages;
-import network.mandala.operator.reconcile.Labels;
 
 /**
  * Everything that one reconcile of an agent does, in its order. It is a pure function of what is
- * observed, and nothing acts beside it. The process may die after any write.
+ * observed, and nothing acts beside it.
  */
-record AgentDecision(AgentPlan plan, List<Action> actions) {
-  /** One effect. {@link AgentEffects} carries it out. */
-  sealed interface Action {}
+public record AgentDecision(AgentPlan plan, List<AgentAction> actions) {
 
   /**
-   * @param behindProxy puts the live routes behind the access proxy
-   * @param exposed routes that are deleted unless that succeeds for them
+   * @param random makes the passwords of new Secrets, so it must be cryptographically secure
    */
-  record CloseRoutes(List<HasMetadata> behindProxy, List<HasMetadata> exposed) implements Action {}
-
-  /** If it changes the Agent, nothing follows it. */
-  record WritePlan(PlanChange change) implements Action {}
-
-  /** Starts to read a repository's plan from the registry. The answer wakes the agent. */
-  record LoadPlan(String digest) implements Action {}
-
-  record ChangeAgents(GitChange change) implements Action {}
-
-  /** The service follows its main agent's rollback. That changes the spec, so nothing follows. */
-  record Pin(ServicePin pin) implements Action {}
-
-  /** The main agent becomes the service's owner, so that Kubernetes deletes them together. */
-  record Adopt(Agent main) implements Action {}
-
-  /** The agent is no longer a service, so it must outlive this owner. */
-  record Disown(OwnerReference owner) implements Action {}
-
-  /** If it yields an image, the plan is outdated, and nothing follows. */
-  record BuildWithoutPod(BuildInput input, TopLayerImages.Request request) implements Action {}
-
-  /** Writes the children and the status. */
-  record ApplyPlan() implements Action {}
-
-  record StopJob(Job job) implements Action {}
-
-  /**
-   * The Job or the credential of a fetch that has ended or is outdated, or an unwanted egress
-   * proxy.
-   */
-  record DeleteLeftover(HasMetadata object) implements Action {}
-
-  record ResumeJob(Job job) implements Action {}
-
-  /** Annotates the Agent with the requests that have got their Jobs. */
-  record MarkRequests(Map<String, String> annotations) implements Action {}
-
-  record ResolveTag(String image) implements Action {}
-
-  /** The status has all digests, so the next push may look its tags up anew. */
-  record ForgetTags() implements Action {}
-
-  record OrderCertificate(CertificateRequest request) implements Action {}
-
-  record CleanUpChallenges() implements Action {}
-
-  /** Other agents that claim the domain may gain or lose it. */
-  record WakeClaimants(String domain) implements Action {}
-
-  record WakeFrontends() implements Action {}
-
-  /** The status that this pass writes calls for another, and its own write causes no event. */
-  record WakeSelf() implements Action {}
-
-  record AttachForwarder(Pod pod, int port) implements Action {}
-
-  static AgentDecision of(Observed observed, Instant now) {
+  public static AgentDecision of(Observed observed, Instant now, RandomGenerator random) {
     var plan = AgentPlan.decide(observed, now);
+    var actions = new ArrayList<AgentAction>();
     // First, since a plan may leave the children alone, and any other write may fail.
-    var actions = new ArrayList<Action>(closing(observed).stream().toList());
-    PlanChange.ofLastingFields(observed).map(WritePlan::new).ifPresent(actions::add);
-    if (observed.misread() != null) {
-      // It may only be stopped, because a field that is unknown here may close it or keep its data.
-      actions.add(new ApplyPlan());
-      return new AgentDecision(plan, actions);
-    }
-    // Before any step that may fail or end the list, because its data depends on it.
-    var formerOwner = Applications.formerOwner(observed.agent()).map(Disown::new);
-    if (formerOwner.isPresent() && !(plan instanceof AgentPlan.Suspend)) {
-      actions.add(formerOwner.get());
-      return new AgentDecision(plan, actions);
-    }
-    var main = observed.main().filter(found -> !found.isMarkedForDeletion());
-    var pin = main.flatMap(found -> ServicePin.due(observed.agent(), found)).map(Pin::new);
-    // A stop comes first, so that it does not depend on this write.
-    if (pin.isPresent() && !(plan instanceof AgentPlan.Suspend)) {
-      actions.add(pin.get());
-      return new AgentDecision(plan, actions);
-    }
-    var planned = PlanChange.of(observed, now);
-    if (planned.isPresent()) {
-      actions.add(new WritePlan(planned.get()));
-      return new AgentDecision(plan, actions);
-    }
-    GitFetch.awaitedPlan(observed, now).map(LoadPlan::new).ifPresent(actions::add);
-    GitChange.ofChildren(observed).stream().map(ChangeAgents::new).forEach(actions::add);
-    FetchHold.leftovers(observed, now).stream().map(DeleteLeftover::new).forEach(actions::add);
-    EgressPlan.leftover(observed, plan).map(DeleteLeftover::new).ifPresent(actions::add);
-    buildWithoutPod(observed, plan).ifPresent(actions::add);
-    actions.add(new ApplyPlan());
-    if (!(plan instanceof AgentPlan.Leave)) {
-      actions.addAll(ofJobs(observed, plan, now));
-    }
+    TrafficActions.close(observed.traffic(), observed.misread()).ifPresent(actions::add);
+    GitActions.restoreLastingFields(observed).ifPresent(actions::add);
+    var children = new ChildActions(observed, plan, now, random);
+    // It may only be stopped, because a field that is unknown here may close it or keep its data.
+    actions.addAll(
+        observed.misread() != null ? children.all() : ofKnownSpec(observed, plan, children, now));
     actions.add(
-        plan.unresolvedImage(observed).<Action>map(ResolveTag::new).orElseGet(ForgetTags::new));
+        new AgentAction.Requeue(rejection -> RequeueDelay.after(observed, plan, rejection, now)));
+    return new AgentDecision(plan, actions);
+  }
+
+  private static List<AgentAction> ofKnownSpec(
+      Observed observed, AgentPlan plan, ChildActions children, Instant now) {
+    var main = observed.main().filter(found -> !found.isMarkedForDeletion());
+    var disown =
+        Applications.formerOwner(observed.agent()).<AgentAction>map(AgentAction.Disown::new);
+    var pin =
+        main.flatMap(found -> ServicePin.due(observed.agent(), found)).map(AgentAction.Pin::new);
+    // Disowning comes before any step that may fail or end the list, because its data depends on
+    // it. Only a stop comes earlier, so that it depends on neither write.
+    var only =
+        disown
+            .or(() -> pin)
+            .filter(_ -> !(plan instanceof AgentPlan.Suspend))
+            .or(() -> GitActions.writePlan(observed, now));
+    if (only.isPresent()) {
+      return List.of(only.get());
+    }
+    var build = new BuildActions(observed.builds(), plan.build());
+    var actions = new ArrayList<>(GitActions.betweenPlans(observed, now));
+    EgressPlan.leftover(observed, plan)
+        .map(AgentAction.DeleteLeftover::new)
+        .ifPresent(actions::add);
+    build.buildWithoutPod().ifPresent(actions::add);
+    // Before the status records the end of the build, so that a crash in between loses no log.
+    build.archiveLog().ifPresent(actions::add);
+    actions.addAll(children.all());
+    if (!(plan instanceof AgentPlan.Leave)) {
+      actions.addAll(ofJobs(observed, plan, build, now));
+    }
+    var image = plan.unresolvedImage(observed);
+    actions.add(
+        image.isPresent() ? new AgentAction.ResolveTag(image.get()) : new AgentAction.ForgetTags());
     if (plan instanceof AgentPlan.Run run) {
-      AgentCertificates.due(observed.traffic(), now).stream()
-          .map(OrderCertificate::new)
-          .forEach(actions::add);
-      StartingPods.needingForwarder(observed, run, now)
-          .forEach(
-              pod ->
-                  actions.add(new AttachForwarder(pod, run.target().content().ports().getFirst())));
+      actions.addAll(TrafficActions.orders(observed.traffic(), now));
+      for (var pod : StartingPods.needingForwarder(observed, run, now)) {
+        int port = run.target().content().ports().getFirst();
+        actions.add(
+            new AgentAction.AttachForwarder(pod, port, observed.settings().images().builder()));
+      }
     }
-    if (observed.settings().acme()) {
-      actions.add(new CleanUpChallenges());
-    }
-    observed.traffic().changedDomains().stream().map(WakeClaimants::new).forEach(actions::add);
-    if (observed.specChanged()) {
-      actions.add(new WakeFrontends());
-    }
-    formerOwner.ifPresent(actions::add);
+    actions.addAll(TrafficActions.followUps(observed.traffic()));
+    disown.ifPresent(actions::add);
     pin.ifPresent(actions::add);
-    // A service follows a rollback once its status says which release has served in that version.
+    // A service follows a rollback once its status says which release has served in that version,
+    // and its own write of that status causes no event.
     if (main.filter(found -> found.getSpec().release() != null).isPresent()
         && !AgentStatuses.of(observed, plan, null, now)
             .versions()
             .equals(observed.status().versions())) {
-      actions.add(new WakeSelf());
+      actions.add(new AgentAction.WakeSelf());
     }
     main.filter(found -> !observed.agent().hasOwnerReferenceFor(found))
-        .map(Adopt::new)
+        .map(AgentAction.Adopt::new)
         .ifPresent(actions::add);
-    return new AgentDecision(plan, actions);
+    return actions;
   }
 
-  private static Optional<CloseRoutes> closing(Observed observed) {
-    var routes = AgentAccess.liveRoutes(observed.traffic());
-    return (observed.isPublic() && !AgentAccess.isProtected(observed.spec()))
-            || routes.isEmpty()
-            || AgentAccess.isApplied(observed.traffic())
-        ? Optional.empty()
-        : Optional.of(
-            new CloseRoutes(
-                observed.misread() == null ? AgentTraffic.closing(observed.traffic()) : List.of(),
-                AgentAccess.isExposed(observed.traffic()) ? routes : List.of()));
-  }
-
-  /** Only as the first attempt. A template exists only after an earlier build of the agent. */
-  private static Optional<BuildWithoutPod> buildWithoutPod(Observed observed, AgentPlan plan) {
-    if (!(plan.build() instanceof BuildStep.Underway(var input, _))
-        || observed.status().build() == null
-        || observed.isFork()
-        || Builds.recorded(observed.builds(), input) != null
-        || Builds.job(observed.builds(), input).isPresent()) {
-      return Optional.empty();
+  private static List<AgentAction> ofJobs(
+      Observed observed, AgentPlan plan, BuildActions build, Instant now) {
+    var databases =
+        new DatabaseActions(
+            observed.databases(), plan.databases(observed), plan instanceof AgentPlan.Suspend);
+    var actions = new ArrayList<AgentAction>();
+    if (plan.runsNoPods()) {
+      ScheduledRuns.active(observed).forEach(job -> actions.add(new AgentAction.StopJob(job)));
     }
-    var planned = Labels.annotation(observed.agent(), ResourceAnnotations.PLAN);
-    return PodlessBuild.of(
-            input, observed.settings().build(), planned, observed.spec().source().artifact())
-        .map(request -> new BuildWithoutPod(input, request));
-  }
-
-  private static List<Action> ofJobs(Observed observed, AgentPlan plan, Instant now) {
-    var databases = plan.databases(observed);
-    var stopped =
-        new ArrayList<Job>(plan.runsNoPods() ? ScheduledRuns.active(observed) : List.of());
-    stopped.addAll(EgressPlan.jobsToStop(observed, now));
-    var resumed = new ArrayList<>(PlannedCommands.jobsToResume(observed, plan));
-    for (var database : databases) {
-      var turn =
-          new DatabaseTurn(observed.databases(), database, plan instanceof AgentPlan.Suspend);
-      stopped.addAll(turn.jobsToStop(now));
-      turn.jobToResume().ifPresent(resumed::add);
-    }
-    if (plan.build() instanceof BuildStep.Underway(var input, _)) {
-      Builds.job(observed.builds(), input)
-          .filter(BuildQueue::isWaiting)
-          .filter(
-              job ->
-                  BuildQueue.mayStart(
-                      job,
-                      observed.siblings().buildQueue(),
-                      observed.settings().build().dockerfiles()))
-          .ifPresent(resumed::add);
-    }
-    var marks = DatabaseWork.newMarks(observed.databases(), databases);
-    return Stream.<Stream<? extends Action>>of(
-            stopped.stream().map(StopJob::new),
-            resumed.stream().map(ResumeJob::new),
-            marks.isEmpty() ? Stream.empty() : Stream.of(new MarkRequests(marks)))
-        .<Action>flatMap(Function.identity())
-        .toList();
+    EgressPlan.jobsToStop(observed, now).forEach(job -> actions.add(new AgentAction.StopJob(job)));
+    databases.stops(now).forEach(actions::add);
+    PlannedCommands.jobsToResume(observed, plan)
+        .forEach(job -> actions.add(new AgentAction.ResumeJob(job)));
+    databases.resumes().forEach(actions::add);
+    build.resume().ifPresent(actions::add);
+    databases.markRequests().ifPresent(actions::add);
+    return actions;
   }
 }

@@ -46,12 +46,14 @@ import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.agent.observed.ObservedFrontend;
 import network.mandala.operator.agent.observed.ObservedQuota;
 import network.mandala.operator.agent.observed.Siblings;
+import network.mandala.operator.agent.plan.AgentPlan;
 import network.mandala.operator.agent.plan.AgentRoutes;
 import network.mandala.operator.agent.plan.DataJobs;
 import network.mandala.operator.agent.plan.LiveReads;
 import network.mandala.operator.agent.plan.ReleaseDifference;
 import network.mandala.operator.agent.plan.RestorePause;
 import network.mandala.operator.agent.release.AgentRevision;
+import network.mandala.operator.agent.release.ModelAccess;
 import network.mandala.operator.agent.release.PodCredentials;
 import network.mandala.operator.agent.release.References;
 import network.mandala.operator.build.BuildQueue;
@@ -71,7 +73,8 @@ import network.mandala.operator.registry.TagDigests;
 
 /**
  * Reads the state of one agent. It comes from caches, but for an unready pod's symptoms, for
- * variables that change, for cert-manager's Certificates, and for work on its data.
+ * variables that change, for a missing model key, for cert-manager's Certificates, and for work on
+ * its data.
  */
 final class AgentObserver {
 
@@ -120,13 +123,31 @@ final class AgentObserver {
 
   Observed observe(Agent agent, Context<Agent> context, Instant now) {
     var cached = withEarlierVariables(fromCaches(agent, context, now), context.getClient());
-    return LiveReads.areNeeded(cached) ? withLiveWork(cached, context.getClient()) : cached;
+    var observed = LiveReads.areNeeded(cached) ? withLiveWork(cached, context.getClient()) : cached;
+    // The cache may lack a key that was written a moment ago, and pods have that key by now.
+    return ModelKeyActions.isMissing(observed)
+            && !(AgentPlan.decide(observed, now) instanceof AgentPlan.Leave)
+        ? withLiveSecret(observed, ModelAccess.secretName(observed.name()), context.getClient())
+        : observed;
+  }
+
+  AgentDeletion observeDeletion(Agent agent, Context<Agent> context) {
+    return new AgentDeletion(
+        agent,
+        settings,
+        account(agent.getMetadata().getNamespace()),
+        all(PersistentVolumeClaim.class, context),
+        all(Secret.class, context));
+  }
+
+  private static Observed withLiveSecret(Observed cached, String name, KubernetesClient client) {
+    var live = client.secrets().inNamespace(cached.namespace()).withName(name).get();
+    return live == null ? cached : cached.withSecret(live);
   }
 
   private static Observed withEarlierVariables(Observed cached, KubernetesClient client) {
     return ReleaseDifference.neededSecret(cached)
-        .map(name -> client.secrets().inNamespace(cached.namespace()).withName(name).get())
-        .map(cached::withValuesOf)
+        .map(name -> withLiveSecret(cached, name, client))
         .orElse(cached);
   }
 

@@ -10,11 +10,12 @@ import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
-import java.time.Duration;
+import java.security.SecureRandom;
+import java.time.Clock;
 import java.util.List;
+import java.util.random.RandomGenerator;
 import network.mandala.crds.agent.Agent;
 import network.mandala.operator.reconcile.Fault;
-import network.mandala.operator.reconcile.Platform;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,26 +24,19 @@ import org.slf4j.LoggerFactory;
 final class AgentReconciler implements Reconciler<Agent>, Cleaner<Agent> {
 
   private static final Logger log = LoggerFactory.getLogger(AgentReconciler.class);
-  private static final Duration SOON = Duration.ofSeconds(5);
-  private static final Duration WHILE_STOPPING = Duration.ofSeconds(1);
 
-  private final Platform platform;
+  private final RandomGenerator random = new SecureRandom();
+  private final Clock clock;
   private final AgentEventSources eventSources;
   private final AgentObserver observer;
   private final AgentEffects effects;
-  private final AgentRemoval removal;
 
   AgentReconciler(
-      Platform platform,
-      AgentEventSources eventSources,
-      AgentObserver observer,
-      AgentEffects effects,
-      AgentRemoval removal) {
-    this.platform = platform;
+      Clock clock, AgentEventSources eventSources, AgentObserver observer, AgentEffects effects) {
+    this.clock = clock;
     this.eventSources = eventSources;
     this.observer = observer;
     this.effects = effects;
-    this.removal = removal;
   }
 
   @Override
@@ -53,25 +47,21 @@ final class AgentReconciler implements Reconciler<Agent>, Cleaner<Agent> {
   @Override
   public UpdateControl<Agent> reconcile(Agent agent, Context<Agent> context) {
     eventSources.childEvents().began(ResourceID.fromResource(agent));
-    var now = platform.clock().instant();
+    var now = clock.instant();
     var observed = observer.observe(agent, context, now);
-    var decision = AgentDecision.of(observed, now);
-    return UpdateControl.<Agent>noUpdate()
-        .rescheduleAfter(effects.apply(decision, observed, context, now));
+    var actions = AgentDecision.of(observed, now, random).actions();
+    var requeue = effects.apply(actions, agent, context, now);
+    return UpdateControl.<Agent>noUpdate().rescheduleAfter(requeue.orElseThrow());
   }
 
   @Override
   public DeleteControl cleanup(Agent agent, Context<Agent> context) {
     eventSources.childEvents().began(ResourceID.fromResource(agent));
-    effects.tags().forget(agent);
-    boolean stopped = new QuickStop(platform.client()).advance(agent, context);
-    effects.plans().stop(agent, context);
-    eventSources.wakeFrontendsBeside(agent);
-    if (!stopped) {
-      return DeleteControl.noFinalizerRemoval().rescheduleAfter(WHILE_STOPPING);
-    }
-    if (!removal.isDone(agent, platform.clock().instant())) {
-      return DeleteControl.noFinalizerRemoval().rescheduleAfter(SOON);
+    var now = clock.instant();
+    var actions = observer.observeDeletion(agent, context).actions(now);
+    var requeue = effects.apply(actions, agent, context, now);
+    if (requeue.isPresent()) {
+      return DeleteControl.noFinalizerRemoval().rescheduleAfter(requeue.get());
     }
     eventSources.childEvents().forget(ResourceID.fromResource(agent));
     return DeleteControl.defaultDelete();

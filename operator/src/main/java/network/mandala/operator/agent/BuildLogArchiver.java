@@ -6,20 +6,15 @@ import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import network.mandala.crds.agent.Agent;
 import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.agent.diagnosis.PodLogs;
 import network.mandala.operator.agent.diagnosis.Redaction;
-import network.mandala.operator.agent.observed.Observed;
-import network.mandala.operator.agent.plan.AgentPlan;
-import network.mandala.operator.agent.plan.BuildStep;
-import network.mandala.operator.agent.plan.Builds;
-import network.mandala.operator.build.BuildInput;
 import network.mandala.operator.reconcile.Jobs;
 import network.mandala.operator.reconcile.Labels;
 import org.slf4j.Logger;
@@ -46,62 +41,16 @@ final class BuildLogArchiver {
     this.logs = new PodLogs(client);
   }
 
-  void archive(AgentPlan plan, Observed observed) {
-    var job = ended(plan.build(), observed);
-    if (job.isEmpty()) {
-      return;
-    }
-    var pod =
-        observed.podsOf(Labels.COMPONENT_BUILD).stream()
-            .filter(candidate -> isOf(candidate, job.get()))
-            .max(Comparator.comparing(candidate -> candidate.getMetadata().getCreationTimestamp()));
-    if (pod.isEmpty()) {
-      return;
-    }
+  void archive(Agent agent, AgentAction.ArchiveBuildLog action) {
+    archive(agent, action.job(), () -> read(action.pod()), action.redaction());
+  }
+
+  void archive(Agent agent, String job, Supplier<List<BuildLog.Step>> steps, Redaction redaction) {
     try {
-      write(observed, job.get(), BuildLog.of(read(pod.get()), Redaction.of(observed)));
+      write(agent, job, BuildLog.of(steps.get(), redaction));
     } catch (KubernetesClientException e) {
-      log.warn("Cannot archive the log of build {}: status {}", job.get(), e.getCode());
+      log.warn("Cannot archive the log of build {}: status {}", job, e.getCode());
     }
-  }
-
-  /** For a build that had no pod. */
-  void archive(Observed observed, String build, String output) {
-    try {
-      write(observed, build, output);
-    } catch (KubernetesClientException e) {
-      log.warn("Cannot archive the log of build {}: status {}", build, e.getCode());
-    }
-  }
-
-  /** The Job of a finished build that the status still lists as running. */
-  private static Optional<String> ended(BuildStep step, Observed observed) {
-
-    var known = observed.status().build();
-    return switch (step) {
-      case BuildStep.Releasing releasing -> ended(releasing.built(), observed);
-      case BuildStep.Done done ->
-          known != null && known.image() == null && done.target().buildKey().equals(known.key())
-              ? Optional.of(BuildInput.jobName(observed.name(), known.key()))
-              : Optional.empty();
-      case BuildStep.Stopped stopped -> {
-        var recorded = Builds.recorded(observed.builds(), stopped.input());
-        yield recorded == null || recorded.finishedAt() == null
-            ? Optional.of(stopped.input().jobName())
-            : Optional.empty();
-      }
-      case BuildStep.None none -> Optional.empty();
-      case BuildStep.Unprepared unprepared -> Optional.empty();
-      case BuildStep.Underway underway -> Optional.empty();
-      case BuildStep.Again again -> Optional.empty();
-      case BuildStep.Unresolved unresolved -> Optional.empty();
-      case BuildStep.Refused refused -> Optional.empty();
-    };
-  }
-
-  private static boolean isOf(Pod pod, String job) {
-    return pod.getMetadata().getOwnerReferences().stream()
-        .anyMatch(owner -> job.equals(owner.getName()));
   }
 
   private List<BuildLog.Step> read(Pod pod) {
@@ -126,14 +75,13 @@ final class BuildLogArchiver {
   }
 
   /** Has no child labels, so it is neither cached nor repaired. */
-  private void write(Observed observed, String job, String output) {
-    var agent = observed.agent();
+  private void write(Agent agent, String job, String output) {
     client
         .resource(
             new ConfigMapBuilder()
                 .withNewMetadata()
-                .withName(observed.name() + SUFFIX)
-                .withNamespace(observed.namespace())
+                .withName(agent.getMetadata().getName() + SUFFIX)
+                .withNamespace(agent.getMetadata().getNamespace())
                 .withLabels(
                     Map.of(Labels.MANAGED_BY, Labels.MANDALA, LabelKeys.COMPONENT, COMPONENT))
                 .withAnnotations(Map.of(ObjectAnnotations.BUILD, job))
@@ -141,7 +89,7 @@ final class BuildLogArchiver {
                     new OwnerReferenceBuilder()
                         .withApiVersion(agent.getApiVersion())
                         .withKind(agent.getKind())
-                        .withName(observed.name())
+                        .withName(agent.getMetadata().getName())
                         .withUid(agent.getMetadata().getUid())
                         .build())
                 .endMetadata()

@@ -7,6 +7,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import network.mandala.agent.volume.AgentClaim;
 import network.mandala.agent.volume.DataPart;
 import network.mandala.crds.agent.Agent;
@@ -31,6 +32,17 @@ final class ClaimChanges {
           ObjectAnnotations.DATABASE_STATUS);
 
   private ClaimChanges() {}
+
+  /** A claim from an earlier release also has an owner to lose. */
+  static boolean needsWrite(AgentClaim claim, Map<String, String> changes) {
+    return !claim.claim().isMarkedForDeletion()
+        && (!claim.claim().getMetadata().getOwnerReferences().isEmpty()
+            || changes.entrySet().stream()
+                .anyMatch(
+                    it ->
+                        !Objects.equals(
+                            claim.annotation(it.getKey()).orElse(null), it.getValue())));
+  }
 
   static Map<String, String> inUse(AgentClaim claim, AgentSpec spec) {
     var changes = new HashMap<String, String>();

@@ -21,7 +21,8 @@ import org.slf4j.LoggerFactory;
  * Deletes removed claims that are purged or past their time, unless something uses them. Runs on
  * the leader.
  */
-record ClaimSweep(Platform platform, AgentEventSources sources, ClaimWriter writer)
+record ClaimSweep(
+    Platform platform, AgentEventSources sources, ClaimWriter writer, Duration keepFor)
     implements Runnable {
   static final Duration INTERVAL = Duration.ofSeconds(3);
 
@@ -49,9 +50,7 @@ record ClaimSweep(Platform platform, AgentEventSources sources, ClaimWriter writ
     var namespace = metadata.getNamespace();
     var periodsStart = periodsStart(namespace, now);
     var extended =
-        periodsStart
-            .map(start -> ClaimChanges.afterBlock(claim, writer.keepFor(), start))
-            .orElse(Map.of());
+        periodsStart.map(start -> ClaimChanges.afterBlock(claim, keepFor, start)).orElse(Map.of());
     if (!extended.isEmpty()) {
       writer.annotateIfUnchanged(claim, extended);
     } else if (ClaimChanges.isDue(claim, now)) {
@@ -69,7 +68,7 @@ record ClaimSweep(Platform platform, AgentEventSources sources, ClaimWriter writ
     } else if (!claim.isRemoved()
         && sources.agent(namespace, claim.agent()).isEmpty()
         && loadAgent(claim, namespace).isEmpty()) {
-      writer.annotate(claim, ClaimChanges.orphaned(claim, writer.keepFor(), now));
+      writer.annotate(claim, ClaimChanges.orphaned(claim, keepFor, now));
     }
   }
 

@@ -2,14 +2,10 @@ package network.mandala.operator.agent;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,24 +15,16 @@ import network.mandala.accounting.money.Satoshis;
 import network.mandala.crds.agent.AgentModels;
 import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.metadata.ObjectAnnotations;
-import network.mandala.crds.project.Namespaces;
-import network.mandala.crds.project.Project;
-import network.mandala.crds.project.ProjectStatus;
+import network.mandala.ledger.apikey.ApiKeys;
 import network.mandala.ledger.apikey.KeyLimits;
-import network.mandala.ledger.apikey.NewApiKey;
 import network.mandala.ledger.database.LedgerUnavailable;
-import network.mandala.operator.agent.observed.Observed;
-import network.mandala.operator.agent.release.AgentSecrets;
 import network.mandala.operator.agent.release.ModelAccess;
 import network.mandala.operator.funding.LedgerClient;
 import network.mandala.operator.reconcile.Labels;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The API keys with which agents call models. The ledger stores only hashes, so a lost Secret means
- * a new key, which revokes the old one.
- */
+/** Writes agents' model API keys to the ledger, and deletes the Secrets of revoked ones. */
 final class ModelKeys {
   static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
 
@@ -52,49 +40,27 @@ final class ModelKeys {
     this.sources = sources;
   }
 
-  /** The Secret with the agent's key, issued if missing. Empty if it needs none. */
-  Optional<Secret> desired(Observed observed) {
-    var models = observed.spec().models();
-    if (models == null || observed.settings().modelsUrl().isEmpty()) {
-      var cached = findCached(observed);
-      if (cached.isEmpty() || isInUse(observed)) {
-        return cached.map(secret -> kept(observed, secret));
-      }
-      revoke(observed.projectName(), observed.name());
-      return Optional.empty();
-    }
-    var keys = ledgerClient.apiKeys();
-    var project = projectId(observed.projectName());
-    var stored = findCached(observed).or(() -> loadLive(observed));
-    if (stored.isPresent()) {
-      if (observed.specChanged() && project.isPresent()) {
-        keys.ifPresent(all -> all.limitAgent(project.get(), observed.name(), limits(models)));
-      }
-      return Optional.of(kept(observed, stored.get()));
-    }
-    return keys.filter(all -> project.isPresent())
-        .map(all -> all.createForAgent(project.get(), observed.name(), limits(models)))
-        .map(
-            made ->
-                secret(observed, Long.toString(made.key().id()))
-                    .addToData(ModelAccess.KEY, base64(made))
-                    .build());
+  List<HasMetadata> issue(AgentAction.IssueModelKey action, String agent) {
+    var made = keys().createForAgent(action.account(), agent, limits(action.models()));
+    return ModelKeyActions.withKey(action, made.key().id(), made.secret().reveal());
   }
 
-  /**
-   * Notes the key's ID in the template of the Deployment that uses it, so that a new key replaces
-   * the pods: the kubelet does not update variables. Each run of a Job reads the Secret anew. A
-   * Secret of an earlier release has no ID, and restarts nothing.
-   */
-  static void markPods(Secret key, List<HasMetadata> desired) {
-    var id = Labels.annotation(key, ObjectAnnotations.MODEL_KEY);
-    for (var object : desired) {
-      if (!id.isEmpty() && object instanceof Deployment deployment && reads(deployment, key)) {
-        var pod = deployment.getSpec().getTemplate();
-        pod.setMetadata(
-            pod.getMetadata().edit().addToAnnotations(ObjectAnnotations.MODEL_KEY, id).build());
-      }
+  void limit(String account, String agent, AgentModels models) {
+    keys().limitAgent(account, agent, limits(models));
+  }
+
+  /** A ledger outage does not block the agent's deletion. */
+  void revoke(String account, String agent) {
+    try {
+      keys().revokeOfAgent(account, agent);
+    } catch (LedgerUnavailable e) {
+      log.warn("Cannot revoke the model API key of agent {}: {}", agent, e.toString());
     }
+  }
+
+  /** An agent has an account only where there is a ledger. */
+  private ApiKeys keys() {
+    return ledgerClient.apiKeys().orElseThrow();
   }
 
   /**
@@ -109,8 +75,8 @@ final class ModelKeys {
         .filter(ModelKeys::holdsKey)
         .forEach(
             secret ->
-                Namespaces.projectOf(secret.getMetadata().getNamespace())
-                    .flatMap(this::projectId)
+                sources
+                    .projectId(secret.getMetadata().getNamespace())
                     .ifPresent(
                         id -> secrets.computeIfAbsent(id, _ -> new ArrayList<>()).add(secret)));
     loadAgentsWithKeys(secrets.keySet())
@@ -165,83 +131,9 @@ final class ModelKeys {
         && !secret.isMarkedForDeletion();
   }
 
-  private static boolean reads(Deployment deployment, Secret key) {
-    return deployment.getSpec().getTemplate().getSpec().getContainers().stream()
-        .flatMap(container -> container.getEnv().stream())
-        .filter(AgentSecrets::isReference)
-        .anyMatch(
-            variable ->
-                variable
-                    .getValueFrom()
-                    .getSecretKeyRef()
-                    .getName()
-                    .equals(key.getMetadata().getName()));
-  }
-
-  /** A ledger outage does not block the agent's deletion. */
-  void revoke(String project, String agent) {
-    try {
-      projectId(project)
-          .ifPresent(id -> ledgerClient.apiKeys().ifPresent(keys -> keys.revokeOfAgent(id, agent)));
-    } catch (LedgerUnavailable e) {
-      log.warn("Cannot revoke the model API key of agent {}: {}", agent, e.toString());
-    }
-  }
-
   private static KeyLimits limits(AgentModels models) {
     var budget = models.dailyBudgetSatoshis();
     return new KeyLimits(
         0, Satoshis.ZERO, budget == null ? Satoshis.ZERO : Satoshis.of(budget.longValue()));
-  }
-
-  private static Secret kept(Observed observed, Secret stored) {
-    var secret = secret(observed, Labels.annotation(stored, ObjectAnnotations.MODEL_KEY)).build();
-    // Without the UID, applying would recreate a just-deleted Secret, empty.
-    secret.getMetadata().setUid(stored.getMetadata().getUid());
-    return secret;
-  }
-
-  private static SecretBuilder secret(Observed observed, String keyId) {
-    return new SecretBuilder()
-        .withNewMetadataLike(observed.names().metadata(ModelAccess.secretName(observed.name())))
-        .addToAnnotations(ObjectAnnotations.CREATE_ONCE, "true")
-        .addToAnnotations(ObjectAnnotations.MODEL_KEY, keyId)
-        .endMetadata();
-  }
-
-  private static String base64(NewApiKey key) {
-    return Base64.getEncoder()
-        .encodeToString(key.secret().reveal().getBytes(StandardCharsets.US_ASCII));
-  }
-
-  private Optional<String> projectId(String project) {
-    return sources
-        .project(project)
-        .map(Project::getStatus)
-        .map(ProjectStatus::projectId)
-        .filter(id -> !id.isEmpty());
-  }
-
-  /** By pods of a release that is being replaced. */
-  private static boolean isInUse(Observed observed) {
-    return observed.podsOf(Labels.COMPONENT_AGENT).stream()
-        .anyMatch(pod -> pod.getMetadata().getLabels().containsKey(LabelKeys.MODELS));
-  }
-
-  private static Optional<Secret> findCached(Observed observed) {
-    var name = ModelAccess.secretName(observed.name());
-    return observed.secrets().stream()
-        .filter(secret -> name.equals(secret.getMetadata().getName()))
-        .findFirst();
-  }
-
-  /** The cache may lag behind what was written a moment ago, and pods have that key by now. */
-  private Optional<Secret> loadLive(Observed observed) {
-    return Optional.ofNullable(
-        client
-            .secrets()
-            .inNamespace(observed.namespace())
-            .withName(ModelAccess.secretName(observed.name()))
-            .get());
   }
 }

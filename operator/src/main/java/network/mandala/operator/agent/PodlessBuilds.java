@@ -14,9 +14,6 @@ import network.mandala.crds.agent.AgentCondition;
 import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.agent.BuildStatus;
 import network.mandala.http.Json;
-import network.mandala.operator.agent.diagnosis.Redaction;
-import network.mandala.operator.agent.observed.Observed;
-import network.mandala.operator.build.BuildInput;
 import network.mandala.operator.image.InstallationRegistry;
 import network.mandala.operator.image.TopLayerImages;
 import network.mandala.operator.reconcile.StatusWriter;
@@ -37,22 +34,21 @@ final class PodlessBuilds {
   }
 
   /** Returns whether it has recorded an image in the status, which makes the plan outdated. */
-  boolean build(
-      BuildInput input, TopLayerImages.Request request, Observed observed, Context<Agent> context) {
+  boolean build(AgentAction.BuildWithoutPod action, Agent agent, Context<Agent> context) {
+    var input = action.input();
     var started = clock.instant();
     var today = LocalDate.ofInstant(started, ZoneOffset.UTC);
-    var built = images.build(observed.projectName(), observed.projectUid(), request, today);
+    var built = images.build(input.project(), action.projectUid(), action.request(), today);
     if (built.isEmpty()) {
       return false;
     }
     var log = List.of(new BuildLog.Step("top layer", built.get().log()));
     new BuildLogArchiver(context.getClient())
-        .archive(observed, input.jobName(), BuildLog.of(log, Redaction.of(observed)));
+        .archive(agent, input.jobName(), () -> log, action.redaction());
     var image = built.get().image();
     var status =
         new BuildStatus(input.key(), null, time(started), time(clock.instant()), image, null);
-    statusWriter.writeAndRememberIfChanged(
-        context, observed.agent(), with(observed.status(), status));
+    statusWriter.writeAndRememberIfChanged(context, agent, with(agent.getStatus(), status));
     return true;
   }
 

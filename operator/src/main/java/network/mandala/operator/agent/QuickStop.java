@@ -8,7 +8,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import java.util.List;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.agent.PodLabels;
 import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.operator.project.PodRemoval;
@@ -21,7 +20,6 @@ import network.mandala.operator.reconcile.Labels;
  */
 final class QuickStop {
 
-  private static final int DEFAULT_GRACE_SECONDS = 30;
   private static final List<String> SERVERS =
       List.of(Labels.COMPONENT_AGENT, Labels.COMPONENT_FRONTEND, PodLabels.COMPONENT_EGRESS);
 
@@ -31,19 +29,9 @@ final class QuickStop {
     this.client = client;
   }
 
-  /** Not if the agent has a longer grace period or a volume, which may be restored. */
-  static boolean suits(AgentSpec spec) {
-    return spec.schedule() == null
-        && !spec.ports().isEmpty()
-        && spec.terminationGraceSeconds() <= DEFAULT_GRACE_SECONDS
-        && spec.storage() == null;
-  }
-
   /** Returns whether it is done. A remaining owner may still create a pod. */
   boolean advance(Agent agent, Context<Agent> context) {
-    if (!suits(agent.getSpec())) {
-      return true;
-    }
+
     var namespace = agent.getMetadata().getNamespace();
     var servers =
         "%s=%s,%s=%s,%s in (%s)"

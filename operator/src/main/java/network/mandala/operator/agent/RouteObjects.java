@@ -9,9 +9,7 @@ import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.metadata.LabelKeys;
@@ -61,20 +59,9 @@ final class RouteObjects {
         .toList();
   }
 
-  /** The kinds to prune: watched HTTPRoutes go wherever Ingresses do. */
-  Set<Class<? extends HasMetadata>> withHttpRoutes(Set<Class<? extends HasMetadata>> kinds) {
-    var all = new HashSet<>(kinds);
-    if (gateway.isSet() && kinds.contains(Ingress.class)) {
-      all.add(HTTPRoute.class);
-    }
-    return all;
-  }
-
-  /** Prunes the HTTPRoutes that are not watched. Call it after the Ingresses are applied. */
-  void deleteLeftovers(Agent agent, Set<Class<? extends HasMetadata>> kinds) {
-    if (!gateway.isSet() && kinds.contains(Ingress.class)) {
-      leftovers.delete(agent);
-    }
+  /** Deletes the HTTPRoutes that are not watched. */
+  void deleteLeftovers(Agent agent) {
+    leftovers.delete(agent);
   }
 
   private static <R extends HasMetadata> InformerEventSource<R, Agent> watch(

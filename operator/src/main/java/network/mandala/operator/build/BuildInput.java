@@ -137,7 +137,7 @@ public record BuildInput(
   }
 
   /** Of the Job, of its pods and of its grant. */
-  ObjectMeta metadata() {
+  public ObjectMeta metadata() {
     return new ObjectMetaBuilder()
         .withName(jobName())
         .withNamespace(namespace)

@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import network.mandala.agent.volume.AgentClaim;
 import network.mandala.crds.agent.Agent;
@@ -31,6 +32,7 @@ import network.mandala.operator.agent.plan.BuildStep;
 import network.mandala.operator.agent.workload.AgentCronJob;
 import network.mandala.operator.agent.workload.AgentVolume;
 import network.mandala.operator.build.BuildGrantSecret;
+import network.mandala.operator.build.BuildInput;
 import network.mandala.operator.config.GatewayRef;
 import network.mandala.operator.config.OperatorConfig;
 import network.mandala.operator.funding.ProjectFunds;
@@ -297,33 +299,28 @@ class AgentChildrenTest {
   }
 
   private static List<Secret> secrets(Observed observed) {
-    return wanted(observed).desired().stream()
+    return desired(observed).stream()
         .filter(Secret.class::isInstance)
         .map(Secret.class::cast)
         .toList();
   }
 
   private static List<HasMetadata> desired(Observed observed) {
-    return wanted(observed).desired();
+    var grants =
+        new BuildActions(observed.builds(), AgentPlan.decide(observed, NOW).build())
+            .issueGrant()
+            .map(AgentAction.IssueBuildGrant.class::cast)
+            .map(issue -> grant(observed, issue.input()));
+    var desired = wanted(observed).desired();
+    return new AgentAction.ApplyChildren(desired, Set.of()).with(grants.stream().toList());
   }
 
-  private static AgentChildren.DesiredObjects wanted(Observed observed) {
-    var children =
-        new AgentChildren(
-            observed,
-            input ->
-                input.runtime() == Runtime.DOCKER
-                    ? BuildGrantSecret.desired(
-                        input,
-                        "registry.example.org",
-                        "grant",
-                        "pull",
-                        observed.settings().build(),
-                        NOW.plus(Duration.ofHours(1)))
-                    : BuildGrantSecret.desired(
-                        input, "registry.example.org", "grant", NOW.plus(Duration.ofHours(1))),
-            NOW);
-    return children.desired(AgentPlan.decide(observed, NOW));
+  private static HasMetadata grant(Observed observed, BuildInput input) {
+    var expires = NOW.plus(Duration.ofHours(1));
+    return input.runtime() == Runtime.DOCKER
+        ? BuildGrantSecret.desired(
+            input, "registry.example.org", "grant", "pull", observed.settings().build(), expires)
+        : BuildGrantSecret.desired(input, "registry.example.org", "grant", expires);
   }
 
   private static AnAgent agent(String golden) {
@@ -356,6 +353,12 @@ class AgentChildrenTest {
         settings.funding(),
         settings.modelsUrl(),
         true,
-        "https://bridge.example.com");
+        "https://bridge.example.com",
+        Duration.ofDays(7));
+  }
+
+  private static AgentChildren.DesiredObjects wanted(Observed observed) {
+    return new AgentChildren(observed, NOW, AnAgent.RANDOM)
+        .desired(AgentPlan.decide(observed, NOW));
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.agent.GitStatus;
 import network.mandala.crds.agent.ReleaseState;
@@ -28,31 +29,37 @@ class AgentDecisionTest {
     var route = AgentRoutes.ingress(AnAgent.asking("source: {image: a}").observed().traffic());
     var agent = AnAgent.asking("{source: {image: a}, access: private}").with(route);
 
-    assertThat(AgentDecision.of(agent.observed(), NOW).actions())
+    assertThat(AgentDecision.of(agent.observed(), NOW, AnAgent.RANDOM).actions())
         .first()
-        .isEqualTo(new AgentDecision.CloseRoutes(List.of(), List.of(route)));
+        .isEqualTo(new AgentAction.CloseRoutes(List.of(), List.of(route)));
   }
 
   @Test
   void anAgentWithAnUnknownFieldIsOnlyEverStopped() {
-    assertThat(AgentDecision.of(withPullRequest(false).observed(), NOW).actions())
-        .hasAtLeastOneElementOfType(AgentDecision.ChangeAgents.class);
+    assertThat(AgentDecision.of(withPullRequest(false).observed(), NOW, AnAgent.RANDOM).actions())
+        .hasAtLeastOneElementOfType(AgentAction.ChangeAgents.class);
 
-    var running = AgentDecision.of(withPullRequest(false).withAnUnknownField().observed(), NOW);
-    var suspended = AgentDecision.of(withPullRequest(true).withAnUnknownField().observed(), NOW);
+    var running =
+        AgentDecision.of(
+            withPullRequest(false).withAnUnknownField().observed(), NOW, AnAgent.RANDOM);
+    var suspended =
+        AgentDecision.of(
+            withPullRequest(true).withAnUnknownField().observed(), NOW, AnAgent.RANDOM);
 
     assertThat(running.plan()).isInstanceOf(AgentPlan.Leave.class);
     assertThat(suspended.plan()).isInstanceOf(AgentPlan.Suspend.class);
-    assertThat(List.of(running, suspended))
-        .extracting(AgentDecision::actions)
-        .containsOnly(List.of(new AgentDecision.ApplyPlan()));
+    assertThat(ActionOrderTest.names(running.actions()))
+        .isEqualTo("ApplyChildren WriteStatus Requeue");
+    assertThat(running.actions()).contains(new AgentAction.ApplyChildren(List.of(), Set.of()));
+    assertThat(ActionOrderTest.names(suspended.actions()))
+        .isEqualTo("ApplyChildren DeleteHttpRoutes Scale WriteStatus Requeue");
   }
 
   @Test
   void aGitAgentWithoutItsPlanKeepsItsChildrenWhileItIsFetched() {
     var observed = replaced("access: public").observed();
 
-    var plan = AgentDecision.of(observed, NOW).plan();
+    var plan = AgentDecision.of(observed, NOW, AnAgent.RANDOM).plan();
 
     assertThat(plan).isInstanceOf(AgentPlan.Leave.class);
     assertThat(AgentStatuses.of(observed, plan, null, NOW).conditions())
@@ -75,10 +82,13 @@ class AgentDecisionTest {
   void aGitAgentWithoutItsPlanStillStopsAndCloses() {
     var route = AgentRoutes.ingress(replaced("access: public").observed().traffic());
 
-    assertThat(AgentDecision.of(replaced("suspend: true").observed(), NOW).plan())
+    assertThat(AgentDecision.of(replaced("suspend: true").observed(), NOW, AnAgent.RANDOM).plan())
         .isInstanceOf(AgentPlan.Suspend.class);
-    assertThat(AgentDecision.of(replaced("access: private").with(route).observed(), NOW).actions())
-        .contains(new AgentDecision.CloseRoutes(List.of(), List.of(route)));
+    assertThat(
+            AgentDecision.of(
+                    replaced("access: private").with(route).observed(), NOW, AnAgent.RANDOM)
+                .actions())
+        .contains(new AgentAction.CloseRoutes(List.of(), List.of(route)));
   }
 
   private static AnAgent replaced(String fields) {

@@ -17,6 +17,7 @@ import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.accounting.price.PriceList;
@@ -88,6 +90,7 @@ public final class AnAgent {
           0,
           "https://pay.example.org/?project={project}",
           "Ask Ada.");
+  public static final RandomGenerator RANDOM = new SecureRandom();
   public static final AgentSettings SETTINGS = settings(false);
 
   private static final KubernetesSerialization YAML = new KubernetesSerialization();
@@ -220,7 +223,8 @@ public final class AnAgent {
         FUNDING,
         "http://mandala-gateway.mandala-system.svc:8080/v1",
         true,
-        "https://bridge.example.com");
+        "https://bridge.example.com",
+        Duration.ofDays(7));
   }
 
   /** As {@code mandala agent set} with these words changes it. */

@@ -39,7 +39,8 @@ class ApplicationMembersTest {
     observed.agent().getMetadata().setOwnerReferences(List.of(owner));
 
     assertThat(observed.main().isPresent()).isEqualTo(isService);
-    assertThat(AgentDecision.of(observed, NOW).actions().toString().contains("Disown"))
+    assertThat(
+            AgentDecision.of(observed, NOW, AnAgent.RANDOM).actions().toString().contains("Disown"))
         .isEqualTo(!isService);
   }
 

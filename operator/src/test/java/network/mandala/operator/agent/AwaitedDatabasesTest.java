@@ -52,7 +52,7 @@ class AwaitedDatabasesTest {
             ? new AgentPlan.Suspend(PROJECT, target, new Problem(AgentReason.SUSPENDED, ""))
             : new AgentPlan.Run(PROJECT, target, List.of(), new BuildStep.None(), null);
 
-    var desired = new AgentChildren(agent.observed(), _ -> null, NOW).desired(plan).desired();
+    var desired = new AgentChildren(agent.observed(), NOW, AnAgent.RANDOM).desired(plan).desired();
 
     assertThat(desired)
         .filteredOn(child -> child.getMetadata().getName().equals("hello-run-0123abcd"))

@@ -5,7 +5,6 @@ import static network.mandala.operator.agent.AnAgent.PROJECT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ResourceQuotaBuilder;
-import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import network.mandala.crds.agent.Agent;
 import network.mandala.operator.agent.plan.AgentPlan;
@@ -38,9 +37,7 @@ class BuildRuntimeClassTest {
         AnAgent.of(Golden.read(agent, Agent.class)).in(project).with(forBuilds).observed();
 
     var children =
-        new AgentChildren(
-                observed, _ -> new Secret().edit().withNewMetadata().endMetadata().build(), NOW)
-            .desired(AgentPlan.decide(observed, NOW));
+        new AgentChildren(observed, NOW, AnAgent.RANDOM).desired(AgentPlan.decide(observed, NOW));
 
     assertThat(children.desired().stream().filter(Job.class::isInstance).map(Job.class::cast))
         .map(job -> job.getSpec().getTemplate().getSpec().getRuntimeClassName())

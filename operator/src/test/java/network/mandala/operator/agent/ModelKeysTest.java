@@ -33,7 +33,7 @@ class ModelKeysTest {
             .build();
     var marked = deployment(spec);
 
-    ModelKeys.markPods(key, List.of(marked));
+    ModelKeyActions.markPods(key, List.of(marked));
 
     assertThat(marked.equals(deployment(spec))).isEqualTo(!replaced);
   }

@@ -18,6 +18,6 @@ class QuickStopTest {
   void aProgramThatMayHaveSomethingToFinishKeepsItsTime(String field, boolean quick) {
     var spec = AnAgent.asking("{source: {image: a}, " + field + "}").observed().spec();
 
-    assertThat(QuickStop.suits(spec)).isEqualTo(quick);
+    assertThat(AgentDeletion.mayEndAtOnce(spec)).isEqualTo(quick);
   }
 }

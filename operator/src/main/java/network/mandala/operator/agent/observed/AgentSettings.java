@@ -35,7 +35,8 @@ public record AgentSettings(
     FundingSettings funding,
     String modelsUrl,
     boolean stopsOverfullVolumes,
-    String bridgeUrl) {
+    String bridgeUrl,
+    Duration keepRemovedData) {
 
   /** Whether cert-manager gets the certificates of custom domains. */
   public boolean usesCertManager() {
@@ -63,6 +64,7 @@ public record AgentSettings(
         config.money().funding(),
         config.inference().agentsUrl(),
         config.diskLimits().enforce(),
-        config.bridge().url());
+        config.bridge().url(),
+        config.keepRemovedData());
   }
 }

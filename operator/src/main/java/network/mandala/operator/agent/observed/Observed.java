@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -140,10 +141,14 @@ public record Observed(
     return with(liveDeployment, secrets, liveJobs, livePods, others);
   }
 
-  /** With the values of a Secret that the cache has without them. */
-  public Observed withValuesOf(Secret live) {
+  /** With a Secret that the cache lacks, or has without its values. */
+  public Observed withSecret(Secret live) {
     var name = live.getMetadata().getName();
-    var all = secrets.stream().map(it -> it.getMetadata().getName().equals(name) ? live : it);
+    var all =
+        Stream.concat(
+                secrets.stream().filter(it -> !it.getMetadata().getName().equals(name)),
+                Stream.of(live))
+            .sorted(Comparator.comparing(it -> it.getMetadata().getName()));
     return with(deployment, all.toList(), jobs, pods, siblings);
   }
 

@@ -6,12 +6,12 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.agent.volume.AgentClaim;
@@ -46,8 +46,6 @@ import network.mandala.operator.reconcile.Problem;
 /** The databases of an agent: their desired objects, readiness and status. */
 public final class AgentDatabases {
 
-  private static final SecureRandom RANDOM = new SecureRandom();
-
   private AgentDatabases() {}
 
   /**
@@ -55,12 +53,15 @@ public final class AgentDatabases {
    * and then recreated.
    */
   public static List<HasMetadata> desired(
-      ObservedDatabases observed, List<DatabaseInput> inputs, boolean stopping) {
+      ObservedDatabases observed,
+      List<DatabaseInput> inputs,
+      boolean stopping,
+      RandomGenerator random) {
     return inputs.stream()
         .flatMap(
             input ->
                 Stream.concat(
-                    DatabaseObjects.desired(input, RANDOM).stream()
+                    DatabaseObjects.desired(input, random).stream()
                         .filter(
                             object -> !(object instanceof Secret) || !mayRotate(observed, input))
                         .map(

@@ -35,24 +35,30 @@ public final class AgentReplicas {
     return observed.spec().suspend() || (replicas != null && replicas == 0);
   }
 
-  /** The replica count to write; empty if it is correct or the autoscaler owns it. */
-  public static OptionalInt toWrite(Observed observed, ReleaseContent content, Deployment live) {
-    int present = Deployments.replicas(live);
-    if (present == 0 && !AgentDatabases.areReadyFor(observed.databases(), content)) {
-      // After a suspension its databases come first.
-      return OptionalInt.empty();
+  /**
+   * The count depends on the Deployment as it is after the children are applied, which may be new.
+   *
+   * @param fromZero for a Deployment without replicas; null to leave it so
+   * @param otherwise for any other; null if the autoscaler owns the count
+   */
+  public record Count(Integer fromZero, Integer otherwise) {
+    public static final Count ZERO = new Count(0, 0);
+
+    /** Empty if the live count is to stay. */
+    public OptionalInt toWrite(Deployment live) {
+      int present = Deployments.replicas(live);
+      var wanted = present == 0 ? fromZero : otherwise;
+      return wanted == null || wanted == present ? OptionalInt.empty() : OptionalInt.of(wanted);
     }
-    if (isAutoscaled(observed, content)) {
-      // An autoscaler does not scale up from zero.
-      return present == 0 ? OptionalInt.of(observed.spec().scaling().min()) : OptionalInt.empty();
-    }
-    int wanted = fixed(observed, content);
-    return present == wanted ? OptionalInt.empty() : OptionalInt.of(wanted);
   }
 
-  /** Zero, or empty if the count is zero already. */
-  public static OptionalInt toZero(Deployment live) {
-    return Deployments.replicas(live) == 0 ? OptionalInt.empty() : OptionalInt.of(0);
+  public static Count desired(Observed observed, ReleaseContent content) {
+    boolean isAutoscaled = isAutoscaled(observed, content);
+    // An autoscaler does not scale up from zero.
+    int count = isAutoscaled ? observed.spec().scaling().min() : fixed(observed, content);
+    // After a suspension its databases come first.
+    boolean mayStart = AgentDatabases.areReadyFor(observed.databases(), content);
+    return new Count(mayStart ? count : null, isAutoscaled ? null : count);
   }
 
   /** Number of pods when no autoscaler decides. */

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.PodLabels;
@@ -36,7 +37,11 @@ public final class EgressPlan {
    * no pod open.
    */
   public static List<HasMetadata> restrict(
-      Observed observed, AgentPlan plan, List<HasMetadata> desired, Instant now) {
+      Observed observed,
+      AgentPlan plan,
+      List<HasMetadata> desired,
+      Instant now,
+      RandomGenerator random) {
     if (observed.spec().egress() == null
         || plan instanceof AgentPlan.Leave
         || !(observed.project() instanceof ProjectGate.Open project)) {
@@ -64,7 +69,8 @@ public final class EgressPlan {
         isAwake(observed, plan, now)
             || livePods(observed, now).anyMatch(pod -> RestrictedPods.runsProgram(pod.getSpec()));
     var own =
-        proxy.desired(project.runtimeClassName(), isNeeded ? 1 : 0, GeneratedSecrets.value(""));
+        proxy.desired(
+            project.runtimeClassName(), isNeeded ? 1 : 0, GeneratedSecrets.value("", random));
     return Stream.concat(desired.stream(), own.stream()).toList();
   }
 

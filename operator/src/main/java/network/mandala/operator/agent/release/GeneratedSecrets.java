@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
-import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSpec;
@@ -26,7 +26,6 @@ import network.mandala.operator.reconcile.Labels;
  */
 public final class GeneratedSecrets {
   static final String COMPONENT = "generated-secret";
-  private static final SecureRandom RANDOM = new SecureRandom();
 
   private GeneratedSecrets() {}
 
@@ -38,11 +37,11 @@ public final class GeneratedSecrets {
   }
 
   /** An existing one is not changed. */
-  public static List<Secret> desired(Observed observed) {
-    return names(observed.spec()).map(name -> secret(observed, name)).toList();
+  public static List<Secret> desired(Observed observed, RandomGenerator random) {
+    return names(observed.spec()).map(name -> secret(observed, name, value(name, random))).toList();
   }
 
-  private static Secret secret(Observed observed, String name) {
+  private static Secret secret(Observed observed, String name, String value) {
     return new SecretBuilder()
         .withNewMetadataLike(observed.names().metadata(key(observed.name(), name).name()))
         .addToLabels(LabelKeys.COMPONENT, COMPONENT)
@@ -52,21 +51,21 @@ public final class GeneratedSecrets {
                 : Map.of())
         .addToAnnotations(ObjectAnnotations.CREATE_ONCE, "true")
         .endMetadata()
-        .addToData(name, Base64.getEncoder().encodeToString(value(name).getBytes(UTF_8)))
+        .addToData(name, Base64.getEncoder().encodeToString(value.getBytes(UTF_8)))
         .build();
   }
 
   /** The name tells the form. */
-  public static String value(String name) {
+  public static String value(String name, RandomGenerator random) {
     // Laravel takes exactly 32 characters.
     var bytes = new byte[name.equals("APP_KEY") || name.endsWith("__HEX32") ? 16 : 32];
-    RANDOM.nextBytes(bytes);
+    random.nextBytes(bytes);
     if (!name.endsWith("__BASE64")) {
       return HexFormat.of().formatHex(bytes);
     }
     // Without + and /, both alphabets of Base64 decode it, and it can stand in a URL.
     var text = Base64.getEncoder().encodeToString(bytes);
-    return text.contains("+") || text.contains("/") ? value(name) : text;
+    return text.contains("+") || text.contains("/") ? value(name, random) : text;
   }
 
   private static Stream<String> names(AgentSpec spec) {

@@ -76,7 +76,8 @@ final class RolloutCondition {
     if (state == ReleaseState.ACTIVE
         && LiveDeployment.isAvailable(observed.deployment())
         && !LiveDeployment.isRestarting(observed.deployment(), observed.spec().restartedAt())
-        && AgentReplicas.toWrite(observed, run.target().content(), observed.deployment())
+        && AgentReplicas.desired(observed, run.target().content())
+            .toWrite(observed.deployment())
             .isEmpty()) {
       var pods = pods(run.target(), LiveDeployment::readyPods);
       return met(AgentCondition.ROLLED_OUT, AgentReason.RUNNING, pods + ".");

@@ -100,8 +100,8 @@ class AgentSleepTest {
 
     assertThat(AgentSleep.isAsleep(changed.observed().traffic(), run(changed), NOW)).isFalse();
     assertThat(
-            AgentReplicas.toWrite(
-                changed.observed(), run(changed).target().content(), asleep.deployment()))
+            AgentReplicas.desired(changed.observed(), run(changed).target().content())
+                .toWrite(asleep.deployment()))
         .hasValue(1);
   }
 

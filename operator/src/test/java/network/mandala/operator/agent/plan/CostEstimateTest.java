@@ -2,6 +2,7 @@ package network.mandala.operator.agent.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -98,7 +99,8 @@ class CostEstimateTest {
             settings.funding(),
             settings.modelsUrl(),
             true,
-            "https://bridge.example.com");
+            "https://bridge.example.com",
+            Duration.ofDays(7));
 
     assertThat(CostEstimate.of(AnAgent.asking("{}").on(free).observed())).isNull();
   }

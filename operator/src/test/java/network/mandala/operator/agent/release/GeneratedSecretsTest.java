@@ -3,6 +3,7 @@ package network.mandala.operator.agent.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.Stream;
+import network.mandala.operator.agent.AnAgent;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,7 +20,7 @@ class GeneratedSecretsTest {
     KEY__BASE64 | [A-Za-z0-9]{43}=
     """)
   void theNameTellsTheForm(String name, String form) {
-    assertThat(Stream.generate(() -> GeneratedSecrets.value(name)).limit(20))
+    assertThat(Stream.generate(() -> GeneratedSecrets.value(name, AnAgent.RANDOM)).limit(20))
         .doesNotHaveDuplicates()
         .allMatch(value -> value.matches(form));
   }
