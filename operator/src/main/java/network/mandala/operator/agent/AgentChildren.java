@@ -66,7 +66,7 @@ import network.mandala.operator.project.ProjectGate;
 import network.mandala.operator.reconcile.NetworkWait;
 
 /** The child objects that a plan needs, in the order in which they are applied. */
-public final class AgentChildren {
+public record AgentChildren(Observed observed, Instant now, RandomGenerator random) {
 
   private static final Set<Class<? extends HasMetadata>> BUILDING =
       Set.of(Job.class, Secret.class, ControllerRevision.class);
@@ -100,16 +100,6 @@ public final class AgentChildren {
           StatefulSet.class,
           CronJob.class,
           Deployment.class);
-
-  private final Observed observed;
-  private final Instant now;
-  private final RandomGenerator random;
-
-  AgentChildren(Observed observed, Instant now, RandomGenerator random) {
-    this.observed = observed;
-    this.now = now;
-    this.random = random;
-  }
 
   /**
    * @param desired in the order in which they are applied

@@ -76,50 +76,20 @@ import network.mandala.operator.registry.TagDigests;
  * variables that change, for a missing model key, for cert-manager's Certificates, and for work on
  * its data.
  */
-final class AgentObserver {
-
-  private final AgentSettings settings;
-  private final DomainProofs proofs;
-  private final Certificates certificates;
-  private final TagDigests tags;
-  private final StoredPlans plans;
-  private final ActivatorAddress activator;
-  private final WildcardCertificate certificate;
-  private final GatewayReader gateway;
-  private final LedgerClient ledgerClient;
-  private final AgentEventSources sources;
-  private final SymptomReader symptoms;
-  private final AccessReader access;
-  private final InstalledCrds crds;
-
-  AgentObserver(
-      AgentSettings settings,
-      DomainProofs proofs,
-      Certificates certificates,
-      TagDigests tags,
-      StoredPlans plans,
-      ActivatorAddress activator,
-      WildcardCertificate certificate,
-      GatewayReader gateway,
-      LedgerClient ledgerClient,
-      AgentEventSources sources,
-      SymptomReader symptoms,
-      AccessReader access,
-      InstalledCrds crds) {
-    this.crds = crds;
-    this.access = access;
-    this.settings = settings;
-    this.proofs = proofs;
-    this.certificates = certificates;
-    this.tags = tags;
-    this.plans = plans;
-    this.activator = activator;
-    this.certificate = certificate;
-    this.gateway = gateway;
-    this.ledgerClient = ledgerClient;
-    this.sources = sources;
-    this.symptoms = symptoms;
-  }
+record AgentObserver(
+    AgentSettings settings,
+    DomainProofs proofs,
+    Certificates certificates,
+    TagDigests tags,
+    StoredPlans plans,
+    ActivatorAddress activator,
+    WildcardCertificate certificate,
+    GatewayReader gateway,
+    LedgerClient ledgerClient,
+    AgentEventSources sources,
+    SymptomReader symptoms,
+    AccessReader access,
+    InstalledCrds crds) {
 
   Observed observe(Agent agent, Context<Agent> context, Instant now) {
     var cached = withEarlierVariables(fromCaches(agent, context, now), context.getClient());

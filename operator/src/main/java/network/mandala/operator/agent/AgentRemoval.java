@@ -19,21 +19,11 @@ import org.slf4j.LoggerFactory;
  * <p>A registry outage must not block the deletion of an agent that is still billed. After a
  * timeout the images are left to the sweep.
  */
-final class AgentRemoval {
+record AgentRemoval(RegistryCleaner registry, AgentEventSources sources, ImagesInUse usage) {
 
   private static final Logger log = LoggerFactory.getLogger(AgentRemoval.class);
 
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
-
-  private final RegistryCleaner registry;
-  private final AgentEventSources sources;
-  private final ImagesInUse usage;
-
-  AgentRemoval(RegistryCleaner registry, AgentEventSources sources, ImagesInUse usage) {
-    this.registry = registry;
-    this.sources = sources;
-    this.usage = usage;
-  }
 
   /** Returns whether the removal is done; call again if not. */
   boolean isDone(Agent agent, Instant now) {

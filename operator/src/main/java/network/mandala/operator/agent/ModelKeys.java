@@ -25,20 +25,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Writes agents' model API keys to the ledger, and deletes the Secrets of revoked ones. */
-final class ModelKeys {
+record ModelKeys(KubernetesClient client, LedgerClient ledgerClient, AgentEventSources sources) {
   static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
 
   private static final Logger log = LoggerFactory.getLogger(ModelKeys.class);
-
-  private final KubernetesClient client;
-  private final LedgerClient ledgerClient;
-  private final AgentEventSources sources;
-
-  ModelKeys(KubernetesClient client, LedgerClient ledgerClient, AgentEventSources sources) {
-    this.client = client;
-    this.ledgerClient = ledgerClient;
-    this.sources = sources;
-  }
 
   List<HasMetadata> issue(AgentAction.IssueModelKey action, String agent) {
     var made = keys().createForAgent(action.account(), agent, limits(action.models()));

@@ -18,16 +18,10 @@ import network.mandala.operator.reconcile.Labels;
  * them: a ReplicaSet would replace them, and the garbage collector would grant the full grace
  * period.
  */
-final class QuickStop {
+record QuickStop(KubernetesClient client) {
 
   private static final List<String> SERVERS =
       List.of(Labels.COMPONENT_AGENT, Labels.COMPONENT_FRONTEND, PodLabels.COMPONENT_EGRESS);
-
-  private final KubernetesClient client;
-
-  QuickStop(KubernetesClient client) {
-    this.client = client;
-  }
 
   /** Returns whether it is done. A remaining owner may still create a pod. */
   boolean advance(Agent agent, Context<Agent> context) {

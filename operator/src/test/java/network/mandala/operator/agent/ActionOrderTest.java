@@ -45,8 +45,8 @@ class ActionOrderTest {
             AnAgent.asking("source: {git: {url: u}}"),
             "FetchFromGit ApplyChildren WriteStatus " + END),
         arguments(
-            "a new database with backups",
-            agent("databases: {postgres: {backup: {}}}"),
+            "a database that starts",
+            agent("databases: {postgres: {}}"),
             "ApplyChildren WriteStatus " + END),
         arguments(
             "a missing model key",
