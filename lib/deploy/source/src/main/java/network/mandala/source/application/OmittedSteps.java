@@ -4,15 +4,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import network.mandala.plan.Language;
 import network.mandala.plan.Notice;
-import network.mandala.plan.Origin;
 import network.mandala.source.SourceFiles;
 
 /** Warns of steps that the source has for its installation, and that a first plan does not run. */
 final class OmittedSteps {
-  private static final int MOST_SCRIPTS = 50;
   private static final Pattern BUILD_SCRIPT =
       Pattern.compile("\"(build|prod|production|workspaces)\"\\s*+:");
-  private static final Pattern PROGRAM = Pattern.compile("(python3?|node) .*");
 
   private OmittedSteps() {}
 
@@ -27,9 +24,7 @@ final class OmittedSteps {
       migrationOfLaravel(application, service, files).ifPresent(result.notices::add);
       assets(application, files).ifPresent(result.notices::add);
     }
-    if (service.release().origin() == Origin.GUESSED && !service.release().value().isEmpty()) {
-      afterMigration(service.release().value(), files).ifPresent(result.notices::add);
-    }
+
     return result.build();
   }
 
@@ -57,28 +52,5 @@ final class OmittedSteps {
                 Notice.warning(
                     "The builder of PHP runs no script of package.json, so pages may lack their scripts and styles.",
                     "Build them before you push the folder, or add a Dockerfile."));
-  }
-
-  private static Optional<Notice> afterMigration(String migration, SourceFiles files) {
-    return files.paths().stream()
-        .filter(path -> path.endsWith(".sh") && !path.matches("(?i).*(test|dev).*"))
-        .limit(MOST_SCRIPTS)
-        .filter(
-            path ->
-                files
-                    .text(path)
-                    .orElse("")
-                    .lines()
-                    .map(String::strip)
-                    .dropWhile(line -> !line.equals(migration))
-                    .skip(1)
-                    .anyMatch(PROGRAM.asMatchPredicate()))
-        .findFirst()
-        .map(
-            path ->
-                Notice.warning(
-                    "%s runs more after '%s', which is all that the release runs."
-                        .formatted(path, migration),
-                    "If that prepares data, such as the first user, run the script with {RELEASE}."));
   }
 }

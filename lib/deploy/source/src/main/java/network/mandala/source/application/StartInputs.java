@@ -12,11 +12,6 @@ final class StartInputs {
   private static final String SETTINGS_FILE = "[\\w./-]{1,200}\\.(?:ya?ml|toml|json|ini)";
   private static final Pattern SETTINGS_OPTION =
       Pattern.compile("\\s--?(?:config|conf|settings)[\\w.-]{0,10}[ =](" + SETTINGS_FILE + ")\\b");
-  private static final Pattern PRUNES =
-      Pattern.compile("(?m)^RUN .{0,200}npm prune --(prod|omit=dev)");
-  private static final Pattern LOCAL_ONLY =
-      Pattern.compile(
-          "(?im)^(\\w{0,20}(?:white|allow)_?list|allowed_?(?:ips|hosts)):\\n(?: {0,8}- [\"']?(?:::1|127\\.0\\.0\\.1|localhost)[\"']?\\n){1,4}+(?! {0,8}-)");
   private static final Pattern OVER_HTTP = Pattern.compile("(?i)http|\\bsse\\b|\\bport\\b");
 
   /**
@@ -47,12 +42,9 @@ final class StartInputs {
                       .formatted(service.agent()),
                   "Name the command for production with {COMMAND}."));
         }
-        pruned(application, service, dockerfile, start).ifPresent(result.notices::add);
+
       } else {
         movedVolumes(application, service).forEach(result.notices::add);
-      }
-      if (service.isMain() && !service.isWorker()) {
-        localOnly(application, service).ifPresent(result.notices::add);
       }
     }
     return result.build();
@@ -170,43 +162,5 @@ final class StartInputs {
                 "%s keeps %s, but without %s the program runs in %s, and what it writes there is lost at each restart."
                     .formatted(service.agent(), String.join(", ", kept), path, actual),
                 "Keep %s with {VOLUME}.".formatted(String.join(", ", moved))));
-  }
-
-  /** The start runs a tool of devDependencies, which the Dockerfile has removed. */
-  private static Optional<Notice> pruned(
-      Application application, ServiceFacts service, DockerfileFacts dockerfile, String start) {
-    if (!PRUNES.matcher(dockerfile.text()).find()) {
-      return Optional.empty();
-    }
-    var json = Migrations.packageJson(application.files().in(service.directory().value()));
-    var script =
-        json.path("scripts").path(start.replaceFirst("^(p?npm|yarn) (run )?", "")).asText();
-    return Stream.of(script.split("&&|;"))
-        .limit(MOST_CHECKED)
-        .map(command -> command.strip().split(" ", 2)[0])
-        .filter(
-            tool ->
-                json.path("devDependencies").has(tool)
-                    && !json.path("dependencies").has(tool)
-                    && !dockerfile.mentions("-g " + tool))
-        .findFirst()
-        .map(
-            tool ->
-                Notice.warning(
-                    "%s starts with %s, which is among the devDependencies that %s removes."
-                        .formatted(service.agent(), tool, service.dockerfile().value()),
-                    "If the start fails, move it to dependencies in package.json."));
-  }
-
-  private static Optional<Notice> localOnly(Application application, ServiceFacts service) {
-    return ProgramText.of(application, service)
-        .find(LOCAL_ONLY, "127.0.0.1")
-        .findFirst()
-        .map(
-            found ->
-                Notice.warning(
-                    "%s in %s admits only localhost, so %s may refuse every visitor."
-                        .formatted(found.value().group(1), found.from(), service.agent()),
-                    "Turn that list off, and push with --access members unless the program asks for a login."));
   }
 }

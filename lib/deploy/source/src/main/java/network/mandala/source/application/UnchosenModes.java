@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import network.mandala.plan.Found;
-import network.mandala.plan.Language;
 import network.mandala.plan.Notice;
 
 /** Warns of variables without a value that choose how a program runs, by its example file. */
@@ -24,13 +23,7 @@ final class UnchosenModes {
     var result = facts.toBuilder();
     for (var service : facts.services()) {
       var unset = unset(application, service);
-      unset.keySet().stream()
-          .filter(name -> name.endsWith("TRANSPORT") && unset.get(name).value().equals("stdio"))
-          .filter(_ -> !service.isWorker() && service.ports().isEmpty())
-          .filter(_ -> service.buildPlan().language() == Language.DOCKER)
-          .findFirst()
-          .map(name -> transport(name, unset.get(name).from()))
-          .ifPresent(result.notices::add);
+
       unset.keySet().stream()
           .filter(DATABASE.asMatchPredicate())
           .filter(
@@ -100,13 +93,6 @@ final class UnchosenModes {
         || service.environment().keySet().stream()
             .filter(engine::isAddress)
             .anyMatch(name -> !LOCAL.matcher(service.variable(name)).find());
-  }
-
-  private static Notice transport(String name, String example) {
-    return Notice.warning(
-        "By %s, %s may be stdio, with which the program listens on no port."
-            .formatted(example, name),
-        "Set it to the program's word for HTTP, such as streamable-http, with {SECRET}.");
   }
 
   private static Optional<Notice> database(Facts facts, String name) {

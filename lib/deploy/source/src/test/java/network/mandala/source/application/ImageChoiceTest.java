@@ -174,32 +174,6 @@ class ImageChoiceTest {
         .contains("DB_USERNAME:${{MYSQL_USER}}", "artisan migrate", "/workspace/storage");
   }
 
-  @ParameterizedTest
-  @CsvSource({"devDependencies, true", "dependencies, false"})
-  void aStartWithAPrunedToolIsWarnedOf(String list, boolean warns) {
-    var plan =
-        PlannedFiles.of(
-            "Dockerfile",
-            "FROM a\nRUN npm prune --omit=dev\nCMD npm start",
-            "package.json",
-            "{\"scripts\": {\"start\": \"tsx a.ts\"}, \"%s\": {\"tsx\": \"4\"}}".formatted(list));
-
-    assertThat(plan.notices().contains("starts with tsx")).isEqualTo(warns);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"::1, true", "10.0.0.0/8, false"})
-  void anAllowlistOfOnlyLocalhostIsWarnedOf(String second, boolean warns) {
-    var plan =
-        PlannedFiles.of(
-            "index.js",
-            PlannedFiles.SERVER,
-            "config.yaml",
-            "allowlist:\n- 127.0.0.1\n- " + second + "\n");
-
-    assertThat(plan.notices().contains("admits only localhost")).isEqualTo(warns);
-  }
-
   @Test
   void aDockerfileThatStartsAsRootGivesWayToOneThatDoesNot() {
     var image = "FROM a\nCOPY . ." + SERVES;

@@ -211,15 +211,6 @@ class PlanWarningsTest {
   }
 
   @Test
-  void aTransportThatListensNowhereIsWarnedOf() {
-    String[] files = {"Dockerfile", "FROM a/b\nCMD run", ".env.example", "#TRANSPORT=stdio"};
-
-    assertThat(notices(files)).contains("listens on no port", "TRANSPORT");
-    assertThat(PlannedFiles.of(PlannedFiles.given("TRANSPORT"), files).notices())
-        .doesNotContain("listens on no port");
-  }
-
-  @Test
   void theStepsThatPhpsBuilderLeavesOutAreWarnedOf() {
     String[] files = {
       "composer.json", "{\"require\": {\"laravel/framework\": \"12\"}}",
@@ -234,21 +225,6 @@ class PlanWarningsTest {
     assertThat(
             PlannedFiles.of(PlannedFiles.served(List.of(), List.of(), List.of()), files).notices())
         .doesNotContain("artisan", "package.json");
-  }
-
-  @Test
-  void aScriptThatDoesMoreThanTheGuessedMigrationIsNamed() {
-    assertThat(
-            notices(
-                "Dockerfile",
-                IMAGE + "\nCOPY alembic.ini .",
-                "compose.yaml",
-                WITH_POSTGRES,
-                "alembic.ini",
-                "",
-                "scripts/prepare.sh",
-                "set -e\nalembic upgrade head\npython first_user.py\n"))
-        .contains("scripts/prepare.sh runs more after");
   }
 
   @Test
