@@ -13,8 +13,8 @@ import network.mandala.registry.artifact.Folders;
 import network.mandala.registry.artifact.SourceArchive;
 import network.mandala.source.FolderFiles;
 import network.mandala.source.PlanText;
-import network.mandala.source.node.AgentSetup;
-import network.mandala.source.plan.Neighbors;
+import network.mandala.source.detect.build.Neighbors;
+import network.mandala.source.detect.node.AgentSetup;
 
 /**
  * The first step: the artifact is read from the registry and unpacked; where nothing is to be

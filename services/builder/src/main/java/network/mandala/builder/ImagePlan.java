@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import network.mandala.plan.BuildPlan;
 import network.mandala.plan.Site;
-import network.mandala.source.host.CommandLine;
+import network.mandala.source.detect.host.CommandLine;
 
 /**
  * What the last step has to know of the plan of the source.

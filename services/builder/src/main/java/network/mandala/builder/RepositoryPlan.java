@@ -32,7 +32,7 @@ import network.mandala.plan.PlanRequest;
 import network.mandala.plan.Setting;
 import network.mandala.source.SourceFiles;
 import network.mandala.source.application.ApplicationPlanner;
-import network.mandala.source.plan.BuildPlanner;
+import network.mandala.source.detect.build.BuildPlanner;
 import network.mandala.source.planfile.PlanFile;
 
 /**

@@ -5,8 +5,8 @@ import network.mandala.plan.PlanRefused;
 import network.mandala.plan.PlanRequest;
 import network.mandala.plan.Setting;
 import network.mandala.source.SourceFiles;
-import network.mandala.source.node.AgentSetup;
-import network.mandala.source.plan.BuildPlanner;
+import network.mandala.source.detect.build.BuildPlanner;
+import network.mandala.source.detect.node.AgentSetup;
 
 /** The plan of the source with what the tenant asks for, in the words of an Agent. */
 final class SourcePlan {

@@ -21,7 +21,7 @@ import network.mandala.registry.artifact.Limits;
 import network.mandala.registry.sbom.Sbom;
 import network.mandala.registry.template.TopLayerBuild;
 import network.mandala.source.FolderFiles;
-import network.mandala.source.plan.BuildPlanner;
+import network.mandala.source.detect.build.BuildPlanner;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

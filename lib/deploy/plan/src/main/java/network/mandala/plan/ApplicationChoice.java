@@ -105,6 +105,12 @@ public record ApplicationChoice(
     return new ApplicationChoice(null, null, null, null, null, null, null, null, edition).or(this);
   }
 
+  /** Leaves out what earlier pushes have recorded. */
+  public ApplicationChoice onlyOptions() {
+    return new ApplicationChoice(
+        from, dockerfile, release, volumes, databases, buildVariables, published, null);
+  }
+
   public ApplicationChoice withoutData() {
     return new ApplicationChoice(
         from, dockerfile, release, null, null, buildVariables, published, service, rules);

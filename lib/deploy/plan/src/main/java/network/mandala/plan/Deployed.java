@@ -80,21 +80,18 @@ public record Deployed(
   }
 
   /**
-   * Whether it has served since before the second edition of the rules, which would change what
-   * runs.
+   * The edition of the rules that applies. An application keeps the one that it first served by.
    */
-  public boolean hasEarlierRules() {
-    return served ? choice.rules() == null : firstRules() == 1;
-  }
-
-  /** Whether this edition of the rules applies. An application keeps the one it first served by. */
-  public boolean hasRules(int edition) {
-    return served ? choice.rules() != null && choice.rules() >= edition : firstRules() >= edition;
+  public int edition() {
+    if (!served) {
+      return firstRules();
+    }
+    return choice.rules() == null ? 1 : Math.max(2, choice.rules());
   }
 
   /** What the next plan must be told, so that it reads the files as this one does. */
   public ApplicationChoice remembered(String main) {
-    return choice.withService(main).withRules(served || hasEarlierRules() ? null : firstRules());
+    return choice.withService(main).withRules(served || firstRules() == 1 ? null : firstRules());
   }
 
   public boolean gives(String name) {

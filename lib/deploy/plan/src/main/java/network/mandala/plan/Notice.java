@@ -1,5 +1,7 @@
 package network.mandala.plan;
 
+import java.util.List;
+
 /**
  * What a person should know about a plan. Its texts have {@link Setting#fill placeholders} for
  * options.
@@ -9,6 +11,7 @@ package network.mandala.plan;
  */
 public record Notice(Kind kind, String id, String text, String remedy) {
 
+  private static final int MOST_NAMED = 20;
   private static final String GUESS = "This plan is a guess: ";
 
   /** How grave it is. */
@@ -22,6 +25,10 @@ public record Notice(Kind kind, String id, String text, String remedy) {
 
   public static Notice note(String text) {
     return new Notice(Kind.NOTE, "", text, "");
+  }
+
+  public static Notice note(String format, Object... values) {
+    return note(format.formatted(values));
   }
 
   /** A note about the whole plan, which a report shows first. */
@@ -42,6 +49,12 @@ public record Notice(Kind kind, String id, String text, String remedy) {
    */
   public static Notice problem(String id, String text, String remedy) {
     return new Notice(Kind.PROBLEM, id, text, remedy);
+  }
+
+  /** Joins names for a text, and counts those that would make it too long. */
+  public static String listed(List<String> names) {
+    return String.join(", ", names.subList(0, Math.min(MOST_NAMED, names.size())))
+        + (names.size() > MOST_NAMED ? " and %d more".formatted(names.size() - MOST_NAMED) : "");
   }
 
   public boolean stops() {

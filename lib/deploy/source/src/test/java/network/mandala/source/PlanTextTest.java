@@ -3,7 +3,7 @@ package network.mandala.source;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import network.mandala.plan.PlanRequest;
-import network.mandala.source.plan.BuildPlanner;
+import network.mandala.source.detect.build.BuildPlanner;
 import network.mandala.source.testing.FilesOf;
 import org.junit.jupiter.api.Test;
 

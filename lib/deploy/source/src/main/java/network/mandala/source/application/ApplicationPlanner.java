@@ -9,9 +9,14 @@ import network.mandala.plan.Notice;
 import network.mandala.plan.PlanRefused;
 import network.mandala.plan.PlanRequest;
 import network.mandala.source.SourceFiles;
+import network.mandala.source.check.PlanFileChecks;
+import network.mandala.source.detect.GivenVariables;
+import network.mandala.source.detect.Source;
+import network.mandala.source.override.Application;
 import network.mandala.source.planfile.PlanFile;
 import network.mandala.source.planfile.PlanFileWriter;
 import network.mandala.source.planfile.SavedPlan;
+import network.mandala.source.upgrade.ServedGuide;
 
 /**
  * Plans the agents of a source without a manifest. The main service has the given name; the others
@@ -40,22 +45,21 @@ public final class ApplicationPlanner {
   /** As {@link #plan}, but what would stop a push is among its notices. */
   public static ApplicationPlan planWithProblems(
       SourceFiles source, String folder, String name, PlanRequest request, Deployed given) {
-    var file = PlanFile.read(source, folder);
-    var application = new Application(source, folder, name, request, given, file);
-    var read = Description.read(application);
-    var plan = Resolver.resolve(application, read);
-    new ServedGuide(application).requireVariables(read, plan);
+    var application = application(source, folder, name, request, given);
+    var stages = Stages.run(application, given);
+    var plan = stages.plan();
+    new ServedGuide(application, given).requireVariables(stages.read(), plan);
+    var file = application.stated();
     if (file.statesNothing()) {
       return plan;
     }
-    var chosen = given.withChoice(given.choice().withFrom(application.from()));
     var changes =
-        detect(new Application(source, folder, name, request, chosen, PlanFile.NONE)).stream()
+        withoutPlanFile(application, given).stream()
             .flatMap(
                 detected ->
                     Stream.concat(
-                        SourceChanges.find(file, detected, folder).stream(),
-                        StatedNotes.idleRemovals(file, detected, plan)));
+                        PlanFileChecks.contradictions(file, detected, folder).stream(),
+                        PlanFileChecks.idleRemovals(file, detected, plan)));
     return plan.withNotices(Stream.concat(plan.notices().stream(), changes).toList());
   }
 
@@ -73,21 +77,21 @@ public final class ApplicationPlanner {
             given.names().toList(),
             given.databases(),
             given.earlier());
-    var file = PlanFile.read(source, folder);
-    var application = new Application(source, folder, name, request, hidden, file);
-    var read = Description.read(application);
+    var application = application(source, folder, name, request, hidden);
+    var file = application.stated();
+    var stages = Stages.run(application, hidden);
     var saved =
         PlanFileWriter.save(
             file.path(),
             PlanFile.text(source, file.path()),
-            SavedEntries.of(application, read, Resolver.resolve(application, read)));
+            SavedEntries.of(application, stages.read(), stages.plan()));
     try {
-      resolve(
-          new Application(
-              source, folder, name, request, hidden, PlanFile.parse(file.path(), saved.text())));
+      Stages.run(
+          application.with(application.options(), PlanFile.parse(file.path(), saved.text())),
+          hidden);
     } catch (PlanRefused refused) {
       var refusal =
-          Application.refusal(
+          PlanRefused.invalid(
               "%s is left as it is, since with these options it would be refused. %s",
               file.path(), refused.getMessage());
       refusal.initCause(refused);
@@ -96,14 +100,27 @@ public final class ApplicationPlanner {
     return saved;
   }
 
-  private static ApplicationPlan resolve(Application application) {
-    return Resolver.resolve(application, Description.read(application));
+  /** Takes what the person has said out of {@code given}, and leaves what is deployed behind. */
+  private static Application application(
+      SourceFiles source, String folder, String name, PlanRequest request, Deployed given) {
+    return new Application(
+        source,
+        folder,
+        name,
+        given.edition(),
+        new Source.Searches(),
+        request,
+        given.choice().onlyOptions(),
+        new GivenVariables(given.variables(), given.secrets()),
+        PlanFile.read(source, folder));
   }
 
   /** Empty if only the file makes it run. */
-  private static Optional<ApplicationPlan> detect(Application application) {
+  private static Optional<ApplicationPlan> withoutPlanFile(
+      Application application, Deployed deployed) {
     try {
-      return Optional.of(resolve(application));
+      var options = application.options().withFrom(application.from());
+      return Optional.of(Stages.run(application.with(options, PlanFile.NONE), deployed).plan());
     } catch (PlanRefused _) {
       return Optional.empty();
     }

@@ -1,8 +1,12 @@
 package network.mandala.source.application;
 
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.http.Json;
@@ -10,14 +14,22 @@ import network.mandala.plan.ApplicationPlan;
 import network.mandala.plan.Found;
 import network.mandala.plan.Language;
 import network.mandala.plan.Origin;
+import network.mandala.plan.PlanRefused;
 import network.mandala.plan.ServicePlan;
 import network.mandala.source.SourceFiles;
+import network.mandala.source.SourcePaths;
+import network.mandala.source.detect.Facts;
+import network.mandala.source.detect.ServiceFacts;
+import network.mandala.source.override.Application;
+import network.mandala.source.override.ImageChoice;
+import network.mandala.source.override.StatedBuild;
 
-/** Makes the typed plan of facts that the resolver has completed. It decides nothing. */
+/** Makes the typed plan of finished facts, with its services in the order of their start. */
 final class PlanAssembly {
   private PlanAssembly() {}
 
-  static ApplicationPlan of(Application application, Facts facts) {
+  static ApplicationPlan of(Application application, Facts finished) {
+    var facts = sort(ImageChoice.usePublished(finished));
     var main = facts.main().name();
     return new ApplicationPlan(
         facts.services().stream()
@@ -44,7 +56,7 @@ final class PlanAssembly {
                 : service.firstAccess(),
             service.healthCheck(),
             service.hostAliases()),
-        ServiceVariables.of(application.given(), service),
+        variables(application, service),
         new ServicePlan.Storage(
             service.volumes().values().stream()
                 .sorted(Comparator.comparing(volume -> volume.value().folder()))
@@ -70,7 +82,7 @@ final class PlanAssembly {
   private static ServicePlan.Source source(Application application, ServiceFacts service) {
     if (!service.isBuilt()) {
       if (service.image().value().contains("${{")) {
-        throw Application.refusal(
+        throw PlanRefused.invalid(
             "%s: the image of %s is %s. Give that variable with --env, or in spec.env; a secret cannot name an image.",
             service.image().from(), service.name(), service.image().value());
       }
@@ -104,7 +116,7 @@ final class PlanAssembly {
         .filter(
             command ->
                 files
-                    .first(Application.resolve(directory, command.from()), command.from())
+                    .first(SourcePaths.resolve(directory, command.from()), command.from())
                     .filter(path -> path.endsWith(".json"))
                     .flatMap(files::text)
                     .filter(
@@ -129,5 +141,110 @@ final class PlanAssembly {
         service.arguments(),
         service.release(),
         service.schedule());
+  }
+
+  /** The variables that a service ends up with, beside those that the person gives. */
+  private static ServicePlan.Variables variables(Application application, ServiceFacts service) {
+    return new ServicePlan.Variables(
+        values(application, service),
+        List.copyOf(service.generated().values()),
+        service.isBuilt() ? ofBuild(application, service) : List.of(),
+        takenBy(application, service));
+  }
+
+  private static Map<String, Found<String>> values(Application application, ServiceFacts service) {
+    var values = new TreeMap<String, Found<String>>();
+    service
+        .environment()
+        .forEach(
+            (name, planned) -> {
+              var value = planned.value().replace("${{" + service.agent() + ".", "${{");
+              for (var variable : application.given().variables().entrySet()) {
+                value = value.replace(Facts.reference(variable.getKey()), variable.getValue());
+              }
+              if (ServiceFacts.isVariableName(name)
+                  && !name.equals("PORT")
+                  && !application.given().gives(name)
+                  && !value.equals(Facts.reference(name))) {
+                values.put(name, planned.with(value));
+              }
+            });
+    return values;
+  }
+
+  private static List<Found<String>> ofBuild(Application application, ServiceFacts service) {
+    var names = new LinkedHashMap<>(service.buildVariables());
+    names
+        .values()
+        .removeIf(
+            name ->
+                name.origin() != Origin.STATED
+                    && !application.given().gives(name.value())
+                    && !service.environment().containsKey(name.value()));
+    application
+        .options()
+        .buildVariables()
+        .forEach(name -> names.put(name, Found.stated(name, "--build-env")));
+    // An option and the plan file give the same order.
+    return names.values().stream()
+        .sorted(
+            Comparator.comparing((Found<String> name) -> name.origin() == Origin.STATED)
+                .thenComparing(Found::value))
+        .toList();
+  }
+
+  /** A stranger's image gets only what the file gives it. */
+  private static List<String> takenBy(Application application, ServiceFacts service) {
+    return application
+        .given()
+        .names()
+        .filter(
+            name ->
+                service.isBuilt()
+                    || service.isMain()
+                    || service.environment().containsKey(name)
+                    || service.refersTo(name))
+        .toList();
+  }
+
+  /** Puts each service after those that it needs. */
+  private static Facts sort(Facts facts) {
+    var main = facts.main();
+    var services = facts.mapServices(service -> afterMigration(service, main)).services();
+    var ordered = new LinkedHashMap<String, ServiceFacts>();
+    services.forEach(service -> addAfterNeeds(service, services, new ArrayList<>(), ordered));
+    return facts.withServices(List.copyOf(ordered.values()));
+  }
+
+  /** A worker with the main service's image waits for its release command. */
+  private static ServiceFacts afterMigration(ServiceFacts service, ServiceFacts main) {
+    return !service.isMain()
+            && service.isWorker()
+            && !main.release().value().isEmpty()
+            && !main.needs().containsKey(service.name())
+            && service.isBuiltLike(main)
+        ? service.with(edit -> edit.need(Found.guessed(main.name(), "the release command")))
+        : service;
+  }
+
+  private static void addAfterNeeds(
+      ServiceFacts service,
+      List<ServiceFacts> all,
+      List<String> path,
+      Map<String, ServiceFacts> ordered) {
+    if (ordered.containsKey(service.agent())) {
+      return;
+    }
+    if (path.contains(service.name())) {
+      throw PlanRefused.invalid(
+          "The services depend on each other in a cycle, %s -> %s: remove one depends_on.",
+          String.join(" -> ", path.subList(path.indexOf(service.name()), path.size())),
+          service.name());
+    }
+    path.add(service.name());
+    var needed = all.stream().filter(other -> service.needs().containsKey(other.name())).toList();
+    needed.forEach(other -> addAfterNeeds(other, all, path, ordered));
+    path.removeLast();
+    ordered.put(service.agent(), service);
   }
 }

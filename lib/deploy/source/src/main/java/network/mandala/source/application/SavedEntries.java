@@ -16,7 +16,14 @@ import network.mandala.plan.Found;
 import network.mandala.plan.Language;
 import network.mandala.plan.Notice;
 import network.mandala.plan.Origin;
-import network.mandala.source.host.HostFiles;
+import network.mandala.plan.PlanRefused;
+import network.mandala.source.SourcePaths;
+import network.mandala.source.detect.Facts;
+import network.mandala.source.detect.host.HostFiles;
+import network.mandala.source.detect.variable.SecretNames;
+import network.mandala.source.override.Application;
+import network.mandala.source.override.PlanEntries;
+import network.mandala.source.override.StatedConflicts;
 import network.mandala.source.planfile.Entry;
 import network.mandala.source.planfile.PlanFile;
 import network.mandala.source.planfile.PlanFileWriter;
@@ -35,9 +42,6 @@ final class SavedEntries {
 
   private static final Pattern DOTENV = Pattern.compile("(^|/)\\.env(\\.[\\w.-]++)?$|\\.env$");
   private static final Pattern EXAMPLE = Pattern.compile("example|sample|template");
-  private static final Pattern LOGIN =
-      Pattern.compile(
-          "(?i)(pass|password|passwd|secret|token|key)(=| |\",\")(?![$-])|://[^/@\\s:]{0,200}+:[^/@\\s]{1,200}+@");
 
   private SavedEntries() {}
 
@@ -58,7 +62,7 @@ final class SavedEntries {
       var text = entry.value().value().toString();
       if (entry.isStated()
           || text.length() > LONGEST_VALUE
-          || mayHoldSecret(text)
+          || PlanEntries.mayHoldSecret(text)
           || hidden.stream().anyMatch(text::contains)) {
         continue;
       }
@@ -75,17 +79,12 @@ final class SavedEntries {
     return entries;
   }
 
-  /** Whether a command or another text seems to hold a login. */
-  static boolean mayHoldSecret(String text) {
-    return LOGIN.matcher(text).find();
-  }
-
   private static List<Entry> options(Application application, ApplicationPlan plan) {
     var main = PlanFile.keyOf(plan.mainService());
     var entries = new ArrayList<Entry>();
-    for (var entry : OptionEntries.of(application, main)) {
-      if (entry.keys().size() == 3 && mayHoldSecret(entry.value().value().toString())) {
-        throw Application.refusal(
+    for (var entry : PlanEntries.ofOptions(application, main)) {
+      if (entry.keys().size() == 3 && PlanEntries.mayHoldSecret(entry.value().value().toString())) {
+        throw PlanRefused.invalid(
             "%s seems to hold a secret, so nothing is saved. Refer to a variable such as $TOKEN in its place.",
             entry.value().from());
       }
@@ -98,7 +97,7 @@ final class SavedEntries {
         .filter(keys -> !given.contains(keys))
         .forEach(keys -> entries.add(Entry.removal(keys)));
     entries.addAll(droppedProcesses(application, plan));
-    var names = application.given().choice().buildVariables();
+    var names = application.options().buildVariables();
     for (var service : plan.services()) {
       if (service.build() != null && !names.isEmpty()) {
         var all =
@@ -145,7 +144,7 @@ final class SavedEntries {
   private static Entry withAbsoluteFolder(
       Entry volume, Application application, ApplicationPlan plan) {
     var keys = volume.keys();
-    var given = "/" + Application.resolve("", keys.getLast());
+    var given = "/" + SourcePaths.resolve("", keys.getLast());
     var folder =
         plan.services().stream()
             .filter(

@@ -1,8 +1,5 @@
 /**
- * The plan of a whole application: its services, databases, volumes and variables.
- *
- * <p>Readers turn files and options into immutable {@code Facts}, and see nothing of each other.
- * {@code Description} chooses the reader. {@code Resolver} lists the pure steps that complete the
- * facts, and {@code PlanAssembly} makes the typed plan of them.
+ * Plans a whole application: its services, databases, volumes and variables. {@code Stages} runs
+ * the packages detect, override, upgrade and check, each of which uses only those before it.
  */
 package network.mandala.source.application;

@@ -72,6 +72,16 @@ public final class PlanFile {
     return service == null || service.isEmpty() ? PROGRAM : service;
   }
 
+  /** Returns the name, and refuses one that none of these services has. */
+  public static String requireService(Found<String> key, List<String> services) {
+    if (!services.contains(key.value())) {
+      throw PlanRefused.invalid(
+          "%s: there is no service %s, only %s. Correct the name, or add the service with its image or directory.",
+          key.from(), key.value(), String.join(", ", services));
+    }
+    return key.value();
+  }
+
   /** From the top of the source. */
   public String path() {
     return path;

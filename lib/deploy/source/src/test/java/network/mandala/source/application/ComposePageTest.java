@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.plan.Setting;
-import network.mandala.source.compose.model.ComposeKeys;
-import network.mandala.source.compose.model.Rule;
+import network.mandala.source.detect.compose.ComposeDatabase;
+import network.mandala.source.detect.compose.model.ComposeKeys;
+import network.mandala.source.detect.compose.model.Rule;
 import org.junit.jupiter.api.Test;
 
 /** docs/reference/compose.md is made of the tables that the reader follows. */
@@ -36,7 +37,7 @@ class ComposePageTest {
     var page = new StringBuilder(INTRODUCTION);
     var heading = "";
     for (var rule :
-        Stream.concat(ComposeKeys.rules().stream(), DatabaseConventions.RULES.stream()).toList()) {
+        Stream.concat(ComposeKeys.rules().stream(), ComposeDatabase.RULES.stream()).toList()) {
       if (!rule.heading().equals(heading)) {
         heading = rule.heading();
         page.append(

@@ -12,6 +12,9 @@ import java.util.stream.Stream;
 import network.mandala.plan.Deployed;
 import network.mandala.plan.DeployedVariables;
 import network.mandala.plan.PlanRefused;
+import network.mandala.source.detect.Addresses;
+import network.mandala.source.detect.Engine;
+import network.mandala.source.upgrade.Upgrade;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -231,9 +234,9 @@ class KeptSecretsTest {
 
     var unset = unsetting(served, "DB_HOST", List.of("DB_HOST"));
 
-    assertThat(ExampleAddresses.wouldMoveData(unset, "shop", Engine.POSTGRES, "DB_HOST")).isFalse();
-    assertThat(ExampleAddresses.wouldMoveData(unset, "shop-mail", Engine.POSTGRES, "DB_HOST"))
-        .isTrue();
+    var upgrade = new Upgrade(null, unset);
+    assertThat(upgrade.allowsAddress("shop", Engine.POSTGRES, "DB_HOST")).isTrue();
+    assertThat(upgrade.allowsAddress("shop-mail", Engine.POSTGRES, "DB_HOST")).isFalse();
   }
 
   @Test

@@ -19,7 +19,7 @@ import network.mandala.manifest.Manifest;
 import network.mandala.manifest.Service;
 import network.mandala.pricing.PricingContext;
 import network.mandala.pricing.Quote;
-import network.mandala.source.node.AgentSetup;
+import network.mandala.source.detect.node.AgentSetup;
 import network.mandala.tenant.api.request.ManifestFile;
 
 /** A small program to begin with. Its files are resources of this class. */

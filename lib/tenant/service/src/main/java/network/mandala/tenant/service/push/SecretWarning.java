@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import network.mandala.source.application.SecretNames;
-import network.mandala.source.application.SecretPurpose;
+import network.mandala.source.detect.variable.SecretNames;
+import network.mandala.source.detect.variable.SecretPurpose;
 
 /** Warns of secrets that are given in the open. */
 public final class SecretWarning {

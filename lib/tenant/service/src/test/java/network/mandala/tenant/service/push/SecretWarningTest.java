@@ -3,7 +3,7 @@ package network.mandala.tenant.service.push;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
-import network.mandala.source.application.SecretNames;
+import network.mandala.source.detect.variable.SecretNames;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

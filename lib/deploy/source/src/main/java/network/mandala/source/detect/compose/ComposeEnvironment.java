@@ -1,0 +1,81 @@
+package network.mandala.source.detect.compose;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import network.mandala.source.detect.Facts;
+import network.mandala.source.detect.ServiceFacts;
+import network.mandala.source.detect.compose.model.ComposeModel;
+
+/** Gives a service the variables of its definition. */
+final class ComposeEnvironment {
+  private ComposeEnvironment() {}
+
+  static void addTo(ComposeProject project, ServiceFacts.Builder service, JsonNode definition) {
+    definition.path("env_file").forEach(file -> standIn(project, service, file));
+    for (var section : List.of(definition.at("/build/args"), definition.path("environment"))) {
+      section.forEachEntry(
+          (name, value) -> {
+            if (!name.matches("[A-Za-z_]\\w*")) {
+              project.problem(
+                  service.name,
+                  "environment",
+                  "A variable's name has more than letters, digits and _, which an Agent does not take. Give that setting in the command, or in a mounted file.");
+            }
+            if (value.isNull()) {
+              project.found().optional.add(name);
+            } else {
+              service.environment.put(
+                  name, project.said(production(project, name, value.asText())));
+            }
+          });
+    }
+    definition.at("/build/args").forEachEntry((name, _) -> service.giveToBuild(project.said(name)));
+  }
+
+  /** The variables of a push stand for an env file that is kept out of the source. */
+  private static void standIn(ComposeProject project, ServiceFacts.Builder service, JsonNode file) {
+    var path = file.path("path").asText();
+    if (project.files().has(path)) {
+      return;
+    }
+    var example = new ComposeVariables(project.input(), project.found()).exampleOf(path);
+    if (ComposeModel.isRequired(file)) {
+      project
+          .found()
+          .note(
+              "The env file %s is not in the source. The variables of the push%s stand in for it.",
+              path, example.map(" and the open ones of %s"::formatted).orElse(""));
+    }
+    // A stranger's image gets only those that the file is known to be meant to have.
+    var meant =
+        example.flatMap(project.files()::text).map(text -> Set.copyOf(List.of(text.split("\\W+"))));
+    boolean isOwn = service.image.value().isEmpty();
+    if (meant.isEmpty() && !isOwn && project.model().services().size() > 1) {
+      project.warn(
+          "%s is a ready-made image, and no example tells which variables %s has, so only the main service gets those of the push."
+              .formatted(service.name, path),
+          "Name those that it needs in its environment.");
+    }
+    project
+        .input()
+        .given()
+        .names()
+        .filter(name -> meant.map(names -> names.contains(name)).orElse(isOwn))
+        .forEach(name -> service.environment.put(name, project.said(Facts.reference(name))));
+  }
+
+  static String production(ComposeProject project, String name, String value) {
+    var changed =
+        name.matches("(NODE|FLASK|RAILS|APP)_ENV") && value.equals("development")
+            ? "production"
+            : name.matches("(DJANGO_|FLASK_|APP_)?DEBUG")
+                ? Map.of("1", "0", "true", "false", "True", "False").getOrDefault(value, value)
+                : value;
+    if (!changed.equals(value) && !project.input().given().gives(name)) {
+      project.found().note("%s is %s here, not %s.", name, changed, value);
+    }
+    return changed;
+  }
+}

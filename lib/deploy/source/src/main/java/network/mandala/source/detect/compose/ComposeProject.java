@@ -1,0 +1,277 @@
+package network.mandala.source.detect.compose;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import network.mandala.plan.Found;
+import network.mandala.plan.Notice;
+import network.mandala.plan.PlanRefused;
+import network.mandala.source.SourceFiles;
+import network.mandala.source.SourcePaths;
+import network.mandala.source.detect.Addresses;
+import network.mandala.source.detect.Facts;
+import network.mandala.source.detect.ReaderInput;
+import network.mandala.source.detect.compose.model.ComposeFile;
+import network.mandala.source.detect.compose.model.ComposeModel;
+import network.mandala.source.detect.compose.model.Problem;
+
+/**
+ * The Compose files of an application, and where their readers put what they find.
+ *
+ * @param path of the first file
+ * @param hosts the host names of each service
+ */
+public record ComposeProject(
+    ReaderInput input,
+    String path,
+    ComposeModel model,
+    Facts.Builder found,
+    Map<String, List<String>> hosts) {
+
+  private static final int MOST_FILES_OF_A_MOUNT = 100;
+  private static final String RULES_KEY = "x-mandala-rules";
+  private static final int COMPOSE_RULES = 2;
+  private static final int MOST_MOUNTS = 100;
+  private static final int MOST_HOST_NAMES = 50;
+
+  static ComposeProject load(ReaderInput input, List<String> paths) {
+    return load(input, input.files(), paths, paths.getFirst());
+  }
+
+  /** Loads what a document shows, as if it were saved in the application's folder. */
+  static ComposeProject load(ReaderInput input, Found<ObjectNode> shown) {
+    var path =
+        SourcePaths.resolve(
+            input.folder(), shown.from().substring(shown.from().lastIndexOf('/') + 1));
+    return load(
+        input,
+        new ReplacedText(input.files(), path, shown.value().toString()),
+        List.of(path),
+        shown.from());
+  }
+
+  private static ComposeProject load(
+      ReaderInput input, SourceFiles files, List<String> paths, String name) {
+    var found = new Facts.Builder();
+    var variables = new ComposeVariables(input, found);
+    var present = ComposeFile.load(files, paths, variables);
+    var model =
+        hasEarlierRules(input, present)
+            ? ComposeFile.loadAsWritten(files, paths, variables)
+            : present;
+    for (var service : model.services()) {
+      // Compose pulls the image before it would fetch another repository to build it.
+      if (input.hasThirdRules()
+          && service.has("image")
+          && service.at("/build/context").asText().matches("(https?:|git@).*")) {
+        ((ObjectNode) service).remove("build");
+      }
+    }
+    var project = new ComposeProject(input, name, model, found, hostsOf(model));
+    model.services().forEachEntry(project::requireFewEntries);
+    if (!model
+        .services()
+        .findValues("environment")
+        .equals(present.services().findValues("environment"))) {
+      project.warnOfEarlierRules("values without quotes, such as 0123, stay as they are written");
+    }
+    return project;
+  }
+
+  private void requireFewEntries(String name, JsonNode service) {
+    if (Stream.of("volumes", "configs", "secrets").mapToInt(key -> service.path(key).size()).sum()
+            > MOST_MOUNTS
+        || hostNames(name).size() > MOST_HOST_NAMES) {
+      throw PlanRefused.invalid(
+          "The service %s of %s has more than %d mounts or %d host names, which are the limits.",
+          name, path, MOST_MOUNTS, MOST_HOST_NAMES);
+    }
+  }
+
+  boolean hasEarlierRules() {
+    return hasEarlierRules(input, model);
+  }
+
+  private static boolean hasEarlierRules(ReaderInput input, ComposeModel model) {
+    return input.edition() == 1 && !asksForPresentRules(model);
+  }
+
+  private static boolean asksForPresentRules(ComposeModel model) {
+    return model.project().path(RULES_KEY).asInt() == COMPOSE_RULES;
+  }
+
+  void warnOfEarlierRules(String format, Object... values) {
+    warn(
+        "As when this application was first deployed, %s.".formatted(format.formatted(values)),
+        "Add '%s: %d' at the top of the file to change that, and check the result with 'mandala agent plan'."
+            .formatted(RULES_KEY, COMPOSE_RULES));
+  }
+
+  /** False where a guess at what the file means would change what runs. */
+  boolean takesGuesses() {
+    return asksForPresentRules(model) || (input.pinned().followsCompose() && !hasEarlierRules());
+  }
+
+  SourceFiles files() {
+    return input.files();
+  }
+
+  JsonNode service(String name) {
+    return model.services().path(name);
+  }
+
+  /**
+   * @param section such as volumes or secrets
+   */
+  JsonNode definition(String section, String name) {
+    return model.project().path(section).path(name);
+  }
+
+  /** The person's, or that of the .env. */
+  public String variable(String name) {
+    return input.given().variables().getOrDefault(name, model.variables().getOrDefault(name, ""));
+  }
+
+  <T> Found<T> said(T value) {
+    return Found.read(value, path);
+  }
+
+  void problem(String service, String key, String format, Object... values) {
+    report(new Problem(service, key, format.formatted(values)));
+  }
+
+  void report(Problem problem) {
+    var place =
+        problem.service().isEmpty() ? problem.key() : problem.service() + "." + problem.key();
+    found.notices.add(
+        Notice.problem(
+            place.replaceFirst("\\.", "/").replaceAll("[^\\w./-]+", "-"),
+            "%s, %s: %s".formatted(path, place, problem.text()),
+            ""));
+  }
+
+  void warn(String text, String remedy) {
+    found.notices.add(Notice.warning(text, remedy));
+  }
+
+  /** Whether the first of these services waits for the second, or has its address. */
+  boolean uses(String name, String other) {
+    var service = service(name);
+    return !name.equals(other)
+        && (service.path("depends_on").has(other)
+            || hostNames(other).stream().anyMatch(host -> namesHost(service, host)));
+  }
+
+  /** Whether a variable of any service has this one's address with a port. */
+  boolean namesPortOf(String name) {
+    var address = Pattern.compile("[/@\"]" + Pattern.quote(name) + ":\\d");
+    return model
+        .services()
+        .valueStream()
+        .anyMatch(other -> address.matcher(other.path("environment").toString()).find());
+  }
+
+  static boolean namesHost(JsonNode service, String host) {
+    return hasVariableFor(service, host)
+        || words(service, "command").stream().anyMatch(word -> Addresses.namesHost("", word, host));
+  }
+
+  static boolean hasVariableFor(JsonNode service, String host) {
+    return service
+        .path("environment")
+        .propertyStream()
+        .anyMatch(
+            variable -> Addresses.namesHost(variable.getKey(), variable.getValue().asText(), host));
+  }
+
+  /** The first is its own name. */
+  List<String> hostNames(String name) {
+    return hosts.getOrDefault(name, List.of(name));
+  }
+
+  private static Map<String, List<String>> hostsOf(ComposeModel model) {
+    var linked =
+        model
+            .services()
+            .valueStream()
+            .flatMap(service -> words(service, "links").stream())
+            .map(link -> List.of(link.split(":", 2)))
+            .collect(
+                Collectors.groupingBy(
+                    List::getFirst, Collectors.mapping(List::getLast, Collectors.toList())));
+    var hosts = new TreeMap<String, List<String>>();
+    model
+        .services()
+        .forEachEntry(
+            (name, service) ->
+                hosts.put(
+                    name,
+                    Stream.of(
+                            Stream.of(
+                                name,
+                                service.path("container_name").asText(),
+                                service.path("hostname").asText()),
+                            service
+                                .path("networks")
+                                .valueStream()
+                                .flatMap(network -> words(network, "aliases").stream()),
+                            linked.getOrDefault(name, List.of()).stream())
+                        .flatMap(Function.identity())
+                        .filter(host -> !host.isEmpty())
+                        .distinct()
+                        .toList()));
+    return hosts;
+  }
+
+  static int replicas(JsonNode service) {
+    return service.path("scale").asInt(service.at("/deploy/replicas").asInt(1));
+  }
+
+  public static List<String> words(JsonNode definition, String key) {
+    return definition.path(key).valueStream().map(JsonNode::asText).toList();
+  }
+
+  /** Its entry point and its command, only to be searched. */
+  static String commandText(JsonNode service) {
+    return Stream.concat(words(service, "entrypoint").stream(), words(service, "command").stream())
+        .collect(Collectors.joining(" "));
+  }
+
+  /**
+   * The files of the source, and the texts of configs, that a service mounts, by their paths there.
+   */
+  Map<String, String> mountedTexts(JsonNode service) {
+    var texts = new TreeMap<String, String>();
+    for (var volume : service.path("volumes")) {
+      if (volume.path("type").asText().equals("bind")) {
+        addTexts(volume.path("source").asText(), volume.path("target").asText(), texts);
+      }
+    }
+    for (var use : service.path("configs")) {
+      var config = definition("configs", use.path("source").asText());
+      var target = use.path("target").asText("/" + use.path("source").asText());
+      if (config.has("file")) {
+        addTexts(config.path("file").asText(), target, texts);
+      } else {
+        texts.put(target, config.path("content").asText());
+      }
+    }
+    return texts;
+  }
+
+  /** A file that is no text counts as one that cannot be understood. */
+  private void addTexts(String source, String target, Map<String, String> texts) {
+    if (files().has(source)) {
+      texts.put(target, files().text(source).orElse("?"));
+    }
+    files().in(source).paths().stream()
+        .limit(MOST_FILES_OF_A_MOUNT)
+        .forEach(file -> texts.put(target + "/" + file, files().in(source).text(file).orElse("?")));
+  }
+}

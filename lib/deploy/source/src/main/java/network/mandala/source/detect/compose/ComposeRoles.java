@@ -1,0 +1,111 @@
+package network.mandala.source.detect.compose;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import network.mandala.source.detect.Engine;
+import network.mandala.source.detect.KnownImages;
+
+/** Decides what becomes of each service of a Compose file. */
+final class ComposeRoles {
+
+  /** What a service is to the application. */
+  enum Role {
+    PROGRAM,
+    DATABASE,
+    /** It has a database's image, but runs a client. */
+    DATABASE_CLIENT,
+    PROXY,
+    DEVELOPMENT_TOOL,
+    /** Its profile is not chosen, or it has no replicas. */
+    INACTIVE
+  }
+
+  private final ComposeProject project;
+  private final Map<String, Role> roles = new LinkedHashMap<>();
+
+  ComposeRoles(ComposeProject project) {
+    this.project = project;
+    var services = project.model().services();
+    var profiles = profiles();
+    services.forEachEntry(
+        (name, service) ->
+            roles.put(name, isActive(service, profiles) ? role(service) : Role.INACTIVE));
+    if (named(Role.PROGRAM).isEmpty() && services.size() == 1) {
+      roles.replaceAll(
+          (_, role) -> role == Role.PROXY || role == Role.DEVELOPMENT_TOOL ? Role.PROGRAM : role);
+    }
+  }
+
+  Role of(String name) {
+    return roles.getOrDefault(name, Role.INACTIVE);
+  }
+
+  List<String> named(Role role) {
+    return roles.keySet().stream().filter(name -> roles.get(name) == role).toList();
+  }
+
+  private static Role role(JsonNode service) {
+    var image = service.path("image").asText();
+    if (service.has("build")) {
+      return Role.PROGRAM;
+    }
+    if (Engine.ofImage(image).isPresent()) {
+      return ComposeDatabase.runsServer(service) ? Role.DATABASE : Role.DATABASE_CLIENT;
+    }
+    if (KnownImages.isProxy(image)) {
+      return Role.PROXY;
+    }
+    return KnownImages.isDevelopmentTool(image) ? Role.DEVELOPMENT_TOOL : Role.PROGRAM;
+  }
+
+  private boolean isActive(JsonNode service, List<String> chosen) {
+    var own = ComposeProject.words(service, "profiles");
+    return (ComposeProject.replicas(service) > 0 || project.hasEarlierRules())
+        && (own.isEmpty() || chosen.contains("*") || !Collections.disjoint(own, chosen));
+  }
+
+  /** Without a choice, Compose would start no program of a file in which each has a profile. */
+  private List<String> profiles() {
+    var chosen = project.variable("COMPOSE_PROFILES");
+    if (!chosen.isBlank() && project.hasEarlierRules()) {
+      project.warnOfEarlierRules("COMPOSE_PROFILES starts no service");
+      return List.of();
+    }
+    if (!chosen.isBlank()) {
+      return Stream.of(chosen.split(",")).map(String::strip).toList();
+    }
+    var programs =
+        project
+            .model()
+            .services()
+            .valueStream()
+            .filter(service -> role(service) == Role.PROGRAM)
+            .filter(service -> !KnownImages.isBacking(service.path("image").asText()))
+            .map(service -> ComposeProject.words(service, "profiles"))
+            .toList();
+    if (programs.contains(List.<String>of()) || programs.isEmpty() || !project.takesGuesses()) {
+      return List.of();
+    }
+    var all = programs.stream().flatMap(List::stream).distinct().toList();
+    var guess =
+        all.stream()
+            .filter(
+                profile ->
+                    profile.matches("prod(uction)?")
+                        || (all.size() == 1 && !profile.matches(".*(dev|test|debug|tool).*")))
+            .limit(1)
+            .toList();
+    guess.forEach(
+        profile ->
+            project
+                .found()
+                .note(
+                    "Every program of %s has a profile, so %s is chosen. The variable COMPOSE_PROFILES names others.",
+                    project.path(), profile));
+    return guess;
+  }
+}

@@ -1,0 +1,120 @@
+package network.mandala.source.detect.description;
+
+import java.util.List;
+import network.mandala.plan.Found;
+import network.mandala.plan.Notice;
+import network.mandala.plan.PlanRefused;
+import network.mandala.source.detect.ComposeSearch;
+import network.mandala.source.detect.Facts;
+import network.mandala.source.detect.Precedence;
+import network.mandala.source.detect.ReaderInput;
+import network.mandala.source.detect.ServiceFacts;
+import network.mandala.source.detect.compose.ComposeChoice;
+import network.mandala.source.detect.compose.ComposeReader;
+import network.mandala.source.detect.compose.InstallGuides;
+
+/**
+ * What the file that describes an application says. It is the result of the stage detect.
+ *
+ * @param ways the best first; only documents may show more than one. Each has a service.
+ * @param leftOut the notices that follow those of the chosen way
+ */
+public record Description(List<Facts> ways, List<Notice> leftOut) {
+
+  /** Chooses the file, and has its reader read it. */
+  public static Description read(ReaderInput input) {
+    if (!input.readsFiles()) {
+      return of(programOnly(input));
+    }
+    var files =
+        input.namedFiles().isEmpty()
+            ? input
+                .find("render.yaml", "fly.toml", "railway.json", "railway.toml", "heroku.yml")
+                .stream()
+                .toList()
+            : input.namedFiles();
+    var choice = new ComposeChoice(input);
+    var found = new Facts.Builder();
+    if (files.isEmpty()) {
+      var ways = choice.read();
+      if (!ways.getFirst().services().isEmpty()) {
+        return new Description(ways, List.of());
+      }
+      warnOfLostService(input.pinned(), found.addAll(ways.getFirst()));
+    } else {
+      var file = files.getFirst();
+      if (InstallGuides.isDocument(file)) {
+        return new Description(
+            ofDocument(input, file), choice.passedOverFor(file).stream().toList());
+      }
+      if (file.matches("(.*/)?render[^/]*")) {
+        found.addAll(RenderReader.read(input, file));
+      } else if (file.matches(".*\\.ya?ml(\\.\\w+)?") && !file.endsWith("heroku.yml")) {
+        found.addAll(ComposeReader.read(input, files));
+      }
+      choice.passedOverFor(file).ifPresent(found.notices::add);
+    }
+    if (found.services.isEmpty()) {
+      var hosts = HostSettings.read(input);
+      found.required.addAll(hosts.required());
+      found.optional.addAll(hosts.optional());
+      found.notices.addAll(hosts.notices());
+      hosts.databases().forEach(database -> found.addDatabase(database.implies(database.engine())));
+      found.services.add(Precedence.apply(hosts.services().getFirst(), program(input).build()));
+    }
+    return of(found);
+  }
+
+  private static Description of(Facts.Builder only) {
+    return new Description(List.of(only.build()), List.of());
+  }
+
+  private static Facts.Builder programOnly(ReaderInput input) {
+    var found = new Facts.Builder();
+    found.services.add(program(input).build());
+    input
+        .find(ComposeSearch.USUAL)
+        .or(() -> input.find("render.yaml", "fly.toml", "app.json"))
+        .ifPresent(
+            file ->
+                found.note(
+                    "Left out: the services, databases, volumes and variables of %s. To add them, name it with {FROM}.",
+                    file));
+    return found;
+  }
+
+  private static List<Facts> ofDocument(ReaderInput input, String file) {
+    if (!input.hasThirdRules()) {
+      throw PlanRefused.invalid(
+          "This application has served since before documents such as %s were read. Name a Compose file with {FROM}, or deploy it under a new name.",
+          file);
+    }
+    return new ComposeChoice(input)
+        .ofGuides(InstallGuides.find(input, List.of(file)))
+        .orElseThrow(
+            () ->
+                PlanRefused.invalid(
+                    "%s has no docker run command or Compose block that publishes this program: name another file with {FROM}.",
+                    file));
+  }
+
+  private static void warnOfLostService(ReaderInput.Pinned pinned, Facts.Builder found) {
+    var earlier = pinned.mainService();
+    if (earlier != null && pinned.isDeployed()) {
+      found.notices.add(
+          Notice.warning(
+              "No Compose file or document has the service %s any more, so its port, command and variables are gone."
+                  .formatted(earlier),
+              "Restore it, or state them in mandala-app.yaml and name the file that builds it with {FROM}."));
+    }
+  }
+
+  /** The folder's own program. */
+  private static ServiceFacts.Builder program(ReaderInput input) {
+    var program = new ServiceFacts.Builder("");
+    if (!input.folder().isEmpty()) {
+      program.directory = Found.stated(input.folder(), "{DIRECTORY}");
+    }
+    return program;
+  }
+}

@@ -1,0 +1,2 @@
+/** Programs in Python. */
+package network.mandala.source.detect.python;

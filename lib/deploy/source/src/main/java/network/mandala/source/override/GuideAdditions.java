@@ -1,0 +1,69 @@
+package network.mandala.source.override;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import network.mandala.plan.Found;
+import network.mandala.plan.Language;
+import network.mandala.plan.ServicePlan.Volume;
+import network.mandala.source.detect.Facts;
+import network.mandala.source.detect.ServiceFacts;
+import network.mandala.source.detect.compose.ComposeProject;
+import network.mandala.source.detect.compose.InstallGuides;
+import network.mandala.source.detect.variable.SecretPurpose;
+
+/** Adds what the documents give the program's container, and the file that runs it leaves out. */
+final class GuideAdditions {
+  private GuideAdditions() {}
+
+  static Facts add(Application application, Facts facts, Compatibility compatibility) {
+    var main = facts.main();
+    if (!application.hasThirdRules()
+        || application.namesFile()
+        || facts.services().size() > 1
+        || !main.isBuilt()
+        || main.buildPlan().language() != Language.DOCKER) {
+      return facts;
+    }
+    var result = facts.toBuilder();
+    InstallGuides.find(application).stream()
+        .filter(file -> file.value().path("services").size() == 1 && file.value().has("volumes"))
+        .findFirst()
+        .ifPresent(
+            file ->
+                result.change(
+                    main.agent(),
+                    edit -> {
+                      var shown = file.map(all -> all.path("services").iterator().next());
+                      if (facts.databases().isEmpty() && !Volumes.areDeclared(main)) {
+                        addVolumes(shown, edit);
+                      }
+                      addSecrets(compatibility, shown, edit);
+                    }));
+    return result.build();
+  }
+
+  private static void addVolumes(Found<JsonNode> shown, ServiceFacts.Builder main) {
+    ComposeProject.words(shown.value(), "volumes").stream()
+        .filter(mount -> mount.matches("[\\w-]+:/[^:]+"))
+        .forEach(
+            mount ->
+                main.keep(
+                    Found.guessed(
+                        new Volume("", mount.substring(mount.indexOf(':') + 1)), shown.from())));
+  }
+
+  /** The values are replaced later, as all secrets of the repository are. */
+  private static void addSecrets(
+      Compatibility compatibility, Found<JsonNode> shown, ServiceFacts.Builder main) {
+    shown
+        .value()
+        .path("environment")
+        .forEachEntry(
+            (name, value) -> {
+              if (compatibility.allowsKeyOfDocument(name)
+                  && SecretPurpose.guardsProgram(name, value.asText(""))
+                  && main.variable(name).isEmpty()) {
+                main.environment.put(name, Found.guessed(value.asText(), shown.from()));
+              }
+            });
+  }
+}

@@ -1,0 +1,54 @@
+package network.mandala.source.override;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import network.mandala.plan.Found;
+import network.mandala.plan.Language;
+import network.mandala.plan.ServicePlan.Volume;
+import network.mandala.source.SourceFiles;
+import network.mandala.source.detect.Facts;
+
+/** Plans what Laravel's conventions say of a program that buildpacks build. */
+final class Laravel {
+  private static final Pattern CONNECTION = Pattern.compile("\\('DB_CONNECTION', ?'(\\w{1,20})'");
+
+  private Laravel() {}
+
+  /** Returns an empty text for another program. */
+  static String usualDatabase(SourceFiles files) {
+    return files
+        .first("config/database.php", "app/Config/database.php")
+        .flatMap(files::text)
+        .map(CONNECTION::matcher)
+        .filter(Matcher::find)
+        .map(found -> found.group(1))
+        .orElse("");
+  }
+
+  static Facts plan(Application application, Facts facts) {
+    var main = facts.main();
+    var files = application.files().in(main.directory().value());
+    if (!application.hasThirdRules()
+        || !main.isBuilt()
+        || main.buildPlan().language() != Language.BUILDPACKS
+        || !files.has("artisan")
+        || DatabaseServer.of(application, facts) != DatabaseServer.KNOWN) {
+      return facts;
+    }
+    var result = facts.toBuilder();
+    result.change(
+        main.agent(),
+        edit -> {
+          if (!edit.release.wasSaid() && files.hasFolder("database/migrations")) {
+            edit.release = Found.guessed("php artisan migrate --force", "database/migrations");
+          }
+          Stream.of("storage", "public/uploads")
+              .filter(files::hasFolder)
+              .forEach(
+                  folder ->
+                      edit.keep(Found.guessed(new Volume("", "/workspace/" + folder), folder)));
+        });
+    return result.build();
+  }
+}

@@ -1,0 +1,141 @@
+package network.mandala.source.override;
+
+import java.util.List;
+import java.util.Optional;
+import network.mandala.plan.Found;
+import network.mandala.plan.PlanRefused;
+import network.mandala.plan.PlanRequest;
+import network.mandala.plan.Process;
+import network.mandala.source.SourcePaths;
+import network.mandala.source.detect.Facts;
+import network.mandala.source.detect.ServiceFacts;
+import network.mandala.source.detect.build.Dockerfile;
+import network.mandala.source.detect.build.DockerfilePlan;
+import network.mandala.source.detect.description.HostSettings;
+
+/** Plans how each service is built and started, and adds the main program's further processes. */
+public final class ServiceBuilds {
+  private ServiceBuilds() {}
+
+  static Facts plan(Application application, Facts facts) {
+    var result = facts.toBuilder();
+    var main = facts.main();
+    var database = DatabaseServer.of(application, facts);
+
+    var request = StatedBuild.ofMain(application, main);
+    var first = plan(application, main, request, database);
+    result.notices.addAll(first.notices());
+    if (facts.services().stream()
+        .allMatch(service -> service.isMain() || service.role() == ServiceFacts.Role.ADDED)) {
+      StatedBuild.processes(application, first).stream()
+          .filter(
+              process ->
+                  facts.services().stream()
+                      .noneMatch(added -> !added.isMain() && added.name().equals(process.name())))
+          .flatMap(
+              process ->
+                  StatedServices.apply(application, process(first.service(), process)).stream())
+          .map(process -> StatedServices.publish(application, process))
+          .forEach(
+              process ->
+                  result.services.add(MainService.named(application, process, result.services)));
+    }
+    MainService.requireFew(result.services);
+    result.services.replaceAll(
+        service -> {
+          if (service.isMain()) {
+            return first.service();
+          }
+          var inherited =
+              service.isProcess()
+                  ? request
+                  : service.isBuiltLike(main) ? application.request() : PlanRequest.NONE;
+          var planned =
+              plan(
+                  application,
+                  service,
+                  StatedBuild.ofOther(application, service, forOthers(inherited)),
+                  database);
+          result.notices.addAll(planned.notices());
+          return planned.service();
+        });
+    return result.build();
+  }
+
+  private static PlannedBuild plan(
+      Application application, ServiceFacts service, PlanRequest asked, DatabaseServer database) {
+    if (!service.isBuilt()) {
+      return new PlannedBuild(service, List.of(), List.of());
+    }
+    var directory = service.directory().value();
+    if (!directory.isEmpty() && !application.files().hasFolder(directory)) {
+      throw PlanRefused.invalid(
+          "There is no folder %s, which %s is built from.", directory, service.agent());
+    }
+    if (service.publishedImage().wasSaid() && dockerfile(application, service, asked).isEmpty()) {
+      var unknown = DockerfilePlan.of(application.files().in(directory), "Dockerfile");
+      return new PlannedBuild(service.with(edit -> edit.buildPlan = unknown), List.of(), List.of());
+    }
+    return dockerfile(application, service, asked)
+        .map(file -> new DockerfileBuild(application, service, database).plan(file))
+        .orElseGet(() -> new LanguageBuild(application, service, database).plan(asked));
+  }
+
+  /** Empty if the rules of a language build the service. */
+  static Optional<Found<String>> dockerfile(
+      Application application, ServiceFacts service, PlanRequest asked) {
+    return Optional.of(service.dockerfile())
+        .filter(named -> !named.value().isEmpty())
+        .or(
+            () ->
+                application
+                    .files()
+                    .first(SourcePaths.resolve(service.directory().value(), "Dockerfile"))
+                    .map(file -> Found.read(file, file)))
+        .filter(_ -> asked.allowsDockerfile());
+  }
+
+  /** What the person says about the main service's build holds for those that share its image. */
+  private static PlanRequest forOthers(PlanRequest main) {
+    return new PlanRequest(
+        main.language(),
+        main.version(),
+        Optional.empty(),
+        main.buildCommand(),
+        Optional.empty(),
+        main.builder());
+  }
+
+  private static ServiceFacts process(ServiceFacts main, Process process) {
+    var service = new ServiceFacts.Builder(process.name());
+    service.role = ServiceFacts.Role.PROCESS;
+    service.directory = main.directory();
+    service.dockerfile = main.dockerfile();
+    service.command = new Found<>(process.command(), process.from());
+    service.worker = service.command.with(!process.listens());
+    service.published = service.command.with(process.listens());
+    service.target = main.target();
+    service.publishedImage = main.publishedImage();
+    service.memoryMebibytes = main.memoryMebibytes();
+    service.environment.putAll(main.environment());
+    service.environment.computeIfPresent(
+        HostSettings.DYNO, (_, dyno) -> dyno.with(process.name() + ".1"));
+    service.generated.putAll(main.generated());
+    service.buildVariables.putAll(main.buildVariables());
+    service.hostAliases.putAll(main.hostAliases());
+    return service.build();
+  }
+
+  /** Returns the command line with which the container of a Dockerfile starts. */
+  public static String start(Application application, ServiceFacts service, Dockerfile image) {
+    if (service.isMain() && application.request().command().isPresent()) {
+      return application.request().command().get().value();
+    }
+    if (!service.command().value().isEmpty() || !service.entrypoint().value().isEmpty()) {
+      return service.commandLine().value();
+    }
+    return service.arguments().value().isEmpty()
+        ? image.start()
+        : image.startWith(service.arguments().value());
+  }
+}

@@ -1,0 +1,108 @@
+package network.mandala.source.override;
+
+import static network.mandala.source.planfile.ServiceKey.ARGS;
+import static network.mandala.source.planfile.ServiceKey.BUILD;
+import static network.mandala.source.planfile.ServiceKey.BUILDER;
+import static network.mandala.source.planfile.ServiceKey.COMMAND;
+import static network.mandala.source.planfile.ServiceKey.ENTRY;
+import static network.mandala.source.planfile.ServiceKey.ENTRYPOINT;
+import static network.mandala.source.planfile.ServiceKey.RUNTIME;
+import static network.mandala.source.planfile.ServiceKey.RUNTIME_VERSION;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import network.mandala.plan.Found;
+import network.mandala.plan.Language;
+import network.mandala.plan.PlanRequest;
+import network.mandala.plan.Process;
+import network.mandala.source.detect.ServiceFacts;
+import network.mandala.source.detect.host.HostFiles;
+import network.mandala.source.planfile.PlanFile;
+
+/** What the plan file asks of the rules that build a service. */
+public final class StatedBuild {
+  private StatedBuild() {}
+
+  /** The person's options win over the file. */
+  public static PlanRequest ofMain(Application application, ServiceFacts main) {
+    var options = application.request();
+    return application.options().dockerfile() == null
+        ? over(options, read(application.stated(), main.name()))
+        : options;
+  }
+
+  /** What the person says about a service's build, in options or in the file. */
+  public static PlanRequest of(Application application, String service) {
+    return over(application.request(), read(application.stated(), service));
+  }
+
+  /**
+   * @param inherited from the main service
+   */
+  static PlanRequest ofOther(Application application, ServiceFacts service, PlanRequest inherited) {
+    return over(read(application.stated(), service.name()), inherited);
+  }
+
+  /** A start that the file states corrects one process, and the program keeps its others. */
+  static List<Process> processes(Application application, PlannedBuild main) {
+    var service = main.service();
+    var options = application.request();
+    if (!service.name().isEmpty()
+        || !main.others().isEmpty()
+        || service.buildPlan() == null
+        || service.buildPlan().language() == Language.DOCKER
+        || options.command().isPresent()
+        || options.entry().isPresent()
+        || Stream.of(COMMAND, ENTRY, ENTRYPOINT, ARGS)
+            .noneMatch(key -> application.stated().states("", key))) {
+      return main.others();
+    }
+    var host = HostFiles.apart(application.files().in(service.directory().value()));
+    return host.processes().stream().skip(1).toList();
+  }
+
+  /** The builder needs it too. An option that names the start takes its place. */
+  public static Found<String> entry(Application application, ServiceFacts service) {
+    var asked =
+        service.isMain()
+            ? ofMain(application, service)
+            : read(application.stated(), service.name());
+    return application
+        .stated()
+        .text(service.name(), ENTRY)
+        .filter(entry -> asked.entry().equals(Optional.of(entry)))
+        .orElse(Found.byDefault(""));
+  }
+
+  private static PlanRequest read(PlanFile file, String service) {
+    return new PlanRequest(
+        file.text(service, RUNTIME).map(Found::value).flatMap(Language::parse),
+        file.text(service, RUNTIME_VERSION),
+        file.text(service, ENTRY),
+        file.text(service, BUILD)
+            .map(command -> command.value().isBlank() ? command.with("true") : command),
+        Optional.empty(),
+        file.text(service, BUILDER));
+  }
+
+  /** A builder takes the place of what is said about a language, and the other way around. */
+  private static PlanRequest over(PlanRequest first, PlanRequest second) {
+    boolean otherLanguage =
+        first.language().isPresent()
+            && second.language().isPresent()
+            && !first.language().equals(second.language());
+    if (first.builder().isPresent()
+        || otherLanguage
+        || first.language().equals(Optional.of(Language.DOCKER))) {
+      return first;
+    }
+    return new PlanRequest(
+        first.language().or(second::language),
+        first.version().or(second::version),
+        first.command().isPresent() ? first.entry() : first.entry().or(second::entry),
+        first.buildCommand().or(second::buildCommand),
+        first.command(),
+        second.builder().filter(_ -> first.allowsDockerfile()));
+  }
+}

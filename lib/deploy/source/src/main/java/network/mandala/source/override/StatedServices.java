@@ -1,0 +1,183 @@
+package network.mandala.source.override;
+
+import static network.mandala.source.planfile.ServiceKey.ARGS;
+import static network.mandala.source.planfile.ServiceKey.COMMAND;
+import static network.mandala.source.planfile.ServiceKey.DIRECTORY;
+import static network.mandala.source.planfile.ServiceKey.DOCKERFILE;
+import static network.mandala.source.planfile.ServiceKey.ENTRYPOINT;
+import static network.mandala.source.planfile.ServiceKey.HEALTH_CHECK;
+import static network.mandala.source.planfile.ServiceKey.IMAGE;
+import static network.mandala.source.planfile.ServiceKey.MEMORY;
+import static network.mandala.source.planfile.ServiceKey.PORTS;
+import static network.mandala.source.planfile.ServiceKey.PUBLIC;
+import static network.mandala.source.planfile.ServiceKey.RELEASE;
+import static network.mandala.source.planfile.ServiceKey.SCHEDULE;
+import static network.mandala.source.planfile.ServiceKey.TARGET;
+import static network.mandala.source.planfile.ServiceKey.USER;
+import static network.mandala.source.planfile.ServiceKey.VARIABLES;
+import static network.mandala.source.planfile.ServiceKey.VOLUMES;
+import static network.mandala.source.planfile.ServiceKey.VOLUME_SIZE;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Optional;
+import network.mandala.plan.Found;
+import network.mandala.plan.Origin;
+import network.mandala.plan.PlanRefused;
+import network.mandala.plan.ServicePlan.Volume;
+import network.mandala.source.SourcePaths;
+import network.mandala.source.detect.Facts;
+import network.mandala.source.detect.Precedence;
+import network.mandala.source.detect.ServiceFacts;
+import network.mandala.source.planfile.PlanFile;
+
+/** Adds, changes and removes services as the plan file states, before anything is derived. */
+final class StatedServices {
+  /** The user of most images that have one. */
+  private static final int USUAL_USER = 1000;
+
+  private StatedServices() {}
+
+  static Facts apply(Application application, Facts facts) {
+    var file = application.stated();
+
+    var result = facts.toBuilder();
+    result.services.clear();
+    facts
+        .services()
+        .forEach(service -> apply(application, service).ifPresent(result.services::add));
+    for (var name : file.entries("services").keySet()) {
+      if (file.removes(name)) {
+        // A database stays, and so do its problems.
+        if (facts.databases().stream().noneMatch(database -> database.hostNames().contains(name))) {
+          result.notices.removeIf(notice -> notice.id().startsWith(name + "/"));
+        }
+      } else if ((file.states(name, IMAGE) || file.states(name, DIRECTORY))
+          && facts.services().stream()
+              .noneMatch(service -> PlanFile.keyOf(service.name()).equals(name))) {
+        apply(application, added(name, file)).ifPresent(result.services::add);
+        result.note("%s adds the service %s.", file.path(), name);
+      }
+    }
+    if (result.services.isEmpty()) {
+      throw PlanRefused.invalid("%s removes every service: keep one.", file.path());
+    }
+    return result.build();
+  }
+
+  /**
+   * Runs once the main service is chosen, so that closing it does not make another the main one.
+   */
+  static Facts publish(Application application, Facts facts) {
+    return facts.mapServices(service -> publish(application, service));
+  }
+
+  static ServiceFacts publish(Application application, ServiceFacts service) {
+    return application
+        .stated()
+        .find(service.name(), PUBLIC)
+        .map(flag -> service.with(edit -> edit.published = flag.map(JsonNode::asBoolean)))
+        .orElse(service);
+  }
+
+  /** Empty if the file removes it. */
+  static Optional<ServiceFacts> apply(Application application, ServiceFacts service) {
+    if (application.stated().removes(service.name())) {
+      return Optional.empty();
+    }
+    var said = read(application, service.name());
+    var merged = Precedence.apply(said, service.with(edit -> forgetReplaced(edit, said)));
+    StatedConflicts.refuse(application.stated(), merged);
+    return Optional.of(merged.with(StatedServices::complete));
+  }
+
+  private static ServiceFacts added(String name, PlanFile file) {
+    var service = new ServiceFacts.Builder(name);
+    service.role = ServiceFacts.Role.ADDED;
+    service.published = Found.guessed(false, file.path());
+    service.hostNames.add(name);
+    return service.build();
+  }
+
+  private static ServiceFacts read(Application application, String name) {
+    var file = application.stated();
+    var said = new ServiceFacts.Builder(name);
+    file.text(name, IMAGE).ifPresent(image -> said.image = image);
+    file.find(name, USER).ifPresent(user -> said.user = user.map(JsonNode::asInt));
+    file.text(name, DIRECTORY).ifPresent(path -> said.directory = inSource(application, path));
+    file.text(name, DOCKERFILE).ifPresent(path -> said.dockerfile = inSource(application, path));
+    file.text(name, TARGET).ifPresent(stage -> said.target = stage);
+    file.text(name, COMMAND).ifPresent(command -> said.command = command);
+    file.words(name, ENTRYPOINT).ifPresent(words -> said.entrypoint = words);
+    file.words(name, ARGS).ifPresent(words -> said.arguments = words);
+    file.text(name, RELEASE).ifPresent(command -> said.release = command);
+    file.text(name, SCHEDULE).ifPresent(cron -> said.schedule = cron);
+    file.text(name, HEALTH_CHECK).ifPresent(path -> said.healthCheck = path);
+    file.text(name, MEMORY)
+        .ifPresent(amount -> said.memoryMebibytes = amount.map(StatedServices::mebibytes));
+    file.text(name, VOLUME_SIZE)
+        .ifPresent(
+            amount -> said.volumeGibibytes = amount.map(text -> (int) (mebibytes(text) / 1024)));
+    file.find(name, PORTS)
+        .ifPresent(ports -> ports.value().forEach(port -> said.listen(ports.with(port.asInt()))));
+    file.entries(name, VOLUMES)
+        .forEach(
+            (folder, kept) -> {
+              if (kept.value().asBoolean()) {
+                said.keep(kept.with(new Volume("", folder)));
+              }
+            });
+    file.entries(name, VARIABLES)
+        .forEach((variable, value) -> said.environment.put(variable, value.map(JsonNode::asText)));
+    return said.build();
+  }
+
+  /** Some statements take the place of others than their own. */
+  private static void forgetReplaced(ServiceFacts.Builder known, ServiceFacts said) {
+    if (said.directory().wasSaid() || said.dockerfile().wasSaid()) {
+      known.image = Found.byDefault("");
+    }
+    if (said.directory().wasSaid() && !said.directory().value().equals(known.directory.value())) {
+      known.dockerfile = Found.byDefault("");
+    }
+    if (said.command().wasSaid()) {
+      known.entrypoint = Found.byDefault(List.of());
+      known.arguments = Found.byDefault(List.of());
+    }
+    if (said.entrypoint().wasSaid() || said.arguments().wasSaid()) {
+      known.command = Found.byDefault("");
+    }
+    if (!said.ports().isEmpty()) {
+      known.ports.clear();
+      known.worker = Found.byDefault(false);
+    }
+  }
+
+  private static void complete(ServiceFacts.Builder service) {
+    boolean isBuilt = service.image.value().isEmpty();
+    if (service.image.origin() == Origin.STATED && service.user.value() == 0) {
+      service.user = Found.byDefault(USUAL_USER);
+    }
+    if (isBuilt && service.release.origin() == Origin.STATED && service.release.value().isBlank()) {
+      // Without a command, the builder would find the migration again.
+      service.release = service.release.with("true");
+    }
+    if (service.schedule.origin() == Origin.STATED && service.schedule.value().isBlank()) {
+      service.schedule = Found.byDefault("");
+    }
+  }
+
+  private static Found<String> inSource(Application application, Found<String> path) {
+    var resolved = path.map(text -> SourcePaths.resolve(application.folder(), text));
+    if (resolved.value().equals("..") || resolved.value().startsWith("../")) {
+      throw PlanRefused.invalid(
+          "%s: the path leaves the source. Push a folder that holds it.", path.from());
+    }
+    return resolved;
+  }
+
+  private static long mebibytes(String amount) {
+    return Long.parseLong(amount.substring(0, amount.length() - 2))
+        * (amount.endsWith("Gi") ? 1024 : 1);
+  }
+}

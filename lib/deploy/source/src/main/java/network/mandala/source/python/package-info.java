@@ -1,2 +1,0 @@
-/** Programs in Python. */
-package network.mandala.source.python;
