@@ -54,7 +54,6 @@ import picocli.CommandLine.Command;
 @Command(
     name = "mandala",
     description = "Hosts agents, signed services and models on Kubernetes.",
-    mixinStandardHelpOptions = true,
     version = "mandala 0.2.0")
 public final class Main {
   private static final List<Class<?>> COMMANDS =

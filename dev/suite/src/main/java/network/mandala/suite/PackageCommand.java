@@ -20,8 +20,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "package",
     description =
-        "Builds the files of a release in target/dist. They need no JDK, Maven or checkout.",
-    mixinStandardHelpOptions = true)
+        "Builds the files of a release in target/dist. They need no JDK, Maven or checkout.")
 final class PackageCommand implements Callable<Integer> {
   private static final Duration TIMEOUT = Duration.ofHours(1);
 

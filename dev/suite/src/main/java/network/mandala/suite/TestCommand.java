@@ -24,8 +24,7 @@ import picocli.CommandLine.Option;
     footer = {
       "The last line is the count. The logs are kept in target/test-logs.",
       "The local cluster keeps running. With CI=true, a skipped test fails."
-    },
-    mixinStandardHelpOptions = true)
+    })
 final class TestCommand implements Callable<Integer> {
   @Mixin private OutputOption output;
   @Mixin private ClusterOption cluster;

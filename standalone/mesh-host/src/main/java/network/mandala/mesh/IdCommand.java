@@ -15,8 +15,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "id",
     description =
-        "Prints this machine's ID, for -trust-peer on the others. Creates its key if missing.",
-    mixinStandardHelpOptions = true)
+        "Prints this machine's ID, for -trust-peer on the others. Creates its key if missing.")
 final class IdCommand implements Runnable {
   @Mixin private OutputOption output;
 

@@ -6,6 +6,5 @@ import picocli.CommandLine.Command;
 @Command(
     name = "mesh",
     description = "Builds, publishes and runs spores without a cluster. Also called mesh.",
-    mixinStandardHelpOptions = true,
     subcommands = {RunCommand.class, IdCommand.class})
 public final class MeshCommand {}

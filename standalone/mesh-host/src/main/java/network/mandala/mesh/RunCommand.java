@@ -29,8 +29,7 @@ import picocli.CommandLine.Spec;
     name = "run",
     description =
         "Runs an edge and agents, which keep spores running as processes, until Ctrl-C or SIGTERM."
-            + " If a mesh runs in the folder already, adds or updates the app there and waits for it.",
-    mixinStandardHelpOptions = true)
+            + " If a mesh runs in the folder already, adds or updates the app there and waits for it.")
 final class RunCommand implements Callable<Integer> {
   private static final Duration MAX_STOP = Duration.ofSeconds(60);
 

@@ -2,6 +2,7 @@ package network.mandala.cli.help;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.reflect.Method;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.mandala.cli.Main;
@@ -33,6 +34,19 @@ class HelpLayoutTest {
                               .isTrue();
                           assertThat(command.getUsageMessage()).contains(example);
                         }));
+  }
+
+  /** Otherwise picocli passes each value to the wrong parameter. */
+  @Test
+  void aCommandThatIsAMethodHasItsHelpOptionsBeforeItsParameters() {
+    assertThat(tree(MANDALA).map(CommandLine::getCommandSpec))
+        .filteredOn(spec -> spec.userObject() instanceof Method)
+        .isNotEmpty()
+        .allSatisfy(
+            spec ->
+                assertThat(spec.args().getFirst())
+                    .as(spec.qualifiedName())
+                    .isSameAs(spec.findOption("--help")));
   }
 
   @Test

@@ -13,8 +13,7 @@ import picocli.CommandLine.Spec;
 /** Sets a Project's {@code spec.block}. */
 @Command(
     name = "block",
-    description = "Stops a project's workloads, routes, keys and tokens, and keeps its data.",
-    mixinStandardHelpOptions = true)
+    description = "Stops a project's workloads, routes, keys and tokens, and keeps its data.")
 public final class BlockCommand implements Runnable {
   @Spec private CommandSpec command;
   @Mixin private BlockChange change;

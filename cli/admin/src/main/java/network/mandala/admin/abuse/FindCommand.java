@@ -12,10 +12,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Traces a host name or URL to its project. */
-@Command(
-    name = "find",
-    description = "Shows which project a host name or URL belongs to.",
-    mixinStandardHelpOptions = true)
+@Command(name = "find", description = "Shows which project a host name or URL belongs to.")
 public final class FindCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private KubeconfigOption kubeconfig;

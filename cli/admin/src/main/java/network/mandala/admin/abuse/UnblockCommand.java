@@ -6,10 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Removes a Project's {@code spec.block}. */
-@Command(
-    name = "unblock",
-    description = "Lifts a block. A funded project resumes automatically.",
-    mixinStandardHelpOptions = true)
+@Command(name = "unblock", description = "Lifts a block. A funded project resumes automatically.")
 public final class UnblockCommand implements Runnable {
   @Mixin private BlockChange change;
 

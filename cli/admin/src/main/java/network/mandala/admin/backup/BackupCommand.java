@@ -6,7 +6,6 @@ import picocli.CommandLine.Command;
 @Command(
     name = "backup",
     description = "Backs up and restores a whole installation.",
-    mixinStandardHelpOptions = true,
     subcommands = {
       CreateCommand.class,
       VerifyCommand.class,

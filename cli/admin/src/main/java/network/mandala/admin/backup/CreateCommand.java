@@ -16,8 +16,7 @@ import picocli.CommandLine.Parameters;
     name = "create",
     description =
         "Copies resources, keys, ledger, registry and tenants' volumes into a new folder, while"
-            + " everything keeps running. The folder holds unencrypted private keys.",
-    mixinStandardHelpOptions = true)
+            + " everything keeps running. The folder holds unencrypted private keys.")
 final class CreateCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private InstallationOption installation;

@@ -17,8 +17,7 @@ import picocli.CommandLine.Parameters;
     name = "fetch",
     description =
         "Copies a scheduled backup into a new folder, and verifies it. The folder holds"
-            + " unencrypted private keys.",
-    mixinStandardHelpOptions = true)
+            + " unencrypted private keys.")
 final class FetchCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private SourceOptions source;

@@ -11,8 +11,7 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "list",
     aliases = "ls",
-    description = "Lists the scheduled backups in the cluster or a bucket, oldest first.",
-    mixinStandardHelpOptions = true)
+    description = "Lists the scheduled backups in the cluster or a bucket, oldest first.")
 final class ListCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private SourceOptions source;

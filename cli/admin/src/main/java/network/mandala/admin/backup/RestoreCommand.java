@@ -29,8 +29,7 @@ import picocli.CommandLine.Parameters;
     name = "restore",
     description =
         "Restores a backup into a new installation, which is stopped meanwhile. If it is"
-            + " interrupted, run it again.",
-    mixinStandardHelpOptions = true)
+            + " interrupted, run it again.")
 final class RestoreCommand implements Runnable {
   private static final int LEDGER_ATTEMPTS = 3;
   private static final Duration LEDGER_PAUSE = Duration.ofSeconds(5);

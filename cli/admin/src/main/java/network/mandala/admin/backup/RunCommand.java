@@ -10,8 +10,7 @@ import picocli.CommandLine.Option;
 /** Runs the scheduled backup out of turn. */
 @Command(
     name = "run",
-    description = "Runs the scheduled backup in the cluster now, and waits for it.",
-    mixinStandardHelpOptions = true)
+    description = "Runs the scheduled backup in the cluster now, and waits for it.")
 final class RunCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private InstallationOption installation;

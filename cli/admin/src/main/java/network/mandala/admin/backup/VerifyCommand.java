@@ -11,8 +11,7 @@ import picocli.CommandLine.Parameters;
 /** Checks a backup's files. */
 @Command(
     name = "verify",
-    description = "Checks that a backup is complete and undamaged. Needs no cluster.",
-    mixinStandardHelpOptions = true)
+    description = "Checks that a backup is complete and undamaged. Needs no cluster.")
 final class VerifyCommand implements Runnable {
   @Mixin private OutputOption output;
 

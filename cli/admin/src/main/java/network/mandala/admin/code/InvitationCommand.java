@@ -10,13 +10,12 @@ import picocli.CommandLine.Parameters;
 /** The group of commands about invitations. */
 @Command(
     name = "invitation",
-    description = "Manages invitations. Each lets one key create projects.",
-    mixinStandardHelpOptions = true)
+    description = "Manages invitations. Each lets one key create projects.")
 public final class InvitationCommand {
   @Command(
       name = "create",
-      description = "Creates an invitation and prints its code once.",
-      mixinStandardHelpOptions = true)
+      mixinStandardHelpOptions = true,
+      description = "Creates an invitation and prints its code once.")
   void create(
       @Mixin CodeOptions options,
       @Option(
@@ -41,8 +40,8 @@ public final class InvitationCommand {
   @Command(
       name = "list",
       aliases = "ls",
-      description = "Lists invitations, newest first.",
-      mixinStandardHelpOptions = true)
+      mixinStandardHelpOptions = true,
+      description = "Lists invitations, newest first.")
   void list(
       @Mixin CodeOptions options,
       @Option(
@@ -56,8 +55,8 @@ public final class InvitationCommand {
 
   @Command(
       name = "revoke",
-      description = "Revokes an invitation. Projects that were created with it stay.",
-      mixinStandardHelpOptions = true)
+      mixinStandardHelpOptions = true,
+      description = "Revokes an invitation. Projects that were created with it stay.")
   void revoke(
       @Mixin CodeOptions options,
       @Parameters(paramLabel = "ID", description = "From 'mandala invitation list'.") long id) {

@@ -12,13 +12,12 @@ import picocli.CommandLine.Parameters;
 /** The group of commands about vouchers. */
 @Command(
     name = "voucher",
-    description = "Manages vouchers, for tenants who pay you in another way.",
-    mixinStandardHelpOptions = true)
+    description = "Manages vouchers, for tenants who pay you in another way.")
 public final class VoucherCommand {
   @Command(
       name = "create",
-      description = "Creates a voucher and prints its code once.",
-      mixinStandardHelpOptions = true)
+      mixinStandardHelpOptions = true,
+      description = "Creates a voucher and prints its code once.")
   void create(
       @Mixin CodeOptions options,
       @Parameters(
@@ -44,8 +43,8 @@ public final class VoucherCommand {
   @Command(
       name = "list",
       aliases = "ls",
-      description = "Lists vouchers, newest first.",
-      mixinStandardHelpOptions = true)
+      mixinStandardHelpOptions = true,
+      description = "Lists vouchers, newest first.")
   void list(
       @Mixin CodeOptions options,
       @Option(
@@ -59,8 +58,8 @@ public final class VoucherCommand {
 
   @Command(
       name = "revoke",
-      description = "Revokes a voucher that is not redeemed.",
-      mixinStandardHelpOptions = true)
+      mixinStandardHelpOptions = true,
+      description = "Revokes a voucher that is not redeemed.")
   void revoke(
       @Mixin CodeOptions options,
       @Parameters(paramLabel = "ID", description = "From 'mandala voucher list'.") long id) {

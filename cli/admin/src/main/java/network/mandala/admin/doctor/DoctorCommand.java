@@ -9,8 +9,7 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "doctor",
     description =
-        "Tries an installation as a tenant would, and explains each failure. Builds, stores, serves and charges in throwaway projects, and deletes them. Exit code 1 when a check fails.",
-    mixinStandardHelpOptions = true)
+        "Tries an installation as a tenant would, and explains each failure. Builds, stores, serves and charges in throwaway projects, and deletes them. Exit code 1 when a check fails.")
 public final class DoctorCommand implements Callable<Integer> {
   @Mixin private KubeconfigOption kubeconfig;
   @Mixin private DoctorOptions options;

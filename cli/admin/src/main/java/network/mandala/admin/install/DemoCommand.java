@@ -19,8 +19,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "demo",
     description =
-        "Runs an AI agent with a real model, and shows its bill. Serves a chat model from Hugging Face on the local cluster, pushes examples/assistant and asks it.",
-    mixinStandardHelpOptions = true)
+        "Runs an AI agent with a real model, and shows its bill. Serves a chat model from Hugging Face on the local cluster, pushes examples/assistant and asks it.")
 public final class DemoCommand implements Runnable {
   private static final int MAX_QUESTION_BYTES = 4000;
 

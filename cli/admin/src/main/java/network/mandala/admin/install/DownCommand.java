@@ -11,10 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Ends the cluster that {@code mandala up} started, and leaves the machine as it was. */
-@Command(
-    name = "down",
-    description = "Stops the local cluster and deletes its data.",
-    mixinStandardHelpOptions = true)
+@Command(name = "down", description = "Stops the local cluster and deletes its data.")
 public final class DownCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private ClusterOption cluster;

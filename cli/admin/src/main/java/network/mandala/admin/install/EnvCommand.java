@@ -13,8 +13,7 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "env",
     description =
-        "Prints the variables for working with the cluster; use it as: eval \"$(./mandala env)\"",
-    mixinStandardHelpOptions = true)
+        "Prints the variables for working with the cluster; use it as: eval \"$(./mandala env)\"")
 public final class EnvCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private ClusterOption cluster;

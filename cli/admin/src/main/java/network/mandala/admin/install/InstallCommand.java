@@ -30,8 +30,7 @@ import picocli.CommandLine.Option;
     name = "install",
     description =
         "Installs or upgrades Mandala on your cluster. It checks the cluster first, delivers the"
-            + " package's images, and keeps the chart values in a file.",
-    mixinStandardHelpOptions = true)
+            + " package's images, and keeps the chart values in a file.")
 public final class InstallCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private KubeconfigOption kubeconfig;

@@ -17,8 +17,7 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "status",
     description =
-        "Shows whether everything runs, and what to do if not. Exit code 1 when something does not.",
-    mixinStandardHelpOptions = true)
+        "Shows whether everything runs, and what to do if not. Exit code 1 when something does not.")
 public final class StatusCommand implements Callable<Integer> {
   @Mixin private OutputOption output;
   @Mixin private ClusterOption cluster;

@@ -26,8 +26,7 @@ import picocli.CommandLine.Option;
     name = "up",
     description =
         "Starts a local cluster and installs Mandala with a sample agent and model. On "
-            + "a cluster that you name, it only installs Mandala.",
-    mixinStandardHelpOptions = true)
+            + "a cluster that you name, it only installs Mandala.")
 public final class UpCommand implements Runnable {
   private static final int MOST_NODES = 9;
 

@@ -16,8 +16,7 @@ import picocli.CommandLine.Spec;
     name = "adjust",
     description =
         "Adjusts a project's balance against the provider's account. The balance may become negative.",
-    modelTransformer = NegativeAmounts.class,
-    mixinStandardHelpOptions = true)
+    modelTransformer = NegativeAmounts.class)
 public final class AdjustCommand implements Runnable {
   @Spec private CommandSpec command;
   @Mixin private OutputOption output;

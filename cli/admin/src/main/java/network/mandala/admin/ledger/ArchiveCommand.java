@@ -20,8 +20,7 @@ import picocli.CommandLine.Spec;
     name = "archive",
     description =
         "Moves old receipts, entries and calls into signed archives, as billing does every"
-            + " day. Older versions of Mandala cannot read archives.",
-    mixinStandardHelpOptions = true)
+            + " day. Older versions of Mandala cannot read archives.")
 public final class ArchiveCommand implements Callable<Integer> {
   @Spec private CommandSpec command;
   @Mixin private OutputOption output;

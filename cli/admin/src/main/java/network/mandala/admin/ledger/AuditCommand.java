@@ -12,8 +12,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "audit",
     description =
-        "Audits the ledger of all projects: balances, entries, holds, receipts. Exit code 1 when something is wrong.",
-    mixinStandardHelpOptions = true)
+        "Audits the ledger of all projects: balances, entries, holds, receipts. Exit code 1 when something is wrong.")
 public final class AuditCommand implements Callable<Integer> {
   @Mixin private OutputOption output;
   @Mixin private LedgerOption ledger;

@@ -11,8 +11,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "changes",
     description =
-        "Shows the audit log of signed changes, the newest first: key, address, request and status.",
-    mixinStandardHelpOptions = true)
+        "Shows the audit log of signed changes, the newest first: key, address, request and status.")
 public final class ChangesCommand implements Runnable {
   @Mixin private RowsOption rows;
   @Mixin private LedgerOption ledger;

@@ -14,8 +14,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "credit",
     description = "Records a tenant's payment. A suspended project resumes automatically.",
-    modelTransformer = NegativeAmounts.class,
-    mixinStandardHelpOptions = true)
+    modelTransformer = NegativeAmounts.class)
 public final class CreditCommand implements Runnable {
   @Spec private CommandSpec command;
   @Mixin private OutputOption output;

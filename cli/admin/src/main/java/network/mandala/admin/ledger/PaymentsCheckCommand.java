@@ -17,8 +17,7 @@ import picocli.CommandLine.Mixin;
 /** Has the bridge test its payment services. */
 @Command(
     name = "check",
-    description = "Has the bridge ask each payment service, and says what to mend.",
-    mixinStandardHelpOptions = true)
+    description = "Has the bridge ask each payment service, and says what to mend.")
 final class PaymentsCheckCommand implements Runnable {
   private static final Duration PAUSE = Duration.ofMillis(300);
 

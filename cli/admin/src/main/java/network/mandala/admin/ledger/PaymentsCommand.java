@@ -6,6 +6,5 @@ import picocli.CommandLine.Command;
 @Command(
     name = "payments",
     description = "Checks that tenants can pay.",
-    mixinStandardHelpOptions = true,
     subcommands = PaymentsCheckCommand.class)
 public final class PaymentsCommand {}

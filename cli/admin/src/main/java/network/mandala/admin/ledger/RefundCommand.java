@@ -9,8 +9,7 @@ import picocli.CommandLine.Parameters;
 /** Pays a tenant back. */
 @Command(
     name = "refund",
-    description = "Pays the balance of a project, also a deleted one, back to an address.",
-    mixinStandardHelpOptions = true)
+    description = "Pays the balance of a project, also a deleted one, back to an address.")
 public final class RefundCommand implements Runnable {
   @Mixin private LedgerOption ledger;
   @Mixin private ProjectArgument project;

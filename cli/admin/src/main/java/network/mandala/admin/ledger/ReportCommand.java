@@ -15,10 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Shows what was used and charged, of all projects. */
-@Command(
-    name = "report",
-    description = "Shows usage and cost by project and meter.",
-    mixinStandardHelpOptions = true)
+@Command(name = "report", description = "Shows usage and cost by project and meter.")
 public final class ReportCommand implements Runnable {
   @Mixin private RowsOption rows;
   @Mixin private LedgerOption ledger;

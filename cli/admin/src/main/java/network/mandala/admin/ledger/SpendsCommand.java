@@ -9,8 +9,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "spends",
     description =
-        "Lists outgoing transactions of the provider's wallets with their state, the newest first.",
-    mixinStandardHelpOptions = true)
+        "Lists outgoing transactions of the provider's wallets with their state, the newest first.")
 public final class SpendsCommand implements Runnable {
   @Mixin private RowsOption rows;
   @Mixin private LedgerOption ledger;

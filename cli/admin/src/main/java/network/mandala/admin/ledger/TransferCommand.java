@@ -13,8 +13,7 @@ import picocli.CommandLine.Parameters;
 /** Moves balance for the provider, also out of a deleted project. */
 @Command(
     name = "transfer",
-    description = "Moves balance from any project, also a deleted one, to another.",
-    mixinStandardHelpOptions = true)
+    description = "Moves balance from any project, also a deleted one, to another.")
 public final class TransferCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private LedgerOption ledger;

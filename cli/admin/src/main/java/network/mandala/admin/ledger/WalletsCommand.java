@@ -7,8 +7,7 @@ import picocli.CommandLine.Mixin;
 /** Shows what the provider's wallets hold. */
 @Command(
     name = "wallets",
-    description = "Shows the wallets' funds: payments that are not yet swept to the provider.",
-    mixinStandardHelpOptions = true)
+    description = "Shows the wallets' funds: payments that are not yet swept to the provider.")
 public final class WalletsCommand implements Runnable {
   @Mixin private RowsOption rows;
   @Mixin private LedgerOption ledger;

@@ -10,8 +10,7 @@ import picocli.CommandLine.Parameters;
 /** Pays the provider. */
 @Command(
     name = "withdraw",
-    description = "Pays confirmed funds of the provider's wallet to an address.",
-    mixinStandardHelpOptions = true)
+    description = "Pays confirmed funds of the provider's wallet to an address.")
 public final class WithdrawCommand implements Runnable {
   @Mixin private LedgerOption ledger;
   @Mixin private Payout payout;

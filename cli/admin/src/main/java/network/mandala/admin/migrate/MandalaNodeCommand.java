@@ -23,8 +23,7 @@ import picocli.CommandLine.Option;
     name = "mandala-node",
     description =
         "Imports the projects of a Mandala Node under their old IDs, with admins, balances, domains,"
-            + " keys and variables. Run again, it finishes what is missing and books nothing twice.",
-    mixinStandardHelpOptions = true)
+            + " keys and variables. Run again, it finishes what is missing and books nothing twice.")
 final class MandalaNodeCommand implements Runnable {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 

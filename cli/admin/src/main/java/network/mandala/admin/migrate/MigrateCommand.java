@@ -6,6 +6,5 @@ import picocli.CommandLine.Command;
 @Command(
     name = "migrate",
     description = "Moves in from a Mandala Node or a fed-ai node.",
-    mixinStandardHelpOptions = true,
     subcommands = {SettingsCommand.class, MandalaNodeCommand.class})
 public final class MigrateCommand {}

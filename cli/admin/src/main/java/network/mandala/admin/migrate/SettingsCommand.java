@@ -14,8 +14,7 @@ import picocli.CommandLine.Parameters;
     name = "settings",
     description =
         "Prints chart values for the .env file of a Mandala Node or a fed-ai node. Comments name"
-            + " the Secrets to create, and what has no counterpart. No secret is printed.",
-    mixinStandardHelpOptions = true)
+            + " the Secrets to create, and what has no counterpart. No secret is printed.")
 final class SettingsCommand implements Runnable {
   private static final int MOST_BYTES = 1 << 20;
 

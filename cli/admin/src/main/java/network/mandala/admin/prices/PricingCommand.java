@@ -6,6 +6,5 @@ import picocli.CommandLine.Command;
 @Command(
     name = "prices",
     description = "Works out prices for a server. 'mandala ledger prices' shows those in force.",
-    mixinStandardHelpOptions = true,
     subcommands = SuggestCommand.class)
 public final class PricingCommand {}

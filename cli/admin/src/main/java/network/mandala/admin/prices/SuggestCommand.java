@@ -17,7 +17,6 @@ import picocli.CommandLine.Spec;
     name = "suggest",
     description =
         "Works out prices from a server's rent and size. Prints chart values, with the arithmetic as comments.",
-    mixinStandardHelpOptions = true,
     sortOptions = false)
 final class SuggestCommand implements Runnable {
   private static final int MAX_DECIMALS = 8;

@@ -12,8 +12,7 @@ import picocli.CommandLine.Mixin;
     name = "rollback",
     description =
         "Takes Mandala on your cluster back to an earlier release. It keeps the CRDs, and refuses"
-            + " while anything is in use that the release cannot enforce.",
-    mixinStandardHelpOptions = true)
+            + " while anything is in use that the release cannot enforce.")
 public final class RollbackCommand implements Runnable {
 
   @Mixin private OutputOption output;

@@ -26,8 +26,7 @@ import picocli.CommandLine.TypeConversionException;
     name = "rotate",
     description =
         "Replaces a key of the installation, and restarts what uses it. If it is interrupted, run"
-            + " it again.",
-    mixinStandardHelpOptions = true)
+            + " it again.")
 public final class RotateCommand implements Runnable {
   private static final String MANUAL = "See docs/providers/keys.md";
 

@@ -10,8 +10,7 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "down",
     description =
-        "Deletes the server with all agents, balances and keys. K3s stays. Without a terminal it needs --yes.",
-    mixinStandardHelpOptions = true)
+        "Deletes the server with all agents, balances and keys. K3s stays. Without a terminal it needs --yes.")
 final class DownCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private ConfirmOption confirm;

@@ -13,8 +13,7 @@ import picocli.CommandLine.Mixin;
 /** Takes Mandala on this machine back. The machine's Kubernetes stays as it is. */
 @Command(
     name = "rollback",
-    description = "Takes Mandala on this machine back to an earlier release, as 'rollback' does.",
-    mixinStandardHelpOptions = true)
+    description = "Takes Mandala on this machine back to an earlier release, as 'rollback' does.")
 final class RollbackCommand implements Runnable {
 
   @Mixin private OutputOption output;

@@ -6,6 +6,5 @@ import picocli.CommandLine.Command;
 @Command(
     name = "server",
     description = "Runs Mandala on this machine, with a domain and certificates.",
-    mixinStandardHelpOptions = true,
     subcommands = {UpCommand.class, StatusCommand.class, RollbackCommand.class, DownCommand.class})
 public final class ServerCommand {}

@@ -22,8 +22,7 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "status",
     description =
-        "Shows whether the server runs and has its certificates, with exit code 1 if not, and whether its Kubernetes is still supported.",
-    mixinStandardHelpOptions = true)
+        "Shows whether the server runs and has its certificates, with exit code 1 if not, and whether its Kubernetes is still supported.")
 final class StatusCommand implements Callable<Integer> {
   @Mixin private OutputOption output;
 

@@ -27,8 +27,7 @@ import picocli.CommandLine.Option;
         "Installs or upgrades Mandala on this machine: on its K3s, which is recommended, or else on"
             + " a built-in Kubernetes. It serves ports 80 and 443, starts at boot, and accepts the"
             + " certificate authority's terms for you. Later runs remember the options. It ends"
-            + " with the quick checks of 'mandala doctor', which do not change the exit code.",
-    mixinStandardHelpOptions = true)
+            + " with the quick checks of 'mandala doctor', which do not change the exit code.")
 final class UpCommand implements Runnable {
   private static final int MAX_CA_BYTES = 512 * 1024;
 

@@ -15,8 +15,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "access",
     description =
-        "Shows who may call an agent and at which price, or changes that. No pod restarts.",
-    mixinStandardHelpOptions = true)
+        "Shows who may call an agent and at which price, or changes that. No pod restarts.")
 final class AccessCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption target;

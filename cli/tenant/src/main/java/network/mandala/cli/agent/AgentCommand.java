@@ -6,7 +6,6 @@ import picocli.CommandLine.Command;
 @Command(
     name = "agent",
     description = "Builds, runs and manages agents.",
-    mixinStandardHelpOptions = true,
     subcommands = {
       PushCommand.class,
       NewCommand.class,

@@ -9,8 +9,7 @@ import picocli.CommandLine.Mixin;
 /** Shows what a build wrote: the one that runs, else the last one. */
 @Command(
     name = "build-log",
-    description = "Shows the log of an agent's running or most recent build.",
-    mixinStandardHelpOptions = true)
+    description = "Shows the log of an agent's running or most recent build.")
 final class BuildLogCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption place;

@@ -25,8 +25,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "cp",
     description =
-        "Copies a file or folder to or from an agent. Without a ready pod, it starts one with the agent's volume.",
-    mixinStandardHelpOptions = true)
+        "Copies a file or folder to or from an agent. Without a ready pod, it starts one with the agent's volume.")
 final class CopyCommand implements Runnable {
   private static final Pattern IN_AGENT = Pattern.compile("([a-z][a-z0-9-]*):(.+)");
 

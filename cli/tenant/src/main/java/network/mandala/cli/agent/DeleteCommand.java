@@ -19,8 +19,7 @@ import picocli.CommandLine.Mixin;
     name = "delete",
     aliases = "rm",
     description =
-        "Deletes an agent with its pods, its address and its other services. Its data is kept for a while: see 'mandala data'.",
-    mixinStandardHelpOptions = true)
+        "Deletes an agent with its pods, its address and its other services. Its data is kept for a while: see 'mandala data'.")
 final class DeleteCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private ConfirmOption confirmation;

@@ -13,8 +13,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "earnings",
     description =
-        "Shows what an agent has earned by paid calls, beside what it has cost in the same days.",
-    mixinStandardHelpOptions = true)
+        "Shows what an agent has earned by paid calls, beside what it has cost in the same days.")
 final class EarningsCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private LedgerTargetOption target;

@@ -21,8 +21,7 @@ import picocli.CommandLine.Spec;
 /** The variables of an Agent. Errors never repeat an argument, which may be a value. */
 @Command(
     name = "env",
-    description = "Shows and changes an agent's variables and secrets, without a build.",
-    mixinStandardHelpOptions = true)
+    description = "Shows and changes an agent's variables and secrets, without a build.")
 final class EnvCommand {
   private static final Pattern NAME = Pattern.compile("[A-Za-z_]\\w*");
 

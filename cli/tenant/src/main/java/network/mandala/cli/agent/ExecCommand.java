@@ -18,8 +18,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Runs a command in a pod of an agent, with the agent's files and variables.",
       "Standard input and the exit code are passed through."
-    },
-    mixinStandardHelpOptions = true)
+    })
 final class ExecCommand implements Callable<Integer> {
   @Mixin private OutputOption output;
   @Mixin private TargetOption place;

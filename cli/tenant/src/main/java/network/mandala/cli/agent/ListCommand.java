@@ -10,11 +10,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Shows Agents. */
-@Command(
-    name = "list",
-    aliases = "ls",
-    description = "Lists the agents of one project or of all.",
-    mixinStandardHelpOptions = true)
+@Command(name = "list", aliases = "ls", description = "Lists the agents of one project or of all.")
 final class ListCommand implements Runnable {
   @Mixin private ListOption output;
   @Mixin private TargetOption place;

@@ -26,8 +26,7 @@ import picocli.CommandLine.Spec;
 /** Shows what an Agent's pods, or its builds, have written. */
 @Command(
     name = "logs",
-    description = "Shows the logs of an agent, including those of pods that have ended.",
-    mixinStandardHelpOptions = true)
+    description = "Shows the logs of an agent, including those of pods that have ended.")
 final class LogsCommand implements Runnable {
   private static final Duration OUTAGE = Duration.ofMinutes(5);
 

@@ -16,8 +16,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "metrics",
     description =
-        "Shows an agent's CPU, memory and requests. A dash is a figure that is not measured, or not yet. 'mandala costs' shows what it costs.",
-    mixinStandardHelpOptions = true)
+        "Shows an agent's CPU, memory and requests. A dash is a figure that is not measured, or not yet. 'mandala costs' shows what it costs.")
 final class MetricsCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption target;

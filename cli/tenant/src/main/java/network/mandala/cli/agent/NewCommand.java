@@ -17,8 +17,7 @@ import picocli.CommandLine.Parameters;
     name = "new",
     description =
         "Creates a starter program in a new folder. Templates: chat, chat-agent, openclaw, "
-            + "agidentity, n8n, mcp-node, mcp-python.",
-    mixinStandardHelpOptions = true)
+            + "agidentity, n8n, mcp-node, mcp-python.")
 final class NewCommand implements Runnable {
   @Mixin private OutputOption output;
 

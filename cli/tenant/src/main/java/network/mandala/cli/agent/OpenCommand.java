@@ -14,8 +14,7 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "open",
     description =
-        "Prints the URL of an agent, or of its frontend, and on a terminal opens it in your browser.",
-    mixinStandardHelpOptions = true)
+        "Prints the URL of an agent, or of its frontend, and on a terminal opens it in your browser.")
 final class OpenCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption target;

@@ -32,8 +32,7 @@ import picocli.CommandLine.Parameters;
     name = "plan",
     description =
         "Shows how a folder of source would be built and started, and which file says "
-            + "so. Each line was stated by you, read from a file, or guessed. Nothing is uploaded or run.",
-    mixinStandardHelpOptions = true)
+            + "so. Each line was stated by you, read from a file, or guessed. Nothing is uploaded or run.")
 final class PlanCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private ProgramOptions program;

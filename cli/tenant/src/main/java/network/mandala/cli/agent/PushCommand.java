@@ -36,8 +36,7 @@ import picocli.CommandLine.Spec;
     name = "push",
     description =
         "Runs a source folder, a Git repository or an image as an agent, and prints its URL. Pushing the "
-            + "same name again creates a new release. Options override agent-manifest.json.",
-    mixinStandardHelpOptions = true)
+            + "same name again creates a new release. Options override agent-manifest.json.")
 final class PushCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption place;

@@ -11,8 +11,7 @@ import picocli.CommandLine.Option;
 /** Shows what an Agent has run. */
 @Command(
     name = "releases",
-    description = "Shows the releases of an agent, the newest first, and which one serves.",
-    mixinStandardHelpOptions = true)
+    description = "Shows the releases of an agent, the newest first, and which one serves.")
 final class ReleasesCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption place;

@@ -7,10 +7,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Changes {@code spec.resources}. */
-@Command(
-    name = "resize",
-    description = "Sets the memory of each pod, without a push.",
-    mixinStandardHelpOptions = true)
+@Command(name = "resize", description = "Sets the memory of each pod, without a push.")
 final class ResizeCommand implements Runnable {
   @Mixin private PricedChange change;
 

@@ -6,10 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Undoes both ways to stop an Agent. */
-@Command(
-    name = "resume",
-    description = "Starts an agent that is suspended or scaled to zero.",
-    mixinStandardHelpOptions = true)
+@Command(name = "resume", description = "Starts an agent that is suspended or scaled to zero.")
 final class ResumeCommand implements Runnable {
   @Mixin private PricedChange change;
 

@@ -16,8 +16,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "rollback",
     description =
-        "Runs an earlier release of an agent again, with its own image and configuration and with its other services, until something newer is pushed.",
-    mixinStandardHelpOptions = true)
+        "Runs an earlier release of an agent again, with its own image and configuration and with its other services, until something newer is pushed.")
 final class RollbackCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption place;

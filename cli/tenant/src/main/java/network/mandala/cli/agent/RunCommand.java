@@ -16,8 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "run",
     description =
-        "Runs a command in a new pod with the release's image, variables and volume. It also works while the agent crashes, sleeps or waits for its schedule.",
-    mixinStandardHelpOptions = true)
+        "Runs a command in a new pod with the release's image, variables and volume. It also works while the agent crashes, sleeps or waits for its schedule.")
 final class RunCommand implements Callable<Integer> {
   @Mixin private OutputOption output;
   @Mixin private TargetOption target;

@@ -11,10 +11,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Changes {@code spec.scaling}. */
-@Command(
-    name = "scale",
-    description = "Sets a fixed number of pods, or a range for autoscaling.",
-    mixinStandardHelpOptions = true)
+@Command(name = "scale", description = "Sets a fixed number of pods, or a range for autoscaling.")
 final class ScaleCommand implements Runnable {
   @Spec private CommandSpec command;
   @Mixin private PricedChange change;

@@ -21,8 +21,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "set",
     description =
-        "Sets fields such as sleep, CPU, sizes and backups, or the allowed hosts. Later pushes keep them.",
-    mixinStandardHelpOptions = true)
+        "Sets fields such as sleep, CPU, sizes and backups, or the allowed hosts. Later pushes keep them.")
 final class SetCommand implements Runnable {
   @Spec private CommandSpec command;
   @Mixin private PricedChange change;

@@ -13,8 +13,7 @@ import picocli.CommandLine.Option;
 /** Shows the fields that {@code agent set} takes. */
 @Command(
     name = "settings",
-    description = "Shows an agent's settings, and which of them were set with 'agent set'.",
-    mixinStandardHelpOptions = true)
+    description = "Shows an agent's settings, and which of them were set with 'agent set'.")
 final class SettingsCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption target;

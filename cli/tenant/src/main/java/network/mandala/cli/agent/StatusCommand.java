@@ -9,10 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Shows how an Agent is. */
-@Command(
-    name = "status",
-    description = "Shows the status of an agent, and how to fix a problem.",
-    mixinStandardHelpOptions = true)
+@Command(name = "status", description = "Shows the status of an agent, and how to fix a problem.")
 final class StatusCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption place;

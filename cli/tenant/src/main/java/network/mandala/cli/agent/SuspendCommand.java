@@ -4,10 +4,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Sets {@code spec.suspend}. */
-@Command(
-    name = "suspend",
-    description = "Stops an agent, and keeps its data and releases.",
-    mixinStandardHelpOptions = true)
+@Command(name = "suspend", description = "Stops an agent, and keeps its data and releases.")
 final class SuspendCommand implements Runnable {
   @Mixin private ChangeOptions change;
 

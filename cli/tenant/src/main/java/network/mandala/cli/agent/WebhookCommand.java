@@ -14,8 +14,7 @@ import picocli.CommandLine.Option;
 /** Shows what a Git server needs to report pushes and pull requests. */
 @Command(
     name = "webhook",
-    description = "Shows the address and the secret for a webhook of GitHub, GitLab or Gitea.",
-    mixinStandardHelpOptions = true)
+    description = "Shows the address and the secret for a webhook of GitHub, GitLab or Gitea.")
 final class WebhookCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption place;

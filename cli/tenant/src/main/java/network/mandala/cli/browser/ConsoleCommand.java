@@ -23,8 +23,7 @@ import picocli.CommandLine.Option;
     description =
         "Opens the web console in your browser, signed in with your key. The link works once, for"
             + " a minute. With the provider's kubeconfig, your key also becomes the owner of the"
-            + " sample project demo while that has no members.",
-    mixinStandardHelpOptions = true)
+            + " sample project demo while that has no members.")
 public final class ConsoleCommand implements Runnable {
   private static final String SAMPLE_PROJECT = "demo";
 

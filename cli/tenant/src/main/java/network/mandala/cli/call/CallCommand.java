@@ -6,6 +6,5 @@ import picocli.CommandLine.Command;
 @Command(
     name = "call",
     description = "Lists the paid calls of agents, with their receipts.",
-    mixinStandardHelpOptions = true,
     subcommands = ListCommand.class)
 public final class CallCommand {}

@@ -31,8 +31,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "list",
     aliases = "ls",
-    description = "Lists the calls that a project has paid or earned, newest first.",
-    mixinStandardHelpOptions = true)
+    description = "Lists the calls that a project has paid or earned, newest first.")
 final class ListCommand implements Runnable {
   private static final int PAGE = 1000;
   private static final int MAX_CALLS = 100_000;

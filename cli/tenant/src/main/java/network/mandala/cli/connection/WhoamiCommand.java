@@ -9,10 +9,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /** Shows where commands go, and as whom. */
-@Command(
-    name = "whoami",
-    description = "Shows your identity, server and default project.",
-    mixinStandardHelpOptions = true)
+@Command(name = "whoami", description = "Shows your identity, server and default project.")
 public final class WhoamiCommand implements Runnable {
   @Spec private CommandSpec command;
   @Mixin private OutputOption output;

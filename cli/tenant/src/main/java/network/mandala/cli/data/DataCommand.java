@@ -6,6 +6,5 @@ import picocli.CommandLine.Command;
 @Command(
     name = "data",
     description = "Lists, restores and purges the removed volumes and databases of agents.",
-    mixinStandardHelpOptions = true,
     subcommands = {ListCommand.class, RestoreCommand.class, PurgeCommand.class})
 public final class DataCommand {}

@@ -14,8 +14,7 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "list",
     aliases = "ls",
-    description = "Lists the removed volumes of a project, newest first.",
-    mixinStandardHelpOptions = true)
+    description = "Lists the removed volumes of a project, newest first.")
 final class ListCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption target;

@@ -14,8 +14,7 @@ import picocli.CommandLine.Parameters;
 /** Deletes removed volumes before their time. */
 @Command(
     name = "purge",
-    description = "Deletes an agent's removed volumes for good, and frees their quota.",
-    mixinStandardHelpOptions = true)
+    description = "Deletes an agent's removed volumes for good, and frees their quota.")
 final class PurgeCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption target;

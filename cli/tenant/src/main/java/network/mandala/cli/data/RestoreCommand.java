@@ -17,8 +17,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "restore",
     description =
-        "Gives an agent its removed volume, databases and backups back. What they replace is kept as removed data.",
-    mixinStandardHelpOptions = true)
+        "Gives an agent its removed volume, databases and backups back. What they replace is kept as removed data.")
 final class RestoreCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption target;

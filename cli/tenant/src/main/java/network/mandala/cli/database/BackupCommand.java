@@ -9,10 +9,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Makes a copy now. */
-@Command(
-    name = "backup",
-    description = "Backs up a database now, and prints the backup's name.",
-    mixinStandardHelpOptions = true)
+@Command(name = "backup", description = "Backs up a database now, and prints the backup's name.")
 final class BackupCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption target;

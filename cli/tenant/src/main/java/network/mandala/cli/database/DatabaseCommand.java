@@ -6,7 +6,6 @@ import picocli.CommandLine.Command;
 @Command(
     name = "database",
     description = "Backs up, restores, imports, exports and connects to the databases of agents.",
-    mixinStandardHelpOptions = true,
     subcommands = {
       ListCommand.class,
       BackupCommand.class,

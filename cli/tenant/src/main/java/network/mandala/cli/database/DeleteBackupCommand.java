@@ -11,8 +11,7 @@ import picocli.CommandLine.Parameters;
 /** Frees room on the volume of backups. */
 @Command(
     name = "delete-backup",
-    description = "Deletes a backup from its volume. A copy in your own bucket stays.",
-    mixinStandardHelpOptions = true)
+    description = "Deletes a backup from its volume. A copy in your own bucket stays.")
 final class DeleteBackupCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private ConfirmOption confirmation;

@@ -21,8 +21,7 @@ import picocli.CommandLine.Parameters;
 /** Writes a dump to this machine. */
 @Command(
     name = "export",
-    description = "Writes a dump of a database: SQL, an archive for mongorestore, or an RDB file.",
-    mixinStandardHelpOptions = true)
+    description = "Writes a dump of a database: SQL, an archive for mongorestore, or an RDB file.")
 final class ExportCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption target;

@@ -20,8 +20,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "import",
     description =
-        "Replaces a database with a dump. It makes a backup first. A dump that does not load changes nothing.",
-    mixinStandardHelpOptions = true)
+        "Replaces a database with a dump. It makes a backup first. A dump that does not load changes nothing.")
 final class ImportCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption target;

@@ -16,8 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "list",
     aliases = "ls",
-    description = "Lists an agent's databases and their backups.",
-    mixinStandardHelpOptions = true)
+    description = "Lists an agent's databases and their backups.")
 final class ListCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption target;

@@ -11,8 +11,7 @@ import picocli.CommandLine.Option;
 /** Goes back to a copy. */
 @Command(
     name = "restore",
-    description = "Restores a database from a backup. Later changes are lost.",
-    mixinStandardHelpOptions = true)
+    description = "Restores a database from a backup. Later changes are lost.")
 final class RestoreCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private ConfirmOption confirmation;

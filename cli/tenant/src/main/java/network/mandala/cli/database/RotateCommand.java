@@ -9,8 +9,7 @@ import picocli.CommandLine.Mixin;
 /** Makes a new password. */
 @Command(
     name = "rotate",
-    description = "Rotates a database's password, and restarts the agents that use it.",
-    mixinStandardHelpOptions = true)
+    description = "Rotates a database's password, and restarts the agents that use it.")
 final class RotateCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption target;

@@ -13,8 +13,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "shell",
     description =
-        "Opens psql, mysql, mongosh or redis-cli on a database. Nothing has to be installed here.",
-    mixinStandardHelpOptions = true)
+        "Opens psql, mysql, mongosh or redis-cli on a database. Nothing has to be installed here.")
 final class ShellCommand implements Callable<Integer> {
   @Mixin private OutputOption output;
   @Mixin private TargetOption target;

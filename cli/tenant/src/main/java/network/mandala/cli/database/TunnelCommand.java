@@ -25,8 +25,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "tunnel",
     description =
-        "Makes a database reachable at 127.0.0.1 until Ctrl-C, and prints its URL with the password.",
-    mixinStandardHelpOptions = true)
+        "Makes a database reachable at 127.0.0.1 until Ctrl-C, and prints its URL with the password.")
 final class TunnelCommand implements Runnable {
   private static final int CHECK_MILLIS = 10_000;
 

@@ -17,11 +17,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
 
 /** The group of commands about custom domains. */
-@Command(
-    name = "domains",
-    aliases = "domain",
-    description = "Manages custom domains of agents.",
-    mixinStandardHelpOptions = true)
+@Command(name = "domains", aliases = "domain", description = "Manages custom domains of agents.")
 public final class DomainsCommand {
   @Command(
       name = "add",
@@ -59,8 +55,8 @@ public final class DomainsCommand {
   @Command(
       name = "list",
       aliases = "ls",
-      description = "Lists the domains of a project.",
-      mixinStandardHelpOptions = true)
+      mixinStandardHelpOptions = true,
+      description = "Lists the domains of a project.")
   void list(@Mixin OutputOption output, @Mixin TargetOption target, @Mixin ProjectOption project) {
     var console = output.console();
     try (var at = target.open()) {
@@ -72,8 +68,8 @@ public final class DomainsCommand {
   @Command(
       name = "remove",
       aliases = "rm",
-      description = "Removes a domain.",
-      mixinStandardHelpOptions = true)
+      mixinStandardHelpOptions = true,
+      description = "Removes a domain.")
   void remove(
       @Mixin OutputOption output,
       @Mixin TargetOption target,

@@ -13,8 +13,7 @@ import picocli.CommandLine.Option;
 /** Measures the protocol's work on this machine. It runs no model. */
 @Command(
     name = "bench",
-    description = "Measures signatures per second on one core, and latencies, as JSON.",
-    mixinStandardHelpOptions = true)
+    description = "Measures signatures per second on one core, and latencies, as JSON.")
 final class BenchCommand implements Runnable {
   private static final Duration EACH = Duration.ofMillis(500);
   private static final int MESSAGE_BYTES = 1024;

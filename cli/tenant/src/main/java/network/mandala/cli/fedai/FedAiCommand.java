@@ -8,7 +8,6 @@ import picocli.CommandLine.Command;
 @Command(
     name = "fedai",
     description = "Calls and describes nodes of the fed-ai network. Also called fedai and fed-ai.",
-    mixinStandardHelpOptions = true,
     subcommands = {
       GenKeysCommand.class,
       SetupCommand.class,

@@ -14,8 +14,7 @@ import picocli.CommandLine.Spec;
 /** Prints a new key pair. */
 @Command(
     name = "gen-keys",
-    description = "Prints a new key pair as JSON, including the private key.",
-    mixinStandardHelpOptions = true)
+    description = "Prints a new key pair as JSON, including the private key.")
 final class GenKeysCommand implements Runnable {
   @Spec private CommandSpec command;
 

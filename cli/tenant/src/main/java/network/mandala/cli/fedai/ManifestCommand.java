@@ -17,8 +17,7 @@ import picocli.CommandLine.Spec;
 /** Signs a manifest for a machine. A running node makes its own. */
 @Command(
     name = "manifest",
-    description = "Writes a signed manifest from a profile and discovered relays.",
-    mixinStandardHelpOptions = true)
+    description = "Writes a signed manifest from a profile and discovered relays.")
 final class ManifestCommand implements Runnable {
   /** The defaults of fedai-node. */
   private static final int MAX_PAYLOAD_BYTES = 1 << 20;

@@ -13,8 +13,7 @@ import picocli.CommandLine.Mixin;
 /** Describes this machine. */
 @Command(
     name = "profile",
-    description = "Prints this machine's cores, memory, disk, GPU and latencies as JSON.",
-    mixinStandardHelpOptions = true)
+    description = "Prints this machine's cores, memory, disk, GPU and latencies as JSON.")
 final class ProfileCommand implements Runnable {
   /** The device files of NVIDIA's and AMD's compute drivers. */
   private static final List<String> GPU_DEVICES = List.of("/dev/nvidia0", "/dev/kfd");

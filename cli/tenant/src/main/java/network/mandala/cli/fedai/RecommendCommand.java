@@ -8,8 +8,7 @@ import picocli.CommandLine.Mixin;
 /** Suggests settings for a machine. */
 @Command(
     name = "recommend",
-    description = "Suggests capability bands and node settings for a profile.",
-    mixinStandardHelpOptions = true)
+    description = "Suggests capability bands and node settings for a profile.")
 final class RecommendCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private MeasurementOptions measured;

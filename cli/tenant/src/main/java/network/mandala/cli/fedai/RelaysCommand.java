@@ -7,8 +7,7 @@ import picocli.CommandLine.Mixin;
 /** Shows the relays that a node would choose. */
 @Command(
     name = "relays",
-    description = "Ranks Nostr relays as a node does, without connecting to them.",
-    mixinStandardHelpOptions = true)
+    description = "Ranks Nostr relays as a node does, without connecting to them.")
 final class RelaysCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private DiscoveryOptions discovery;

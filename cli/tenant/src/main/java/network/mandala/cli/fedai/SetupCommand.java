@@ -18,10 +18,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Writes what a new node needs. */
-@Command(
-    name = "setup",
-    description = "Writes a .env file with a new key for fedai-node.",
-    mixinStandardHelpOptions = true)
+@Command(name = "setup", description = "Writes a .env file with a new key for fedai-node.")
 final class SetupCommand implements Runnable {
   @Mixin private OutputOption output;
 

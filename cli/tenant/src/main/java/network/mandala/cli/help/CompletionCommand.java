@@ -10,8 +10,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "completion",
     description =
-        "Prints a shell completion script. Load it in your profile with: source <(mandala completion bash)",
-    mixinStandardHelpOptions = true)
+        "Prints a shell completion script. Load it in your profile with: source <(mandala completion bash)")
 public final class CompletionCommand implements Runnable {
   @Spec private CommandSpec command;
 

@@ -11,7 +11,7 @@ import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** Adds groups of commands, examples and exit codes to the help. */
+/** Gives each command its help options, and adds groups, examples and exit codes to the help. */
 public final class HelpLayout {
   private static final int EXAMPLES_OF_A_GROUP = 4;
   private static final int NAME_WIDTH = 24;
@@ -50,7 +50,7 @@ public final class HelpLayout {
 
   /** Call it after all subcommands are added. */
   public static void install(CommandLine root) {
-    addExamples(root);
+    addOptionsAndExamples(root);
     var sections = root.getHelpSectionMap();
     sections.remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
     sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, HelpLayout::groups);
@@ -67,9 +67,12 @@ public final class HelpLayout {
     """);
   }
 
-  private static void addExamples(CommandLine command) {
+  private static void addOptionsAndExamples(CommandLine command) {
+    // This spares a command that has them. One that is a method must declare them itself, because
+    // picocli expects them before its parameters.
+    command.getCommandSpec().mixinStandardHelpOptions(true);
     command.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_FOOTER, HelpLayout::footer);
-    command.getSubcommands().values().forEach(HelpLayout::addExamples);
+    command.getSubcommands().values().forEach(HelpLayout::addOptionsAndExamples);
   }
 
   private static String groups(Help root) {

@@ -8,10 +8,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /** The same as {@code --version}. */
-@Command(
-    name = "version",
-    description = "Shows the version of this command line.",
-    mixinStandardHelpOptions = true)
+@Command(name = "version", description = "Shows the version of this command line.")
 public final class VersionCommand implements Runnable {
   @Spec private CommandSpec command;
   @Mixin private OutputOption output;

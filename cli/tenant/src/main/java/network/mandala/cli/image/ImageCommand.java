@@ -6,6 +6,5 @@ import picocli.CommandLine.Command;
 @Command(
     name = "image",
     description = "Stores the provider's images, which all projects may pull.",
-    mixinStandardHelpOptions = true,
     subcommands = PushCommand.class)
 public final class ImageCommand {}

@@ -22,8 +22,7 @@ import picocli.CommandLine.Parameters;
     description =
         "Pushes images to mandala/ in the installation's registry, where every project "
             + "may pull them, and prints their references. Requires read access to the "
-            + "registry's key. Existing layers are skipped.",
-    mixinStandardHelpOptions = true)
+            + "registry's key. Existing layers are skipped.")
 final class PushCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private KubeconfigOption kubeconfig;

@@ -31,8 +31,7 @@ import picocli.CommandLine.Spec;
     name = "infer",
     description =
         "Sends a signed prompt to a gateway or router, streams the answer and verifies "
-            + "its signature.",
-    mixinStandardHelpOptions = true)
+            + "its signature.")
 public class InferCommand implements Runnable {
 
   @Mixin private OutputOption output;

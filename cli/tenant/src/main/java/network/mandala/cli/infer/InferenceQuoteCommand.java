@@ -22,10 +22,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** Asks what a call would cost. */
-@Command(
-    name = "quote",
-    description = "Asks a router or node for the price and latency of a call.",
-    mixinStandardHelpOptions = true)
+@Command(name = "quote", description = "Asks a router or node for the price and latency of a call.")
 public final class InferenceQuoteCommand implements Runnable {
   @Spec private CommandSpec command;
   @Mixin private EnvelopeKeyOption signer;

@@ -9,6 +9,5 @@ import picocli.CommandLine.Command;
     description =
         "Manages signing keys for 'mandala infer'. For API keys of OpenAI clients, see "
             + "'mandala key'.",
-    mixinStandardHelpOptions = true,
     subcommands = {KeysGenCommand.class, KeysShowCommand.class})
 public final class KeysCommand {}

@@ -15,8 +15,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "gen",
     description =
-        "Generates a signing key in a file that only you can read, and prints the public key.",
-    mixinStandardHelpOptions = true)
+        "Generates a signing key in a file that only you can read, and prints the public key.")
 final class KeysGenCommand implements Runnable {
   @Mixin private OutputOption output;
 

@@ -5,10 +5,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Shows the public half of a key. */
-@Command(
-    name = "show",
-    description = "Shows the public key in every supported format.",
-    mixinStandardHelpOptions = true)
+@Command(name = "show", description = "Shows the public key in every supported format.")
 final class KeysShowCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private EnvelopeKeyOption signer;

@@ -25,7 +25,6 @@ import picocli.CommandLine.Spec;
     description =
         "Signs a payment receipt for mandala infer --receipts, or verifies a job's "
             + "receipt (verify).",
-    mixinStandardHelpOptions = true,
     subcommands = ReceiptVerifyCommand.class)
 public final class ReceiptCommand implements Runnable {
 

@@ -20,8 +20,7 @@ import picocli.CommandLine.Parameters;
 /** Proves the receipt of a job; it needs nobody else for that. */
 @Command(
     name = "verify",
-    description = "Verifies the signature of a job's receipt offline, and shows what it covers.",
-    mixinStandardHelpOptions = true)
+    description = "Verifies the signature of a job's receipt offline, and shows what it covers.")
 final class ReceiptVerifyCommand implements Runnable {
   private static final int LARGEST = 1 << 20;
 

@@ -8,10 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Ends a job. */
-@Command(
-    name = "cancel",
-    description = "Cancels a queued or running job. Usage so far is charged.",
-    mixinStandardHelpOptions = true)
+@Command(name = "cancel", description = "Cancels a queued or running job. Usage so far is charged.")
 final class CancelCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption target;

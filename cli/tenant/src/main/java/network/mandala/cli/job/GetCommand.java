@@ -7,10 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Shows one job. */
-@Command(
-    name = "get",
-    description = "Shows the status of a job: its queue position or its usage.",
-    mixinStandardHelpOptions = true)
+@Command(name = "get", description = "Shows the status of a job: its queue position or its usage.")
 final class GetCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption target;

@@ -6,7 +6,6 @@ import picocli.CommandLine.Command;
 @Command(
     name = "job",
     description = "Queues prompts and programs as jobs, each with a signed receipt.",
-    mixinStandardHelpOptions = true,
     subcommands = {
       SubmitCommand.class,
       ListCommand.class,

@@ -12,8 +12,7 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "list",
     aliases = "ls",
-    description = "Lists the jobs of a project with their queue positions, the newest last.",
-    mixinStandardHelpOptions = true)
+    description = "Lists the jobs of a project with their queue positions, the newest last.")
 final class ListCommand implements Runnable {
   @Mixin private ListOption output;
   @Mixin private TargetOption target;

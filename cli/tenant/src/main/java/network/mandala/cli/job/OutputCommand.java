@@ -20,10 +20,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Prints what was written. */
-@Command(
-    name = "output",
-    description = "Prints the output of a job.",
-    mixinStandardHelpOptions = true)
+@Command(name = "output", description = "Prints the output of a job.")
 final class OutputCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption target;

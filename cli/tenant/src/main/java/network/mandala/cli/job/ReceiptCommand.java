@@ -10,8 +10,7 @@ import picocli.CommandLine.Option;
 /** Prints the receipt of a job. */
 @Command(
     name = "receipt",
-    description = "Prints the signed receipt of a job. Check it with mandala receipt verify.",
-    mixinStandardHelpOptions = true)
+    description = "Prints the signed receipt of a job. Check it with mandala receipt verify.")
 final class ReceiptCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption target;

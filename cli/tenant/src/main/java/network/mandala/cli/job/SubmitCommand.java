@@ -21,8 +21,7 @@ import picocli.CommandLine.Parameters;
     name = "submit",
     description =
         "Submits a prompt to a model or a program, and prints the job's name, or its "
-            + "output with --wait.",
-    mixinStandardHelpOptions = true)
+            + "output with --wait.")
 final class SubmitCommand implements Runnable {
   /** What an InferenceJob, and a Secret, can hold. */
   private static final int LONGEST = 262_144;

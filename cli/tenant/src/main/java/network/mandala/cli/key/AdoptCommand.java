@@ -11,8 +11,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "adopt",
     description =
-        "Makes you, an owner, the parent of a key, so that it outlasts the member or token that made it.",
-    mixinStandardHelpOptions = true)
+        "Makes you, an owner, the parent of a key, so that it outlasts the member or token that made it.")
 final class AdoptCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private LedgerTargetOption ledger;

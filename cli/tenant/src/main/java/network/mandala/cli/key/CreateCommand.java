@@ -16,8 +16,7 @@ import picocli.CommandLine.Option;
 /** Makes a key. */
 @Command(
     name = "create",
-    description = "Creates an API key and prints it once. It cannot be shown again.",
-    mixinStandardHelpOptions = true)
+    description = "Creates an API key and prints it once. It cannot be shown again.")
 final class CreateCommand implements Runnable {
 
   @Mixin private OutputOption output;

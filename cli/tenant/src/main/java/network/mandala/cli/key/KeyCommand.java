@@ -8,6 +8,5 @@ import picocli.CommandLine.Command;
     description =
         "Manages API keys (mk_...) for OpenAI clients, billed to a project. For keys "
             + "that sign calls to /infer, see 'mandala signing-key'.",
-    mixinStandardHelpOptions = true,
     subcommands = {CreateCommand.class, ListCommand.class, RevokeCommand.class, AdoptCommand.class})
 public final class KeyCommand {}

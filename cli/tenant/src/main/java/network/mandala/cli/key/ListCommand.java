@@ -14,8 +14,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "list",
     aliases = "ls",
-    description = "Shows the keys of a project, with what was spent in this month (UTC).",
-    mixinStandardHelpOptions = true)
+    description = "Shows the keys of a project, with what was spent in this month (UTC).")
 final class ListCommand implements Runnable {
   @Mixin private RowsOption rows;
   @Mixin private LedgerTargetOption ledger;

@@ -19,8 +19,7 @@ import picocli.CommandLine.Spec;
 /** Ends a key. */
 @Command(
     name = "revoke",
-    description = "Revokes a key permanently. It takes effect within seconds.",
-    mixinStandardHelpOptions = true)
+    description = "Revokes a key permanently. It takes effect within seconds.")
 final class RevokeCommand implements Runnable {
   @Spec private CommandSpec command;
   @Mixin private OutputOption output;

@@ -16,8 +16,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "costs",
     description =
-        "Shows what a project was charged, by agent and by day. The figures are measured, and add up to what left its balance.",
-    mixinStandardHelpOptions = true)
+        "Shows what a project was charged, by agent and by day. The figures are measured, and add up to what left its balance.")
 public final class CostsCommand implements Runnable {
   @Mixin private RowsOption rows;
   @Mixin private LedgerTargetOption ledger;

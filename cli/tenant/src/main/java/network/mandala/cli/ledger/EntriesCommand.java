@@ -19,8 +19,7 @@ import picocli.CommandLine.Option;
 /** Shows the journal of a project. */
 @Command(
     name = "entries",
-    description = "Shows what was posted to a project's account, the newest first.",
-    mixinStandardHelpOptions = true)
+    description = "Shows what was posted to a project's account, the newest first.")
 final class EntriesCommand implements Runnable {
   private static final int PAGE = 1000;
 

@@ -22,8 +22,7 @@ import picocli.CommandLine.Spec;
     name = "export",
     description =
         "Writes the signed receipts of a project, one JSON document a line. 'mandala "
-            + "ledger verify --file' checks them offline.",
-    mixinStandardHelpOptions = true)
+            + "ledger verify --file' checks them offline.")
 final class ExportCommand implements Runnable {
   @Spec private CommandSpec command;
   @Mixin private OutputOption output;

@@ -7,7 +7,6 @@ import picocli.CommandLine.Command;
     name = "ledger",
     description =
         "Shows balances and entries, posts credits and adjustments, and verifies charges.",
-    mixinStandardHelpOptions = true,
     subcommands = {
       ShowCommand.class,
       EntriesCommand.class,

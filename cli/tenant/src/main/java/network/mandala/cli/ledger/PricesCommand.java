@@ -17,8 +17,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "prices",
     description =
-        "Shows the current price list, or its history. The chart's value 'prices' sets it.",
-    mixinStandardHelpOptions = true)
+        "Shows the current price list, or its history. The chart's value 'prices' sets it.")
 final class PricesCommand implements Runnable {
   @Spec private CommandSpec command;
   @Mixin private RowsOption rows;

@@ -13,8 +13,7 @@ import picocli.CommandLine.Mixin;
 /** Shows what a project has. */
 @Command(
     name = "show",
-    description = "Shows a project's balance, spending rate and remaining time.",
-    mixinStandardHelpOptions = true)
+    description = "Shows a project's balance, spending rate and remaining time.")
 final class ShowCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private LedgerTargetOption ledger;

@@ -15,8 +15,7 @@ import picocli.CommandLine.Parameters;
 /** Shows a month of one project, or of all. */
 @Command(
     name = "statement",
-    description = "Sums up a month of a project, or of the whole installation.",
-    mixinStandardHelpOptions = true)
+    description = "Sums up a month of a project, or of the whole installation.")
 final class StatementCommand implements Runnable {
   @Mixin private RowsOption rows;
   @Mixin private LedgerTargetOption ledger;

@@ -15,8 +15,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "transactions",
     description =
-        "Lists payments, model calls, jobs and paid calls, each with its final amount. Hosting is in 'mandala costs'.",
-    mixinStandardHelpOptions = true)
+        "Lists payments, model calls, jobs and paid calls, each with its final amount. Hosting is in 'mandala costs'.")
 final class TransactionsCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private LedgerTargetOption ledger;

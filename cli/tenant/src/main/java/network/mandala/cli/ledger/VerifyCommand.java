@@ -29,8 +29,7 @@ import picocli.CommandLine.Spec;
     name = "verify",
     description =
         "Checks the receipts of a project: every signature, every sum, and that none is"
-            + " missing. With --file and --key it works offline.",
-    mixinStandardHelpOptions = true)
+            + " missing. With --file and --key it works offline.")
 final class VerifyCommand implements Runnable {
   private static final int SHOWN = 10;
 

@@ -30,8 +30,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "mcp",
     description =
-        "Lets a coding assistant deploy to and inspect one project: an MCP server on standard input and output.",
-    mixinStandardHelpOptions = true)
+        "Lets a coding assistant deploy to and inspect one project: an MCP server on standard input and output.")
 public final class McpCommand implements Callable<Integer> {
   private static final String INSTRUCTIONS =
       Tools.INSTRUCTIONS + " For a folder of this machine, start with deploy.";

@@ -14,8 +14,7 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "list",
     aliases = "ls",
-    description = "Shows the models that a project can call, with their prices.",
-    mixinStandardHelpOptions = true)
+    description = "Shows the models that a project can call, with their prices.")
 final class ListCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption target;

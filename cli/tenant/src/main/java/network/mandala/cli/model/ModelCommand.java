@@ -6,6 +6,5 @@ import picocli.CommandLine.Command;
 @Command(
     name = "model",
     description = "Stores models, which runners serve.",
-    mixinStandardHelpOptions = true,
     subcommands = {PushCommand.class, ListCommand.class})
 public final class ModelCommand {}

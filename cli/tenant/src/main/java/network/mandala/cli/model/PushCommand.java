@@ -15,8 +15,7 @@ import picocli.CommandLine.Parameters;
     name = "push",
     description =
         "Validates a model, pushes it to the project's registry and prints the value "
-            + "for a Runner's spec.model.source. Existing files are skipped.",
-    mixinStandardHelpOptions = true)
+            + "for a Runner's spec.model.source. Existing files are skipped.")
 final class PushCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption target;

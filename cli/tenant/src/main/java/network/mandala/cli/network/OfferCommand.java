@@ -34,8 +34,7 @@ import picocli.CommandLine.Spec;
     name = "offer",
     description =
         "Buys a model's answer on the open network. Takes the best claim, sends the prompt only to"
-            + " that provider, and checks the output against its signed receipt. Ctrl-C cancels the job.",
-    mixinStandardHelpOptions = true)
+            + " that provider, and checks the output against its signed receipt. Ctrl-C cancels the job.")
 public final class OfferCommand implements Callable<Integer> {
   private static final long MAX_SATOSHIS = 2_100_000_000_000_000L;
   private static final int MAX_TOKENS = 1 << 24;

@@ -12,8 +12,7 @@ import picocli.CommandLine.Mixin;
     name = "payer-key",
     description =
         "Shows the public key that signs your offers. A provider needs it for a prepaid account."
-            + " The key is made if there is none.",
-    mixinStandardHelpOptions = true)
+            + " The key is made if there is none.")
 public final class PayerKeyCommand implements Runnable {
   @Mixin private OutputOption output;
 

@@ -13,8 +13,7 @@ import picocli.CommandLine.Parameters;
 /** Moves balance for a project's owner. */
 @Command(
     name = "transfer",
-    description = "Moves paid balance to another project of the same provider.",
-    mixinStandardHelpOptions = true)
+    description = "Moves paid balance to another project of the same provider.")
 public final class ProjectTransferCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private ConfirmOption confirmation;

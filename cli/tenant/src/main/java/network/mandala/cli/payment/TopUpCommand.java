@@ -41,8 +41,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "topup",
     description =
-        "Shows the address that tops up a project, also another's, and waits for the credit.",
-    mixinStandardHelpOptions = true)
+        "Shows the address that tops up a project, also another's, and waits for the credit.")
 public final class TopUpCommand implements Runnable {
 
   private static final Duration PAUSE = Duration.ofSeconds(2);

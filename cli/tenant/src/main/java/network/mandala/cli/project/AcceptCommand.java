@@ -16,8 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "accept",
     description =
-        "Accepts an invitation. The project is then listed, and its name stands for it in your commands.",
-    mixinStandardHelpOptions = true)
+        "Accepts an invitation. The project is then listed, and its name stands for it in your commands.")
 final class AcceptCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption place;

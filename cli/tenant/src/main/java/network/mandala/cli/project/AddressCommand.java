@@ -13,8 +13,7 @@ import picocli.CommandLine.Option;
 /** Shows and chooses what stands for a project in host names. */
 @Command(
     name = "address",
-    description = "Shows the addresses of a project's agents, or chooses the main one.",
-    mixinStandardHelpOptions = true)
+    description = "Shows the addresses of a project's agents, or chooses the main one.")
 final class AddressCommand implements Runnable {
 
   private enum Kind {

@@ -23,15 +23,14 @@ import picocli.CommandLine.Parameters;
 /** Who may use a project through a bridge with a key. */
 @Command(
     name = "admin",
-    description = "Shows and changes which keys may use a project through the bridge.",
-    mixinStandardHelpOptions = true)
+    description = "Shows and changes which keys may use a project through the bridge.")
 final class AdminCommand {
   @Command(
       name = "list",
       aliases = "ls",
+      mixinStandardHelpOptions = true,
       description =
-          "Lists the keys and their roles, and who invited those that have yet to accept.",
-      mixinStandardHelpOptions = true)
+          "Lists the keys and their roles, and who invited those that have yet to accept.")
   void list(
       @Mixin OutputOption output, @Mixin TargetOption place, @Mixin ProjectParameter project) {
     var name = project.name();
@@ -104,8 +103,8 @@ final class AdminCommand {
 
   @Command(
       name = "label",
-      description = "Sets the label that stands for a member's key.",
-      mixinStandardHelpOptions = true)
+      mixinStandardHelpOptions = true,
+      description = "Sets the label that stands for a member's key.")
   void label(
       @Mixin OutputOption output,
       @Mixin TargetOption place,

@@ -12,8 +12,7 @@ import picocli.CommandLine.Option;
 /** Shows a project's part of the audit log. */
 @Command(
     name = "changes",
-    description = "Shows who changed what through the bridge, the newest first.",
-    mixinStandardHelpOptions = true)
+    description = "Shows who changed what through the bridge, the newest first.")
 final class ChangesCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption target;

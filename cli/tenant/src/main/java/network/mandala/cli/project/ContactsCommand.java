@@ -13,8 +13,7 @@ import picocli.CommandLine.Option;
 /** Who hears of a low balance. */
 @Command(
     name = "contacts",
-    description = "Shows who is alerted when the balance runs low. With options, replaces them.",
-    mixinStandardHelpOptions = true)
+    description = "Shows who is alerted when the balance runs low. With options, replaces them.")
 final class ContactsCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption target;

@@ -19,8 +19,7 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "create",
-    description = "Creates or updates a project, and waits until it is ready.",
-    mixinStandardHelpOptions = true)
+    description = "Creates or updates a project, and waits until it is ready.")
 final class CreateCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption place;

@@ -15,11 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Deletes a Project with all that is in it, and waits until nothing is left. */
-@Command(
-    name = "delete",
-    aliases = "rm",
-    description = "Deletes a project with everything in it.",
-    mixinStandardHelpOptions = true)
+@Command(name = "delete", aliases = "rm", description = "Deletes a project with everything in it.")
 final class DeleteCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private ConfirmOption confirmation;

@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Shows one Project. */
-@Command(name = "get", description = "Shows a project.", mixinStandardHelpOptions = true)
+@Command(name = "get", description = "Shows a project.")
 final class GetCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption place;

@@ -12,8 +12,7 @@ import picocli.CommandLine.Mixin;
 /** Shows the projects in which somebody has given the caller's key a role. */
 @Command(
     name = "invitations",
-    description = "Shows the projects that your key is invited to. Anybody can invite it.",
-    mixinStandardHelpOptions = true)
+    description = "Shows the projects that your key is invited to. Anybody can invite it.")
 final class InvitationsCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption place;

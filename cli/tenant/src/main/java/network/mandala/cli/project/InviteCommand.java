@@ -13,17 +13,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Makes, lists and revokes invitation links. */
-@Command(
-    name = "invite",
-    description = "Invites people by link, without knowing their keys.",
-    mixinStandardHelpOptions = true)
+@Command(name = "invite", description = "Invites people by link, without knowing their keys.")
 final class InviteCommand {
 
   @Command(
       name = "create",
+      mixinStandardHelpOptions = true,
       description =
-          "Prints a link with which one person can join. It ends if you lose the right to invite.",
-      mixinStandardHelpOptions = true)
+          "Prints a link with which one person can join. It ends if you lose the right to invite.")
   void create(
       @Mixin OutputOption output,
       @Mixin TargetOption target,
@@ -56,8 +53,8 @@ final class InviteCommand {
   @Command(
       name = "list",
       aliases = "ls",
-      description = "Lists the links that can still be used.",
-      mixinStandardHelpOptions = true)
+      mixinStandardHelpOptions = true,
+      description = "Lists the links that can still be used.")
   void list(
       @Mixin OutputOption output, @Mixin TargetOption target, @Mixin ProjectParameter project) {
     try (var at = target.open()) {
@@ -78,7 +75,7 @@ final class InviteCommand {
     }
   }
 
-  @Command(name = "revoke", description = "Ends a link.", mixinStandardHelpOptions = true)
+  @Command(name = "revoke", mixinStandardHelpOptions = true, description = "Ends a link.")
   void revoke(
       @Mixin OutputOption output,
       @Mixin TargetOption target,

@@ -12,8 +12,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "join",
     description =
-        "Joins a project with an invitation link. Its owners control the money and the secrets that you put into it.",
-    mixinStandardHelpOptions = true)
+        "Joins a project with an invitation link. Its owners control the money and the secrets that you put into it.")
 final class JoinCommand implements Runnable {
 
   @Mixin private OutputOption output;

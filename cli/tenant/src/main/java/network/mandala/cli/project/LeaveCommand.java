@@ -14,8 +14,7 @@ import picocli.CommandLine.Parameters;
     name = "leave",
     aliases = "decline",
     description =
-        "Gives up your role in a project, or declines an invitation. Your tokens and API keys there end.",
-    mixinStandardHelpOptions = true)
+        "Gives up your role in a project, or declines an invitation. Your tokens and API keys there end.")
 final class LeaveCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private ConfirmOption confirmation;

@@ -12,8 +12,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "limit",
     description =
-        "Shows or sets the daily spending limit. At the limit, workloads and paid model calls stop until 00:00 UTC, and data is kept.",
-    mixinStandardHelpOptions = true)
+        "Shows or sets the daily spending limit. At the limit, workloads and paid model calls stop until 00:00 UTC, and data is kept.")
 final class LimitCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private LedgerTargetOption target;

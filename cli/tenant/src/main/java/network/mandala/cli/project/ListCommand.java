@@ -7,11 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Shows all Projects. */
-@Command(
-    name = "list",
-    aliases = "ls",
-    description = "Shows all projects.",
-    mixinStandardHelpOptions = true)
+@Command(name = "list", aliases = "ls", description = "Shows all projects.")
 final class ListCommand implements Runnable {
   @Mixin private ListOption output;
   @Mixin private TargetOption place;

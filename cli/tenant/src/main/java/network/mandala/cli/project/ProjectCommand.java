@@ -8,7 +8,6 @@ import picocli.CommandLine.Command;
 @Command(
     name = "project",
     description = "Manages projects. Each has a namespace, a quota and a balance.",
-    mixinStandardHelpOptions = true,
     subcommands = {
       CreateCommand.class,
       GetCommand.class,

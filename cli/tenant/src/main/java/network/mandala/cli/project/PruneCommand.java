@@ -12,8 +12,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "prune",
     description =
-        "Deletes the project's models and spore bundles that no runner, spore or job names.",
-    mixinStandardHelpOptions = true)
+        "Deletes the project's models and spore bundles that no runner, spore or job names.")
 final class PruneCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private ConfirmOption confirmation;

@@ -11,8 +11,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "redeem",
     description =
-        "Credits a voucher from the provider to a project. Repeating it credits nothing more.",
-    mixinStandardHelpOptions = true)
+        "Credits a voucher from the provider to a project. Repeating it credits nothing more.")
 final class RedeemCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private LedgerTargetOption target;

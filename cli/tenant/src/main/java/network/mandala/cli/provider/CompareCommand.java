@@ -16,8 +16,7 @@ import picocli.CommandLine.Option;
     name = "compare",
     description =
         "Estimates the hourly cost of agents, or the cost of an inference job, at each provider, the"
-            + " cheapest first. Exit code 1 if none can take them.",
-    mixinStandardHelpOptions = true)
+            + " cheapest first. Exit code 1 if none can take them.")
 final class CompareCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private NetworkOption network;

@@ -11,8 +11,7 @@ import picocli.CommandLine.Parameters;
 /** Unpins a name. */
 @Command(
     name = "forget",
-    description = "Forgets which key a provider's name is pinned to. Your projects there stay.",
-    mixinStandardHelpOptions = true)
+    description = "Forgets which key a provider's name is pinned to. Your projects there stay.")
 final class ForgetCommand implements Runnable {
   @Mixin private OutputOption output;
 

@@ -12,8 +12,7 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "list",
     aliases = "ls",
-    description = "Lists the providers and what they say that they offer.",
-    mixinStandardHelpOptions = true)
+    description = "Lists the providers and what they say that they offer.")
 final class ListCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private NetworkOption network;

@@ -7,6 +7,5 @@ import picocli.CommandLine.Command;
     name = "providers",
     aliases = "provider",
     description = "Finds providers on the open network, and compares their prices.",
-    mixinStandardHelpOptions = true,
     subcommands = {ListCommand.class, ShowCommand.class, CompareCommand.class, ForgetCommand.class})
 public final class ProvidersCommand {}

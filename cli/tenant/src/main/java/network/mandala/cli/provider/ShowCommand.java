@@ -14,8 +14,7 @@ import picocli.CommandLine.Parameters;
     name = "show",
     description =
         "Shows a provider's prices, capacity and reputation. The first use of a name pins it to"
-            + " the provider's key.",
-    mixinStandardHelpOptions = true)
+            + " the provider's key.")
 final class ShowCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private NetworkOption network;

@@ -27,8 +27,7 @@ import picocli.CommandLine.Option;
     description =
         "Estimates the hourly charges of agents, from idle to busy, and how long the "
             + "project's balance lasts. Changes nothing. Exit code 1 if the balance is "
-            + "insufficient.",
-    mixinStandardHelpOptions = true)
+            + "insufficient.")
 public final class QuoteCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption target;

@@ -19,8 +19,7 @@ import picocli.CommandLine.Option;
     name = "login",
     description =
         "Registers your key with a provider, creating the key if needed. Later commands"
-            + " go to this provider unless you name a cluster or the local one runs.",
-    mixinStandardHelpOptions = true)
+            + " go to this provider unless you name a cluster or the local one runs.")
 public final class LoginCommand implements Runnable {
   @Mixin private OutputOption output;
 

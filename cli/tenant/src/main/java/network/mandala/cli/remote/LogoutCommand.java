@@ -10,8 +10,7 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "logout",
     description =
-        "Stops using the provider of the last login. Your key file and the provider's pinned key are kept.",
-    mixinStandardHelpOptions = true)
+        "Stops using the provider of the last login. Your key file and the provider's pinned key are kept.")
 public final class LogoutCommand implements Runnable {
   @Mixin private OutputOption output;
 

@@ -33,8 +33,7 @@ import picocli.CommandLine.Parameters;
     name = "create",
     description =
         "Creates or updates a runner and waits until it serves. A local model file is "
-            + "pushed to the project's registry; a URL is downloaded by the cluster.",
-    mixinStandardHelpOptions = true)
+            + "pushed to the project's registry; a URL is downloaded by the cluster.")
 final class CreateCommand implements Runnable {
   /** vLLM runs several Python processes, each with PyTorch and CUDA. */
   private static final String VLLM_MEMORY = "8Gi";

@@ -15,8 +15,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "delete",
     aliases = "rm",
-    description = "Deletes a runner with its pods. The model's file stays in the registry.",
-    mixinStandardHelpOptions = true)
+    description = "Deletes a runner with its pods. The model's file stays in the registry.")
 final class DeleteCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private ConfirmOption confirmation;

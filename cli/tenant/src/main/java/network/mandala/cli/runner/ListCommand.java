@@ -13,8 +13,7 @@ import picocli.CommandLine.Option;
     name = "list",
     aliases = "ls",
     description =
-        "Shows the runners of a project, or all, with their prices and how busy they are.",
-    mixinStandardHelpOptions = true)
+        "Shows the runners of a project, or all, with their prices and how busy they are.")
 final class ListCommand implements Runnable {
   @Mixin private ListOption output;
   @Mixin private TargetOption target;

@@ -6,6 +6,5 @@ import picocli.CommandLine.Command;
 @Command(
     name = "runner",
     description = "Manages runners: pods that serve a model, billed by the token.",
-    mixinStandardHelpOptions = true,
     subcommands = {CreateCommand.class, ListCommand.class, DeleteCommand.class})
 public final class RunnerCommand {}

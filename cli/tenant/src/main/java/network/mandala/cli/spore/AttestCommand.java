@@ -17,8 +17,7 @@ import picocli.CommandLine.Option;
     name = "attest",
     description =
         "Signs an SBOM for a spore, in place of the one that 'build' made, or for a spore that"
-            + " Mycelium built. The bundle and its digest stay as they are.",
-    mixinStandardHelpOptions = true)
+            + " Mycelium built. The bundle and its digest stay as they are.")
 final class AttestCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private SporeSource source;

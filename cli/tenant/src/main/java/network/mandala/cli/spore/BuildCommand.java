@@ -23,8 +23,7 @@ import picocli.CommandLine.Option;
     name = "build",
     description =
         "Makes a spore: signs a program and its manifest as one file, with an SBOM and provenance"
-            + " beside it. The same inputs give the same bytes.",
-    mixinStandardHelpOptions = true)
+            + " beside it. The same inputs give the same bytes.")
 public final class BuildCommand implements Runnable {
   private static final int LARGEST_MANIFEST = 1024 * 1024;
 

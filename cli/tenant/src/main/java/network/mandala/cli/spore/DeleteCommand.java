@@ -13,8 +13,7 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "delete",
     aliases = "rm",
-    description = "Deletes a spore. Its bundles stay in the registry.",
-    mixinStandardHelpOptions = true)
+    description = "Deletes a spore. Its bundles stay in the registry.")
 final class DeleteCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption target;

@@ -7,8 +7,7 @@ import picocli.CommandLine.Mixin;
 /** Shows what is in a bundle, after it was checked. */
 @Command(
     name = "inspect",
-    description = "Checks a spore and shows what is in it. Values of variables only with -o json.",
-    mixinStandardHelpOptions = true)
+    description = "Checks a spore and shows what is in it. Values of variables only with -o json.")
 final class InspectCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private SporeSource source;

@@ -11,8 +11,7 @@ import picocli.CommandLine.Option;
 /** Makes a publisher's key. */
 @Command(
     name = "keygen",
-    description = "Generates a key for signing spores, and prints the public key.",
-    mixinStandardHelpOptions = true)
+    description = "Generates a key for signing spores, and prints the public key.")
 final class KeygenCommand implements Runnable {
   @Mixin private OutputOption output;
 

@@ -7,11 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Shows the Spores of a project. */
-@Command(
-    name = "list",
-    aliases = "ls",
-    description = "Lists the spores of a project.",
-    mixinStandardHelpOptions = true)
+@Command(name = "list", aliases = "ls", description = "Lists the spores of a project.")
 final class ListCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption target;

@@ -13,8 +13,7 @@ import picocli.CommandLine.Option;
     name = "promote",
     description =
         "Switches a spore to another bundle once that is healthy and warmed up. Plan "
-            + "and budget are kept.",
-    mixinStandardHelpOptions = true)
+            + "and budget are kept.")
 final class PromoteCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption target;

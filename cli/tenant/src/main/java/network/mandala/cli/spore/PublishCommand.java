@@ -14,8 +14,7 @@ import picocli.CommandLine.Option;
     name = "publish",
     description =
         "Checks a spore and stores it under its digest, in a folder (--repo) or in the registry of"
-            + " a project (--project), with the SBOM and provenance that lie beside it.",
-    mixinStandardHelpOptions = true)
+            + " a project (--project), with the SBOM and provenance that lie beside it.")
 public final class PublishCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption target;

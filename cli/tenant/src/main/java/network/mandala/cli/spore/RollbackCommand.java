@@ -12,8 +12,7 @@ import picocli.CommandLine.Option;
     name = "rollback",
     description =
         "Rolls a spore back to an earlier bundle. During a rollout, returns to the "
-            + "bundle that is serving.",
-    mixinStandardHelpOptions = true)
+            + "bundle that is serving.")
 final class RollbackCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption target;

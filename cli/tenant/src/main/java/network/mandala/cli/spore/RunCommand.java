@@ -14,8 +14,7 @@ import picocli.CommandLine.Option;
     name = "run",
     description =
         "Runs a spore and waits until it answers at its path. A running version keeps "
-            + "serving until the new one is healthy and warmed up.",
-    mixinStandardHelpOptions = true)
+            + "serving until the new one is healthy and warmed up.")
 final class RunCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption target;

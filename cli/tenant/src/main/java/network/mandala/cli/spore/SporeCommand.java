@@ -6,7 +6,6 @@ import picocli.CommandLine.Command;
 @Command(
     name = "spore",
     description = "Signs programs as spores, checks, publishes and runs them.",
-    mixinStandardHelpOptions = true,
     subcommands = {
       KeygenCommand.class,
       BuildCommand.class,

@@ -6,10 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Shows how a Spore is. */
-@Command(
-    name = "status",
-    description = "Shows the status of a spore, and how to fix a problem.",
-    mixinStandardHelpOptions = true)
+@Command(name = "status", description = "Shows the status of a spore, and how to fix a problem.")
 final class StatusCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption target;

@@ -9,8 +9,7 @@ import picocli.CommandLine.Mixin;
 /** Takes the path away and ends all instances; the Spore stays, and can be run again. */
 @Command(
     name = "stop",
-    description = "Stops a spore: no path, no instances. 'run' or 'promote' starts it again.",
-    mixinStandardHelpOptions = true)
+    description = "Stops a spore: no path, no instances. 'run' or 'promote' starts it again.")
 final class StopCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption target;

@@ -12,8 +12,7 @@ import picocli.CommandLine.Parameters;
 /** Lets a project run what a key has signed. */
 @Command(
     name = "trust",
-    description = "Adds a trusted signer to a project, or replaces the key of an existing one.",
-    mixinStandardHelpOptions = true)
+    description = "Adds a trusted signer to a project, or replaces the key of an existing one.")
 final class TrustCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption target;

@@ -12,8 +12,7 @@ import picocli.CommandLine.Option;
     name = "verify",
     description =
         "Checks the container, the hash and the signature of a spore, and with --public-key who"
-            + " signed it. Exit code 1 if anything is wrong, with the part that is at fault.",
-    mixinStandardHelpOptions = true)
+            + " signed it. Exit code 1 if anything is wrong, with the part that is at fault.")
 final class VerifyCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private SporeSource source;

@@ -15,14 +15,13 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "token",
     description =
-        "Manages tokens (mt_...) for CI, assistants and callers of agents. Each has one role in one project.",
-    mixinStandardHelpOptions = true)
+        "Manages tokens (mt_...) for CI, assistants and callers of agents. Each has one role in one project.")
 public final class TokenCommand {
   @Command(
       name = "create",
+      mixinStandardHelpOptions = true,
       description =
-          "Creates a token and prints it once. Use it as MANDALA_TOKEN, with --remote, or as the bearer token of a call to an agent.",
-      mixinStandardHelpOptions = true)
+          "Creates a token and prints it once. Use it as MANDALA_TOKEN, with --remote, or as the bearer token of a call to an agent.")
   void create(
       @Mixin OutputOption output,
       @Mixin LedgerTargetOption target,
@@ -115,9 +114,9 @@ public final class TokenCommand {
 
   @Command(
       name = "adopt",
+      mixinStandardHelpOptions = true,
       description =
-          "Makes you, an owner, the parent of a token, so that it outlasts the member who made it.",
-      mixinStandardHelpOptions = true)
+          "Makes you, an owner, the parent of a token, so that it outlasts the member who made it.")
   void adopt(
       @Mixin OutputOption output,
       @Mixin LedgerTargetOption target,
