@@ -31,4 +31,28 @@ public final class CanonicalJson {
   public static byte[] bytes(String json) {
     return of(json).getBytes(StandardCharsets.UTF_8);
   }
+
+  /** A string as section 3.2.2.2 of the RFC wants it, with its quotes. */
+  public static String quote(String text) {
+    var quoted = new StringBuilder(text.length() + 2).append('"');
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      switch (c) {
+        case '"', '\\' -> quoted.append('\\').append(c);
+        case '\b' -> quoted.append("\\b");
+        case '\t' -> quoted.append("\\t");
+        case '\n' -> quoted.append("\\n");
+        case '\f' -> quoted.append("\\f");
+        case '\r' -> quoted.append("\\r");
+        default -> {
+          if (c < ' ') {
+            quoted.append("\\u%04x".formatted((int) c));
+          } else {
+            quoted.append(c);
+          }
+        }
+      }
+    }
+    return quoted.append('"').toString();
+  }
 }

@@ -143,25 +143,6 @@ final class JsonText {
 
   /** A text in canonical JSON. */
   static String quote(String text) {
-    var quoted = new StringBuilder(text.length() + 2).append('"');
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      switch (c) {
-        case '"', '\\' -> quoted.append('\\').append(c);
-        case '\b' -> quoted.append("\\b");
-        case '\t' -> quoted.append("\\t");
-        case '\n' -> quoted.append("\\n");
-        case '\f' -> quoted.append("\\f");
-        case '\r' -> quoted.append("\\r");
-        default -> {
-          if (c < ' ') {
-            quoted.append("\\u%04x".formatted((int) c));
-          } else {
-            quoted.append(c);
-          }
-        }
-      }
-    }
-    return withEscapedHalves(quoted.append('"').toString());
+    return withEscapedHalves(CanonicalJson.quote(text));
   }
 }

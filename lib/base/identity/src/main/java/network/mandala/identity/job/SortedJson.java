@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import network.mandala.identity.CanonicalJson;
 
 /**
  * JSON as serde_json of the older nodes writes it: compact, members sorted by their bytes, and
@@ -27,7 +28,7 @@ public final class SortedJson {
   private static void append(StringBuilder json, Object value) {
     switch (value) {
       case null -> json.append("null");
-      case String text -> quote(json, text);
+      case String text -> json.append(CanonicalJson.quote(text));
       case Double number -> json.append(fraction(number));
       case Float number -> json.append(fraction(number.doubleValue()));
       case Number number -> json.append(number);
@@ -39,7 +40,7 @@ public final class SortedJson {
             .forEach(
                 member -> {
                   comma(json, '{');
-                  quote(json, member.getKey().toString());
+                  json.append(CanonicalJson.quote(member.getKey().toString()));
                   append(json.append(':'), member.getValue());
                 });
         json.append('}');
@@ -66,30 +67,6 @@ public final class SortedJson {
     if (json.charAt(json.length() - 1) != opening) {
       json.append(',');
     }
-  }
-
-  private static void quote(StringBuilder json, String text) {
-    json.append('"');
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      switch (c) {
-        case '"' -> json.append("\\\"");
-        case '\\' -> json.append("\\\\");
-        case '\b' -> json.append("\\b");
-        case '\f' -> json.append("\\f");
-        case '\n' -> json.append("\\n");
-        case '\r' -> json.append("\\r");
-        case '\t' -> json.append("\\t");
-        default -> {
-          if (c < ' ') {
-            json.append("\\u%04x".formatted((int) c));
-          } else {
-            json.append(c);
-          }
-        }
-      }
-    }
-    json.append('"');
   }
 
   /** The fewest digits that are read as the same number. */

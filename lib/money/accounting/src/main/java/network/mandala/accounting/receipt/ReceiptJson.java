@@ -9,12 +9,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import network.mandala.accounting.money.Millisatoshis;
 import network.mandala.accounting.money.Satoshis;
 import network.mandala.accounting.usage.Meter;
 import network.mandala.accounting.usage.MeterItem;
 import network.mandala.accounting.usage.Window;
+import network.mandala.identity.CanonicalJson;
 
 /** Receipts as canonical JSON. Integers are strings: a number in JSON is a double. */
 public final class ReceiptJson {
@@ -227,28 +227,7 @@ public final class ReceiptJson {
     json.append(name).append('"').append(value).append('"');
   }
 
-  /** As RFC 8785 section 3.2.2.2 wants strings. */
   private static void text(StringBuilder json, String name, String value) {
-    json.append(name).append('"');
-    for (int i = 0; i < value.length(); i++) {
-      char c = value.charAt(i);
-      switch (c) {
-        case '"' -> json.append("\\\"");
-        case '\\' -> json.append("\\\\");
-        case '\b' -> json.append("\\b");
-        case '\f' -> json.append("\\f");
-        case '\n' -> json.append("\\n");
-        case '\r' -> json.append("\\r");
-        case '\t' -> json.append("\\t");
-        default -> {
-          if (c < ' ') {
-            json.append("\\u00").append(HexFormat.of().toHexDigits((byte) c));
-          } else {
-            json.append(c);
-          }
-        }
-      }
-    }
-    json.append('"');
+    json.append(name).append(CanonicalJson.quote(value));
   }
 }
