@@ -2,10 +2,8 @@ package network.mandala.cli.fedai;
 
 import java.security.SecureRandom;
 import network.mandala.http.Json;
-import network.mandala.identity.fedai.Ed25519PrivateKey;
 import network.mandala.identity.fedai.EnvelopePrivateKey;
 import network.mandala.identity.fedai.KeyProfile;
-import network.mandala.identity.fedai.SchnorrPrivateKey;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -28,12 +26,7 @@ final class GenKeysCommand implements Runnable {
 
   @Override
   public void run() {
-    var random = new SecureRandom();
-    EnvelopePrivateKey key =
-        switch (profile) {
-          case SCHNORR -> SchnorrPrivateKey.generate(random);
-          case ED25519 -> Ed25519PrivateKey.generate(random);
-        };
+    var key = EnvelopePrivateKey.generate(profile, new SecureRandom());
     var pair =
         Json.object()
             .put("publicKey", key.publicKey().text())

@@ -2,10 +2,8 @@ package network.mandala.cli.infer;
 
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import network.mandala.identity.fedai.Ed25519PrivateKey;
 import network.mandala.identity.fedai.EnvelopePrivateKey;
 import network.mandala.identity.fedai.KeyProfile;
-import network.mandala.identity.fedai.SchnorrPrivateKey;
 import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,12 +35,7 @@ final class KeysGenCommand implements Runnable {
 
   @Override
   public void run() {
-    var random = new SecureRandom();
-    EnvelopePrivateKey key =
-        switch (profile) {
-          case SCHNORR -> SchnorrPrivateKey.generate(random);
-          case ED25519 -> Ed25519PrivateKey.generate(random);
-        };
+    var key = EnvelopePrivateKey.generate(profile, new SecureRandom());
     new EnvelopeKeyFile(file).write(key);
     var ways = KeyView.of(key.publicKey());
     var console = output.console();

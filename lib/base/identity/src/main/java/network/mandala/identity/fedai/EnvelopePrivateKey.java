@@ -1,5 +1,6 @@
 package network.mandala.identity.fedai;
 
+import java.security.SecureRandom;
 import network.mandala.identity.InvalidKey;
 
 /** Signs envelopes; it never prints itself. Immutable and safe for any number of threads. */
@@ -13,6 +14,13 @@ public sealed interface EnvelopePrivateKey permits SchnorrPrivateKey, Ed25519Pri
 
   /** The key itself, for a file that only its owner may read: nsec, or PEM. */
   String export();
+
+  static EnvelopePrivateKey generate(KeyProfile profile, SecureRandom random) {
+    return switch (profile) {
+      case SCHNORR -> SchnorrPrivateKey.generate(random);
+      case ED25519 -> Ed25519PrivateKey.generate(random);
+    };
+  }
 
   /**
    * Reads a key; its form says which generation it is of: nsec is Schnorr, PEM is Ed25519.

@@ -1,12 +1,11 @@
 package network.mandala.ledger.code;
 
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.text.Normalizer;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import network.mandala.identity.Sha256;
 
 /** 100 random bits in Crockford's Base32, which has no letters that look like digits. */
 public final class Code {
@@ -63,12 +62,7 @@ public final class Code {
   }
 
   byte[] hash() {
-    try {
-      return MessageDigest.getInstance("SHA-256")
-          .digest(symbols.getBytes(StandardCharsets.US_ASCII));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    return Sha256.of(symbols.getBytes(StandardCharsets.US_ASCII));
   }
 
   @Override
