@@ -16,6 +16,7 @@ import network.mandala.http.Json;
 import network.mandala.mesh.log.Log;
 import network.mandala.mesh.message.Messages;
 import network.mandala.mesh.sandbox.Isolation;
+import network.mandala.terminal.AtExit;
 import network.mandala.terminal.Failure;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -94,16 +95,11 @@ final class RunCommand implements Callable<Integer> {
 
   private static void serve(RunningMesh mesh) throws IOException, InterruptedException {
     var stopped = new CountDownLatch(1);
-    var onSignal = Thread.ofPlatform().name("stop").unstarted(() -> stop(mesh, stopped));
-    Runtime.getRuntime().addShutdownHook(onSignal);
+    var onSignal = new AtExit(() -> stop(mesh, stopped));
     try {
       mesh.run();
     } finally {
-      try {
-        Runtime.getRuntime().removeShutdownHook(onSignal);
-      } catch (IllegalStateException _) {
-        // It is running, and waits for the mesh.
-      }
+      onSignal.cancel();
       stopped.countDown();
     }
   }

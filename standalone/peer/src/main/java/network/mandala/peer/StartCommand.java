@@ -11,6 +11,7 @@ import network.mandala.identity.fedai.Ed25519PrivateKey;
 import network.mandala.peer.config.Setting;
 import network.mandala.peer.log.LogFormat;
 import network.mandala.peer.log.PeerLogging;
+import network.mandala.terminal.AtExit;
 import network.mandala.terminal.Failure;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
@@ -49,16 +50,15 @@ final class StartCommand extends PeerCommand {
     var failure = new LinkedBlockingQueue<Failure>();
     var stopped = new CountDownLatch(1);
     var main = Thread.currentThread();
-    var onSignal = Thread.ofPlatform().name("stop").unstarted(() -> stop(main, stopped));
     var peer = new RunningPeer(config, failure::add, Clock.systemUTC());
-    Runtime.getRuntime().addShutdownHook(onSignal);
+    var onSignal = new AtExit(() -> stop(main, stopped));
     try {
       peer.start(version);
       throw failure.take();
     } catch (InterruptedException _) {
       log.info("Shutting down");
     } finally {
-      removeUnlessRunning(onSignal);
+      onSignal.cancel();
       peer.stop();
       stopped.countDown();
     }
@@ -76,13 +76,5 @@ final class StartCommand extends PeerCommand {
     LoggerFactory.getLogger(StartCommand.class)
         .info(isClean ? "Stopped" : "Stopped before all parts had ended");
     Runtime.getRuntime().halt(isClean ? ExitCode.OK : ExitCode.SOFTWARE);
-  }
-
-  private static void removeUnlessRunning(Thread hook) {
-    try {
-      Runtime.getRuntime().removeShutdownHook(hook);
-    } catch (IllegalStateException _) {
-      // It waits for the peer to stop.
-    }
   }
 }

@@ -21,12 +21,12 @@ import javax.net.ssl.SSLContext;
 import network.mandala.admin.doctor.Finding.Result;
 import network.mandala.cli.connection.Target;
 import network.mandala.cli.console.FailureReport;
-import network.mandala.cli.exec.AtExit;
 import network.mandala.cli.model.Models;
 import network.mandala.registry.artifact.Folders;
 import network.mandala.tenant.api.request.Engine;
 import network.mandala.tenant.kubeconfig.LedgerAccess;
 import network.mandala.tenant.kubeconfig.LedgerFailure;
+import network.mandala.terminal.AtExit;
 import network.mandala.terminal.Console;
 import network.mandala.terminal.Failure;
 

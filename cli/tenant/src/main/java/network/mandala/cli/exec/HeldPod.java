@@ -10,6 +10,7 @@ import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.request.Engine;
 import network.mandala.tenant.service.progress.Progress;
+import network.mandala.terminal.AtExit;
 import network.mandala.terminal.Console;
 
 /** A one-off pod, kept for as long as this is open. */

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import network.mandala.tenant.api.exec.TerminalSize;
+import network.mandala.terminal.AtExit;
 
 /**
  * The terminal that a person sits at. While it is raw, each key goes where the command runs, Ctrl-C

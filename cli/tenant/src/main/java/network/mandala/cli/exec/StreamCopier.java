@@ -6,6 +6,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import network.mandala.tenant.api.exec.ExecEvent;
 import network.mandala.tenant.api.exec.ExecSession;
+import network.mandala.terminal.AtExit;
 import network.mandala.terminal.Failure;
 import sun.misc.Signal;
 

@@ -3,6 +3,7 @@ package network.mandala.cli.network;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import network.mandala.terminal.AtExit;
 
 /**
  * Turns Ctrl-C into an interrupt of the thread that creates it, and keeps the process alive until
@@ -12,13 +13,13 @@ final class Interruption implements AutoCloseable {
   private static final Duration GRACE = Duration.ofSeconds(15);
 
   private final Thread owner = Thread.currentThread();
-  private final Thread hook = new Thread(this::interruptAndWait, "interruption");
   private final CountDownLatch closed = new CountDownLatch(1);
+  private final AtExit hook;
   private boolean isArmed = true;
   private boolean hasHappened;
 
   Interruption() {
-    Runtime.getRuntime().addShutdownHook(hook);
+    hook = new AtExit(this::interruptAndWait);
   }
 
   /** From now on Ctrl-C only waits, so that what was paid for is shown and stored. */
@@ -48,10 +49,6 @@ final class Interruption implements AutoCloseable {
   @Override
   public void close() {
     closed.countDown();
-    try {
-      Runtime.getRuntime().removeShutdownHook(hook);
-    } catch (IllegalStateException _) {
-      // The process is ending.
-    }
+    hook.cancel();
   }
 }

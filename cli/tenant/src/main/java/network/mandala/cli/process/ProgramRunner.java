@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import network.mandala.terminal.AtExit;
 import network.mandala.terminal.Console;
 import network.mandala.terminal.Failure;
 
@@ -51,7 +52,7 @@ public final class ProgramRunner {
       Files.createDirectories(logs);
       Process process =
           builder(program).redirectErrorStream(true).redirectOutput(log.toFile()).start();
-      try (var _ = new StopsWithUs(process)) {
+      try (var _ = new AtExit(() -> stop(process))) {
         process.getOutputStream().close();
         return waitFor(process, program, started);
       }
@@ -73,7 +74,7 @@ public final class ProgramRunner {
     console.progress(program.title());
     try {
       Process process = builder(program).start();
-      try (var _ = new StopsWithUs(process)) {
+      try (var _ = new AtExit(() -> stop(process))) {
         process.getOutputStream().close();
         var last = new AtomicReference<>("it did not say why");
         var told = Thread.ofVirtual().start(() -> tell(process, last));
@@ -146,32 +147,11 @@ public final class ProgramRunner {
     }
   }
 
-  /** A process that does not outlive the wait for it, nor this JVM. */
-  private static final class StopsWithUs implements AutoCloseable {
-    private final Process process;
-    private final Thread hook;
-
-    StopsWithUs(Process process) {
-      this.process = process;
-      this.hook = new Thread(this::stop, "stop-" + process.pid());
-      Runtime.getRuntime().addShutdownHook(hook);
-    }
-
-    @Override
-    public void close() {
-      stop();
-      try {
-        Runtime.getRuntime().removeShutdownHook(hook);
-      } catch (IllegalStateException e) {
-        // The JVM is going down: the hook runs by itself.
-      }
-    }
-
-    private void stop() {
-      if (process.isAlive()) {
-        process.descendants().forEach(ProcessHandle::destroy);
-        process.destroy();
-      }
+  /** A process must not outlive the wait for it, nor this JVM. */
+  private static void stop(Process process) {
+    if (process.isAlive()) {
+      process.descendants().forEach(ProcessHandle::destroy);
+      process.destroy();
     }
   }
 }

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import network.mandala.identity.spore.SporePublicKey;
 import network.mandala.identity.spore.SporeSigner;
+import network.mandala.terminal.AtExit;
 import network.mandala.terminal.Failure;
 import network.mandala.terminal.file.TemporaryFile;
 
@@ -49,9 +50,7 @@ record CommandSigner(String command, SporePublicKey publicKey, Duration timeout)
       throws IOException, InterruptedException, ExecutionException, TimeoutException {
     long end = System.nanoTime() + timeout.toNanos();
     var process = start(message);
-    var hook = new Thread(() -> kill(process));
-    Runtime.getRuntime().addShutdownHook(hook);
-    try {
+    try (var _ = new AtExit(() -> kill(process))) {
       var reading =
           new FutureTask<>(() -> process.getInputStream().readNBytes(MAX_OUTPUT_BYTES + 1));
       Thread.ofPlatform().daemon().start(reading);
@@ -68,9 +67,6 @@ record CommandSigner(String command, SporePublicKey publicKey, Duration timeout)
                 .formatted(process.exitValue(), Files.size(message)));
       }
       return output;
-    } finally {
-      kill(process);
-      remove(hook);
     }
   }
 
@@ -93,14 +89,6 @@ record CommandSigner(String command, SporePublicKey publicKey, Duration timeout)
       var children = process.descendants().toList();
       process.toHandle().destroyForcibly();
       children.forEach(ProcessHandle::destroyForcibly);
-    }
-  }
-
-  private static void remove(Thread hook) {
-    try {
-      Runtime.getRuntime().removeShutdownHook(hook);
-    } catch (IllegalStateException _) {
-      // This process is ending, and the hook is running.
     }
   }
 

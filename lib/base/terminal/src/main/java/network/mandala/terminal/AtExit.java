@@ -1,4 +1,4 @@
-package network.mandala.cli.exec;
+package network.mandala.terminal;
 
 /** Does something when it is closed, or when the process is ended before. */
 public final class AtExit implements AutoCloseable {
