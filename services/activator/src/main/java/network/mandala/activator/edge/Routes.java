@@ -5,7 +5,6 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
-import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.util.List;
 import java.util.Map;
@@ -14,10 +13,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
 import network.mandala.activator.endpoint.Endpoints;
 import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.spore.Spore;
+import network.mandala.kubernetes.AnyChange;
 import network.mandala.proxy.Route;
 
 /** Keeps the routes of all spores current. They survive an API server outage. Thread-safe. */
@@ -53,8 +52,8 @@ final class Routes implements AutoCloseable {
             .withLabels(Endpoints.OF_PODS)
             .runnableInformer(0)
             .addIndexers(Map.of(BY_APP, slice -> List.of(key(slice, Endpoints.service(slice)))));
-    spores.addEventHandler(changes(spore -> spore.getMetadata().getName()));
-    slices.addEventHandler(changes(Endpoints::service));
+    spores.addEventHandler(new AnyChange<>(spore -> refresh(spore.getMetadata().getName())));
+    slices.addEventHandler(new AnyChange<>(slice -> refresh(Endpoints.service(slice))));
   }
 
   /** Returns when the caches have synced, however long the API server is away. */
@@ -98,25 +97,6 @@ final class Routes implements AutoCloseable {
     } else {
       known.replace(endpoints);
     }
-  }
-
-  private <T> ResourceEventHandler<T> changes(Function<T, String> app) {
-    return new ResourceEventHandler<>() {
-      @Override
-      public void onAdd(T added) {
-        refresh(app.apply(added));
-      }
-
-      @Override
-      public void onUpdate(T before, T now) {
-        refresh(app.apply(now));
-      }
-
-      @Override
-      public void onDelete(T deleted, boolean stateUnknown) {
-        refresh(app.apply(deleted));
-      }
-    };
   }
 
   private static String key(HasMetadata of, String app) {

@@ -3,7 +3,6 @@ package network.mandala.gateway.cluster;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.net.URI;
 import java.time.Duration;
@@ -15,7 +14,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import network.mandala.crds.metadata.LabelKeys;
@@ -32,6 +30,7 @@ import network.mandala.inference.client.CompletionRequest;
 import network.mandala.inference.client.Estimate;
 import network.mandala.inference.client.ModelBackend;
 import network.mandala.inference.client.RunnerSettings;
+import network.mandala.kubernetes.AnyChange;
 import network.mandala.kubernetes.KubernetesClients;
 
 /**
@@ -99,14 +98,14 @@ public final class ClusterPools implements Pools {
             .runnableInformer(0)
             .addIndexers(Map.of(BY_RUNNER, slice -> List.of(runnerOf(slice))));
     keys = new EndpointKeys(client, namespace);
-    runners.addEventHandler(changes(runner -> refresh(key(runner))));
-    slices.addEventHandler(changes(slice -> refresh(runnerOf(slice))));
+    runners.addEventHandler(new AnyChange<>(runner -> refresh(key(runner))));
+    slices.addEventHandler(new AnyChange<>(slice -> refresh(runnerOf(slice))));
     // Retry forever: there is nothing to serve without the API server.
     runners.exceptionHandler((started, problem) -> true);
     slices.exceptionHandler((started, problem) -> true);
     runners.start();
     slices.start();
-    keys.start(changes(secret -> refreshEndpoints()));
+    keys.start(new AnyChange<>(secret -> refreshEndpoints()));
   }
 
   private void refreshEndpoints() {
@@ -157,25 +156,6 @@ public final class ClusterPools implements Pools {
                     .map(why -> "Runner %s: %s".formatted(runner.getMetadata().getName(), why))
                     .stream())
         .findFirst();
-  }
-
-  private static <T> ResourceEventHandler<T> changes(Consumer<T> changed) {
-    return new ResourceEventHandler<>() {
-      @Override
-      public void onAdd(T added) {
-        changed.accept(added);
-      }
-
-      @Override
-      public void onUpdate(T before, T now) {
-        changed.accept(now);
-      }
-
-      @Override
-      public void onDelete(T deleted, boolean stateUnknown) {
-        changed.accept(deleted);
-      }
-    };
   }
 
   private static String key(HasMetadata runner) {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.runner.Runner;
+import network.mandala.kubernetes.AnyChange;
 
 /** Caches what the market needs of the cluster. {@link #observe} is for one thread. */
 public final class ClusterWatch implements AutoCloseable {
@@ -29,7 +30,10 @@ public final class ClusterWatch implements AutoCloseable {
       Clock clock) {
     this.sharedProjects = Set.copyOf(sharedProjects);
     runners = client.resources(Runner.class).inAnyNamespace().runnableInformer(0);
-    runners.addEventHandler(new AnyChange<>(onChange)).exceptionHandler((_, _) -> true).start();
+    runners
+        .addEventHandler(new AnyChange<>(_ -> onChange.run()))
+        .exceptionHandler((_, _) -> true)
+        .start();
     projects =
         payingProjects.stream()
             .map(name -> new ProjectWatch(client, name, onChange, clock))

@@ -13,6 +13,7 @@ import java.util.concurrent.Future;
 import network.mandala.crds.job.InferenceJob;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
+import network.mandala.kubernetes.AnyChange;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,7 +55,10 @@ final class ProjectWatch implements AutoCloseable {
     this.onChange = onChange;
     this.clock = clock;
     project = client.resources(Project.class).withName(name).runnableInformer(0);
-    project.addEventHandler(new AnyChange<>(onChange)).exceptionHandler((_, _) -> true).start();
+    project
+        .addEventHandler(new AnyChange<>(_ -> onChange.run()))
+        .exceptionHandler((_, _) -> true)
+        .start();
   }
 
   String name() {
@@ -132,7 +136,7 @@ final class ProjectWatch implements AutoCloseable {
             .inNamespace(Namespaces.ofProject(name))
             .withLabels(ClusterState.LABELS)
             .runnableInformer(0)
-            .addEventHandler(new AnyChange<>(onChange))
+            .addEventHandler(new AnyChange<>(_ -> onChange.run()))
             .exceptionHandler((isStarted, _) -> isStarted);
     var listed = informer.start().toCompletableFuture();
     return new JobWatch(projectUid, informer, listed, clock.instant().plus(RETRY));
