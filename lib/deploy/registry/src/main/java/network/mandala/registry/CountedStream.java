@@ -1,11 +1,10 @@
 package network.mandala.registry;
 
-import java.io.FilterInputStream;
-import java.io.IOException;
 import java.io.InputStream;
+import org.apache.commons.io.input.ProxyInputStream;
 
 /** Reports what is read from it. */
-public final class CountedStream extends FilterInputStream {
+public final class CountedStream extends ProxyInputStream {
   private final long total;
   private final Progress progress;
   private long done;
@@ -17,20 +16,7 @@ public final class CountedStream extends FilterInputStream {
   }
 
   @Override
-  public int read() throws IOException {
-    int value = super.read();
-    count(value < 0 ? 0 : 1);
-    return value;
-  }
-
-  @Override
-  public int read(byte[] buffer, int offset, int length) throws IOException {
-    int read = super.read(buffer, offset, length);
-    count(read);
-    return read;
-  }
-
-  private void count(int read) {
+  protected void afterRead(int read) {
     if (read > 0) {
       done += read;
       progress.moved(done, total);

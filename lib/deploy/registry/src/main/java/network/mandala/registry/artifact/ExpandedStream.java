@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.input.BoundedInputStream;
 
 /**
  * The expanded bytes of an archive: stops a bomb while it expands, and puts damage into a person's
@@ -20,13 +22,13 @@ final class ExpandedStream extends FilterInputStream {
 
   static final String CUT_OFF = "The source archive is cut off: push it again.";
 
-  private final CompressedStream compressed;
+  private final BoundedInputStream compressed;
   private final Limits limits;
   private long expanded;
   private long headerBudget = Long.MAX_VALUE;
   private boolean inContent;
 
-  private ExpandedStream(CompressedStream compressed, Limits limits) throws IOException {
+  private ExpandedStream(BoundedInputStream compressed, Limits limits) throws IOException {
     super(new GZIPInputStream(compressed, 8 * 1024));
     this.compressed = compressed;
     this.limits = limits;
@@ -34,7 +36,7 @@ final class ExpandedStream extends FilterInputStream {
 
   static ExpandedStream open(InputStream archive, Limits limits) throws IOException {
     try {
-      return new ExpandedStream(new CompressedStream(archive), limits);
+      return new ExpandedStream(BoundedInputStream.builder().setInputStream(archive).get(), limits);
     } catch (EOFException e) {
       throw new SourceInvalid(
           "The source is empty or cut off: it is not a gzipped tar archive. Push it again.", e);
@@ -94,7 +96,7 @@ final class ExpandedStream extends FilterInputStream {
               + " bytes: it was not packed by a known tool.");
     }
     limits.requireBytes(Math.max(0, expanded - archiveOverhead()));
-    limits.requireRatio(expanded, compressed.count());
+    limits.requireRatio(expanded, compressed.getCount());
   }
 
   /**
@@ -108,41 +110,6 @@ final class ExpandedStream extends FilterInputStream {
   @Override
   public long skip(long count) throws IOException {
     // Skipped bytes are expanded all the same: they must be counted.
-    byte[] buffer = new byte[(int) Math.min(8192, Math.max(1, count))];
-    long done = 0;
-    while (done < count) {
-      int read = read(buffer, 0, (int) Math.min(buffer.length, count - done));
-      if (read < 0) {
-        break;
-      }
-      done += read;
-    }
-    return done;
-  }
-
-  private static final class CompressedStream extends FilterInputStream {
-    private long count;
-
-    CompressedStream(InputStream in) {
-      super(in);
-    }
-
-    long count() {
-      return count;
-    }
-
-    @Override
-    public int read() throws IOException {
-      int value = super.read();
-      count += value < 0 ? 0 : 1;
-      return value;
-    }
-
-    @Override
-    public int read(byte[] buffer, int offset, int length) throws IOException {
-      int read = super.read(buffer, offset, length);
-      count += Math.max(0, read);
-      return read;
-    }
+    return IOUtils.skip(this, count);
   }
 }

@@ -2,7 +2,6 @@ package network.mandala.registry.artifact;
 
 import static network.mandala.registry.artifact.EntryPath.quote;
 
-import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +22,7 @@ import network.mandala.registry.artifact.UniquePaths.Kind;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
+import org.apache.commons.io.output.CountingOutputStream;
 
 /** Packs one folder; used once. */
 final class Packer {
@@ -97,8 +97,9 @@ final class Packer {
       }
     }
     // Said here rather than when it is unpacked, by a build.
-    limits.requireRatio(bytes, packed.count());
-    return new Packed(book.files(), bytes, packed.count(), leftOut.stream().sorted().toList());
+    limits.requireRatio(bytes, packed.getByteCount());
+    return new Packed(
+        book.files(), bytes, packed.getByteCount(), leftOut.stream().sorted().toList());
   }
 
   private void collect(Path parent, String prefix) throws IOException {
@@ -210,29 +211,5 @@ final class Packer {
     var posix = Files.getFileAttributeView(file, PosixFileAttributeView.class);
     return posix != null
         && posix.readAttributes().permissions().contains(PosixFilePermission.OWNER_EXECUTE);
-  }
-
-  private static final class CountingOutputStream extends FilterOutputStream {
-    private long count;
-
-    CountingOutputStream(OutputStream out) {
-      super(out);
-    }
-
-    long count() {
-      return count;
-    }
-
-    @Override
-    public void write(int value) throws IOException {
-      out.write(value);
-      count++;
-    }
-
-    @Override
-    public void write(byte[] buffer, int offset, int length) throws IOException {
-      out.write(buffer, offset, length);
-      count += length;
-    }
   }
 }

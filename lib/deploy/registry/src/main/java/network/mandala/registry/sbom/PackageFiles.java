@@ -1,7 +1,6 @@
 package network.mandala.registry.sbom;
 
 import java.io.BufferedInputStream;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -13,6 +12,8 @@ import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.input.ProxyInputStream;
 
 /**
  * Those files of an image by which package managers know what they have installed, and the list of
@@ -153,39 +154,23 @@ public final class PackageFiles {
   }
 
   /** A layer of zeros expands forever. */
-  private final class Counted extends FilterInputStream {
+  private final class Counted extends ProxyInputStream {
     Counted(InputStream in) {
       super(in);
     }
 
     @Override
-    public int read() throws IOException {
-      var one = new byte[1];
-      return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-    }
-
-    @Override
-    public int read(byte[] buffer, int offset, int length) throws IOException {
-      int count = super.read(buffer, offset, length);
+    protected void afterRead(int count) throws IOException {
       read += Math.max(0, count);
       if (read > maxBytes) {
         throw new IOException("the layers are too large");
       }
-      return count;
     }
 
     @Override
     public long skip(long count) throws IOException {
-      var buffer = new byte[(int) Math.min(64 * 1024, Math.max(1, count))];
-      long done = 0;
-      while (done < count) {
-        int some = read(buffer, 0, (int) Math.min(buffer.length, count - done));
-        if (some < 0) {
-          break;
-        }
-        done += some;
-      }
-      return done;
+      // Skipped bytes are expanded all the same, so they are read and counted.
+      return IOUtils.skip(this, count);
     }
   }
 }
