@@ -1,7 +1,6 @@
 package network.mandala.inference.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -15,16 +14,7 @@ final class ContractRunner extends HttpRunner {
 
   @Override
   public List<ModelFacts> models() {
-    var models = new ArrayList<ModelFacts>();
-    for (var model : client.get("/models").path("models")) {
-      if (model.path("id").isTextual()) {
-        models.add(
-            new ModelFacts(
-                model.path("id").asText(),
-                model.path("contextWindow").asInt(settings.contextWindow())));
-      }
-    }
-    return models.isEmpty() ? List.of(settings.defaultModel()) : List.copyOf(models);
+    return listedModels(client.get("/models").path("models"), "contextWindow");
   }
 
   @Override

@@ -2,6 +2,8 @@ package network.mandala.inference.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
@@ -40,6 +42,20 @@ abstract sealed class HttpRunner implements ModelBackend
       }
       throw e;
     }
+  }
+
+  /** The models that a runner lists, or the configured one if it lists none. */
+  List<ModelFacts> listedModels(JsonNode list, String contextWindowField) {
+    var models = new ArrayList<ModelFacts>();
+    for (var model : list) {
+      if (model.path("id").isTextual()) {
+        models.add(
+            new ModelFacts(
+                model.path("id").asText(),
+                model.path(contextWindowField).asInt(settings.contextWindow())));
+      }
+    }
+    return models.isEmpty() ? List.of(settings.defaultModel()) : List.copyOf(models);
   }
 
   /** The endpoint of vLLM and the runner image. */

@@ -2,7 +2,6 @@ package network.mandala.inference.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -20,16 +19,7 @@ sealed class VllmRunner extends HttpRunner permits OpenAiRunner {
 
   @Override
   public List<ModelFacts> models() {
-    var models = new ArrayList<ModelFacts>();
-    for (var model : client.get("/v1/models").path("data")) {
-      if (model.path("id").isTextual()) {
-        models.add(
-            new ModelFacts(
-                model.path("id").asText(),
-                model.path("max_model_len").asInt(settings.contextWindow())));
-      }
-    }
-    return models.isEmpty() ? List.of(settings.defaultModel()) : List.copyOf(models);
+    return listedModels(client.get("/v1/models").path("data"), "max_model_len");
   }
 
   @Override
