@@ -2,15 +2,16 @@ package network.mandala.benchmarks;
 
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.condition.StatusConditions;
 import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectSpec;
@@ -46,8 +47,7 @@ final class Bench implements AutoCloseable {
             p ->
                 p != null
                     && p.getStatus() != null
-                    && p.getStatus().conditions().stream()
-                        .anyMatch(c -> c.getType().equals("Ready") && c.getStatus().equals("True")),
+                    && StatusConditions.isTrue(p.getStatus().conditions(), "Ready"),
             PATIENCE_SECONDS,
             TimeUnit.SECONDS);
   }
@@ -131,17 +131,11 @@ final class Bench implements AutoCloseable {
             .pods()
             .inNamespace(NAMESPACE)
             .withLabel(label, value)
-            .informOnCondition(pods -> pods.stream().anyMatch(Bench::isReady))
+            .informOnCondition(pods -> pods.stream().anyMatch(Readiness::isPodReady))
             .thenApply(_ -> System.nanoTime());
     long start = System.nanoTime();
     create.run();
     return Duration.ofNanos(ready.get(PATIENCE_SECONDS, TimeUnit.SECONDS) - start);
-  }
-
-  private static boolean isReady(Pod pod) {
-    return pod.getStatus() != null
-        && pod.getStatus().getConditions().stream()
-            .anyMatch(c -> c.getType().equals("Ready") && c.getStatus().equals("True"));
   }
 
   private void awaitNoPods(String label, String value) {

@@ -6,10 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import network.mandala.cli.process.Program;
 import network.mandala.cli.process.ProgramRunner;
+import network.mandala.registry.artifact.Folders;
 import network.mandala.terminal.file.Checkout;
 
 /**
@@ -66,10 +66,6 @@ final class HelmUpgrade implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    try (var files = Files.walk(folder)) {
-      for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
+    Folders.delete(folder);
   }
 }

@@ -1,6 +1,7 @@
 package network.mandala.market.capacity;
 
 import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 
 /** Decides what a node has left for agents. Pure. */
 final class NodeCapacity {
@@ -10,7 +11,7 @@ final class NodeCapacity {
    * @param requested by the pods on it
    */
   static Resources free(Node node, Resources requested) {
-    if (!isReady(node) || Boolean.TRUE.equals(node.getSpec().getUnschedulable())) {
+    if (!Readiness.isNodeReady(node) || Boolean.TRUE.equals(node.getSpec().getUnschedulable())) {
       return Resources.NONE;
     }
     var left = Resources.of(node.getStatus().getAllocatable()).minus(requested);
@@ -28,11 +29,5 @@ final class NodeCapacity {
       return Resources.NONE;
     }
     return taints.isEmpty() ? left : new Resources(0, 0, left.gpus(), left.pods());
-  }
-
-  private static boolean isReady(Node node) {
-    return node.getStatus() != null
-        && node.getStatus().getConditions().stream()
-            .anyMatch(it -> it.getType().equals("Ready") && it.getStatus().equals("True"));
   }
 }
