@@ -10,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 
 /** A start, a request for an agent that never answers, and calls of an agent with a price. */
@@ -74,11 +73,6 @@ public final class ActivatorTraining implements Training {
     token = Files.writeString(folder.resolve("token"), "training");
     port = Waiting.freePort();
     accessPort = Waiting.freePort();
-  }
-
-  @Override
-  public List<String> arguments() {
-    return List.of();
   }
 
   @Override

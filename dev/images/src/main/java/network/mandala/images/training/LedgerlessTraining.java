@@ -1,13 +1,9 @@
 package network.mandala.images.training;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 
 /** A start beside a ledger that is not there yet, and a look at the program's metrics. */
@@ -102,29 +98,14 @@ public final class LedgerlessTraining implements Training {
   }
 
   @Override
-  public List<String> arguments() {
-    return List.of();
-  }
-
-  @Override
   public Map<String, String> environment() {
     return Map.of("MANDALA_CONFIG", configuration.toString());
   }
 
   @Override
   public void awaitEnd(Process process) throws InterruptedException {
-    Waiting.await(program, process, LONGEST, "metrics", this::hasMetrics);
+    Waiting.await(program, process, LONGEST, "metrics", () -> Waiting.showsMetric(port, metric));
     Thread.sleep(AFTERWARDS.toMillis());
-  }
-
-  private boolean hasMetrics() {
-    try (InputStream in =
-        URI.create("http://127.0.0.1:%d/metrics".formatted(port)).toURL().openStream()) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8).contains(metric);
-    } catch (IOException e) {
-      // It has not started yet.
-      return false;
-    }
   }
 
   @Override

@@ -1,12 +1,9 @@
 package network.mandala.images.training;
 
 import java.io.IOException;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 
 /** A start in an empty cluster, up to listening for peers on the loopback address. */
@@ -45,11 +42,6 @@ public final class MarketTraining implements Training {
   }
 
   @Override
-  public List<String> arguments() {
-    return List.of();
-  }
-
-  @Override
   public Map<String, String> environment() {
     var environment = cluster.environment(authority);
     environment.put("MANDALA_CONFIG", configuration.toString());
@@ -58,18 +50,13 @@ public final class MarketTraining implements Training {
 
   @Override
   public void awaitEnd(Process process) throws InterruptedException {
-    Waiting.await("market", process, LONGEST, "count of peers", this::countsPeers);
+    Waiting.await(
+        "market",
+        process,
+        LONGEST,
+        "count of peers",
+        () -> Waiting.showsMetric(port, "mandala_market_peers"));
     Thread.sleep(AFTERWARDS);
-  }
-
-  private boolean countsPeers() {
-    var metrics = URI.create("http://127.0.0.1:%d/metrics".formatted(port));
-    try (var in = metrics.toURL().openStream()) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8).contains("mandala_market_peers");
-    } catch (IOException e) {
-      // It has not started yet.
-      return false;
-    }
   }
 
   @Override

@@ -92,11 +92,6 @@ public final class OperatorTraining implements Training {
   }
 
   @Override
-  public List<String> arguments() {
-    return List.of();
-  }
-
-  @Override
   public Map<String, String> environment() {
     var environment = cluster.environment(authority);
     environment.put("MANDALA_CONFIG", configuration.toString());

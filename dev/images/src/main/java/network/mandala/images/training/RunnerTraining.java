@@ -7,7 +7,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 
 /** A few answers of the mock: a model is loaded by llama.cpp, not by the program itself. */
@@ -28,11 +27,6 @@ public final class RunnerTraining implements Training {
   private final int port = Waiting.freePort();
 
   public RunnerTraining() throws IOException {}
-
-  @Override
-  public List<String> arguments() {
-    return List.of();
-  }
 
   @Override
   public Map<String, String> environment() {

@@ -7,7 +7,9 @@ import java.util.Map;
 /** A short, typical use of a program, whose loaded classes are worth keeping. */
 public interface Training extends AutoCloseable {
 
-  List<String> arguments();
+  default List<String> arguments() {
+    return List.of();
+  }
 
   Map<String, String> environment();
 

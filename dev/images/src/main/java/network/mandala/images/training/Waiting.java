@@ -3,6 +3,8 @@ package network.mandala.images.training;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
@@ -31,6 +33,16 @@ final class Waiting {
     if (!done) {
       System.err.printf(
           "%s: the training saw no %s, so that its class cache is incomplete%n", program, what);
+    }
+  }
+
+  /** False while the program has not started. */
+  static boolean showsMetric(int port, String metric) {
+    var metrics = URI.create("http://127.0.0.1:%d/metrics".formatted(port));
+    try (var in = metrics.toURL().openStream()) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8).contains(metric);
+    } catch (IOException e) {
+      return false;
     }
   }
 
