@@ -148,7 +148,7 @@ final class Assemble {
     try {
       return settings
           .sharedCache()
-          .flatMap(cache -> new DependencyLayers(settings, push, registry, cache).find(key));
+          .flatMap(cache -> new DependencyLayers(push, registry, cache).find(key));
     } catch (RegistryFault fault) {
       if (fault.kind() == RegistryFault.Kind.DENIED) {
         return Optional.empty();
@@ -184,7 +184,7 @@ final class Assemble {
   }
 
   private DependencyLayers layers(RegistryClient registry) {
-    return new DependencyLayers(settings, push, registry, settings.cache().orElseThrow());
+    return new DependencyLayers(push, registry, settings.cache().orElseThrow());
   }
 
   /** A program, or the site that its build has made. */

@@ -23,7 +23,6 @@ final class DependencyLayers {
   /** Registries take manifests of up to four megabytes. */
   private static final int MOST_PACKAGES_BYTES = 3_000_000;
 
-  private final Settings settings;
   private final ImagePush push;
   private final RegistryClient registry;
   private final Reference repository;
@@ -32,9 +31,7 @@ final class DependencyLayers {
    * @param repository of a project's cache
    * @param registry that it lies in
    */
-  DependencyLayers(
-      Settings settings, ImagePush push, RegistryClient registry, Reference repository) {
-    this.settings = settings;
+  DependencyLayers(ImagePush push, RegistryClient registry, Reference repository) {
     this.push = push;
     this.registry = registry;
     this.repository = repository.with("");

@@ -6,15 +6,12 @@ import network.mandala.gateway.infer.Access;
 import network.mandala.ledger.database.LedgerDatabase;
 import network.mandala.ledger.database.LedgerUnavailable;
 import network.mandala.runtime.PeriodicTasks;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The effective router access lists. Polls the database, and keeps the last result while it is
  * unavailable.
  */
 public final class Routers implements Supplier<Access>, AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(Routers.class);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
   private final JdbiRouterLists stored;

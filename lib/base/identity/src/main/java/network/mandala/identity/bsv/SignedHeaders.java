@@ -56,11 +56,6 @@ public final class SignedHeaders {
     return lowerCaseName.equals(CONTENT_TYPE) || isCovered(lowerCaseName);
   }
 
-  /** By name, sorted. */
-  public SortedMap<String, String> asMap() {
-    return new TreeMap<>(headers);
-  }
-
   void writeTo(ByteArrayOutputStream to) {
     Varint.write(to, headers.size());
     headers.forEach(

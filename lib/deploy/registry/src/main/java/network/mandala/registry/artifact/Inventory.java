@@ -13,13 +13,11 @@ import network.mandala.registry.artifact.UniquePaths.Kind;
 public final class Inventory {
   private final UniquePaths book;
   private final Links links;
-  private final Extracted sizes;
   private final Map<String, byte[]> kept;
 
-  private Inventory(UniquePaths book, Links links, Extracted sizes, Map<String, byte[]> kept) {
+  private Inventory(UniquePaths book, Links links, Map<String, byte[]> kept) {
     this.book = book;
     this.links = links;
-    this.sizes = sizes;
     this.kept = kept;
   }
 
@@ -27,12 +25,8 @@ public final class Inventory {
       throws IOException {
     var reader = new Reader(keep, most);
     var extractor = new Extractor(reader, limits);
-    var sizes = extractor.extract(archive);
-    return new Inventory(extractor.book(), extractor.links(), sizes, reader.kept);
-  }
-
-  public Extracted sizes() {
-    return sizes;
+    extractor.extract(archive);
+    return new Inventory(extractor.book(), extractor.links(), reader.kept);
   }
 
   /** The beginning of a file that was to be kept; empty when there is no such file. */

@@ -36,13 +36,6 @@ public record Millisatoshis(long value) implements Comparable<Millisatoshis> {
     }
   }
 
-  /**
-   * @throws AmountOutOfRange beyond the range of a long
-   */
-  public Millisatoshis negated() {
-    return ZERO.minus(this);
-  }
-
   public boolean isNegative() {
     return value < 0;
   }

@@ -77,11 +77,6 @@ public final class ReceiptChain {
         problems);
   }
 
-  /** What the newest charge of each item left. */
-  public Map<MeterItem, Long> carries() {
-    return Map.copyOf(carries);
-  }
-
   private void checkSeal(Receipt receipt) {
     var bytes = receipt.body().json().getBytes(StandardCharsets.UTF_8);
     var hash = HexFormat.of().formatHex(Sha256.of(bytes));

@@ -2,8 +2,6 @@ package network.mandala.ledger.hold;
 
 /** The hold was already settled differently. Nothing was changed. */
 public final class HoldSettled extends RuntimeException {
-  private final HoldState state;
-
   /**
    * @param hold as it is
    * @param wanted what should have been done with it
@@ -21,10 +19,5 @@ public final class HoldSettled extends RuntimeException {
             + " with "
             + hold.captured()
             + " spent");
-    this.state = hold.state();
-  }
-
-  public HoldState state() {
-    return state;
   }
 }

@@ -5,7 +5,6 @@ import network.mandala.ledger.limit.SpendingLimit;
 
 /** The balance or the daily spending limit is too low for a hold. Nothing was reserved. */
 public final class InsufficientFunds extends RuntimeException {
-  private final String projectId;
   private final Satoshis wanted;
   private final Satoshis missing;
   private final boolean spendingLimit;
@@ -24,7 +23,6 @@ public final class InsufficientFunds extends RuntimeException {
             + wanted
             + " must be reserved: top up at least "
             + wanted.minus(balance));
-    this.projectId = projectId;
     this.wanted = wanted;
     this.missing = wanted.minus(balance);
     this.spendingLimit = false;
@@ -34,7 +32,6 @@ public final class InsufficientFunds extends RuntimeException {
     super(
         "the project's daily spending limit of %d satoshis leaves %d, and %d must be reserved: wait until 00:00 UTC, or raise it with 'mandala project limit'"
             .formatted(limit.satoshisPerDay(), limit.leftSatoshis(), wanted.value()));
-    this.projectId = projectId;
     this.wanted = wanted;
     this.missing = wanted.minus(Satoshis.of(limit.leftSatoshis()));
     this.spendingLimit = true;
@@ -43,10 +40,6 @@ public final class InsufficientFunds extends RuntimeException {
   /** Whether the limit refused it, so that a top-up would not help. The message says what does. */
   public boolean isSpendingLimit() {
     return spendingLimit;
-  }
-
-  public String projectId() {
-    return projectId;
   }
 
   /** How much should be reserved. */
