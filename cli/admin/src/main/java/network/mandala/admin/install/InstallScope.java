@@ -54,12 +54,9 @@ enum InstallScope {
     return Map.copyOf(changed);
   }
 
-  /** The names of our own images that it needs. */
-  List<String> images() {
-    return images;
-  }
-
-  /** The same with those that only some values need: the market's takes minutes to compile. */
+  /**
+   * Our images that it needs. Only some values need the market's, which takes minutes to compile.
+   */
   List<String> images(ChartValues given) {
     var needed = new ArrayList<>(images);
     boolean isWhole = this == ALL || this == SERVER;

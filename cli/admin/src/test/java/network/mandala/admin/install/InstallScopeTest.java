@@ -17,7 +17,7 @@ class InstallScopeTest {
     var given = ChartValues.parse(List.of("network.enabled=true"));
 
     assertThat(InstallScope.CONSOLE.images(given))
-        .filteredOn(image -> !InstallScope.FIRST_AGENT.images().contains(image))
+        .filteredOn(image -> !InstallScope.FIRST_AGENT.images(given).contains(image))
         .containsExactly("bridge");
     assertThat(InstallScope.CONSOLE.chartValues())
         .containsEntry("bridge", Map.of("replicas", 1))

@@ -28,7 +28,7 @@ class OwnImagesTest {
                 "bridge registry:5000/mandala/bridge:abc /cache/bridge.tar",
                 "gateway registry:5000/mandala/gateway:abc /cache/gateway.tar",
                 "runner registry:5000/mandala/runner:abc /cache/runner.tar"),
-            InstallScope.ALL.images());
+            List.of("operator", "builder", "activator", "billing", "bridge", "gateway", "runner"));
 
     assertThat(images.references(_ -> true))
         .containsExactly(

@@ -184,10 +184,6 @@ public final class FedAiVariables {
     return settings.isSet(own) ? own : NODE_RUNNER_URL;
   }
 
-  public static URI runnerUrl(LegacySettings settings) {
-    return settings.get(runnerUrlVariable(settings));
-  }
-
   /** {@code NODE_MODEL_ID}, or the name that the fed-ai node gives the chosen runner's model. */
   public static Optional<String> findModelId(LegacySettings settings) {
     return settings

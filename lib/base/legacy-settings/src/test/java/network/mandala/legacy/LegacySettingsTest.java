@@ -138,7 +138,7 @@ class LegacySettingsTest {
                 "NODE_RUNNER_URL", "http://general",
                 "NODE_VLLM_URL", "http://vllm"));
 
-    assertThat(FedAiVariables.runnerUrl(settings)).isEqualTo(expected);
+    assertThat(settings.get(FedAiVariables.runnerUrlVariable(settings))).isEqualTo(expected);
   }
 
   private static LegacySettings fedAi(Map<String, String> variables) {

@@ -3,11 +3,9 @@ package network.mandala.ledger.journal;
 import static network.mandala.ledger.account.Purpose.ADJUSTMENTS;
 import static network.mandala.ledger.account.Purpose.NODE_WALLET;
 import static network.mandala.ledger.account.Purpose.TENANT_FUNDS;
-import static network.mandala.ledger.account.Purpose.WRITE_OFFS;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import network.mandala.accounting.money.EntryKind;
 import network.mandala.accounting.money.Satoshis;
 import network.mandala.ledger.account.Amounts;
@@ -79,32 +77,6 @@ public final class JdbiJournal implements Journal {
           return earlier.isPresent()
               ? earlier.get().entry()
               : JdbiPostings.post(tx, account, posting);
-        });
-  }
-
-  @Override
-  public Optional<Entry> writeOff(String projectId, String reason, String actor) {
-    return database.inTransaction(
-        tx -> {
-          var account = JdbiAccountRows.lock(tx, projectId);
-          var balance = account.balances().of(TENANT_FUNDS);
-          if (!balance.isNegative()) {
-            return Optional.empty();
-          }
-          long newest =
-              tx.createQuery("select max(id) from entry where project_id = :project")
-                  .bind("project", projectId)
-                  .mapTo(Long.class)
-                  .one();
-          var posting =
-              new Posting(
-                  "write-off:" + projectId + ":" + newest,
-                  EntryKind.WRITE_OFF,
-                  projectId,
-                  Amounts.move(balance.negated(), WRITE_OFFS, TENANT_FUNDS),
-                  reason,
-                  actor);
-          return Optional.of(JdbiPostings.post(tx, account, posting));
         });
   }
 

@@ -1,7 +1,6 @@
 package network.mandala.ledger.journal;
 
 import java.util.List;
-import java.util.Optional;
 import network.mandala.accounting.money.Satoshis;
 import network.mandala.ledger.project.UnknownProject;
 
@@ -41,13 +40,6 @@ public interface Journal {
    * @param amount more than zero
    */
   Entry welcome(String projectId, Satoshis amount);
-
-  /**
-   * Gives up what the tenant owes: the balance is zero afterward.
-   *
-   * @return empty if nothing is owed
-   */
-  Optional<Entry> writeOff(String projectId, String reason, String actor);
 
   /**
    * Undoes an entry of kind TOP_UP, ADJUSTMENT or WELCOME, once: the key is {@code

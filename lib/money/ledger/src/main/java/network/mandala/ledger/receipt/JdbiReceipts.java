@@ -4,7 +4,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.util.List;
-import java.util.Optional;
 import network.mandala.accounting.receipt.Receipt;
 import network.mandala.accounting.receipt.ReceiptJson;
 import network.mandala.ledger.database.LedgerDatabase;
@@ -41,17 +40,6 @@ public final class JdbiReceipts implements Receipts {
         .bind("limit", limit)
         .map(JdbiReceipts::receipt)
         .list();
-  }
-
-  @Override
-  public Optional<Receipt> latest(String projectId) {
-    return database.read(
-        handle ->
-            handle
-                .createQuery(SELECT + " order by sequence desc limit 1")
-                .bind("project", projectId)
-                .map(JdbiReceipts::receipt)
-                .findOne());
   }
 
   /** Stores new receipts, in the transaction that charges. */

@@ -1,7 +1,6 @@
 package network.mandala.ledger.receipt;
 
 import java.util.List;
-import java.util.Optional;
 import network.mandala.accounting.receipt.Receipt;
 
 /** The receipts that were issued. */
@@ -13,7 +12,4 @@ public interface Receipts {
    * @param limit at most so many
    */
   List<Receipt> of(String projectId, long fromSequence, int limit);
-
-  /** The newest of a project. */
-  Optional<Receipt> latest(String projectId);
 }

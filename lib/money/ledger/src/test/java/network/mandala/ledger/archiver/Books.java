@@ -118,7 +118,7 @@ record Books(PastLedger past, String project) implements AutoCloseable {
     var report = ledger.report();
     return List.of(
         answers,
-        ledger.receipts().latest(project),
+        ledger.receipts().of(project, 1, 1000).getLast(),
         ledger.accounts().balance(project),
         report.rows(Instant.EPOCH, day(99)),
         new JdbiEarnings(ledger.database()).since(day(1)),

@@ -109,7 +109,7 @@ class DebitsIT {
     assertThat(receipts).hasSize(1);
     assertThat(receipts.getFirst().body().amount()).isEqualTo(msat(0));
     assertThat(receipts.getFirst().body().lines()).hasSize(2);
-    assertThat(mysql.ledger().receipts().latest(project)).contains(receipts.getFirst());
+    assertThat(mysql.ledger().receipts().of(project, 1, 1000)).endsWith(receipts.getFirst());
     assertBalance(0);
   }
 

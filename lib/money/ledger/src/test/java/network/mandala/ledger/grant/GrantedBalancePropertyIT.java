@@ -110,7 +110,7 @@ class GrantedBalancePropertyIT {
   }
 
   private void act(Model project, Model other, long satoshis) {
-    switch (random.nextInt(20)) {
+    switch (random.nextInt(19)) {
       case 0, 1, 2, 3 -> credit(project, "payment:", satoshis, 0);
       case 4 -> credit(project, "voucher:", 0, satoshis);
       case 5, 6 -> adjust(project, satoshis);
@@ -124,7 +124,6 @@ class GrantedBalancePropertyIT {
       case 15 -> refund(project, satoshis);
       case 16 -> fund(project, satoshis);
       case 17 -> reverse(project);
-      case 18 -> writeOff(project);
       default ->
           assertThat(ledger.archiver(NODE_KEY, List.of()).archive(LATER).findings()).isEmpty();
     }
@@ -158,11 +157,6 @@ class GrantedBalancePropertyIT {
     if (!project.reversals.isEmpty()) {
       project.reversals.remove(random.nextInt(project.reversals.size())).run();
     }
-  }
-
-  private void writeOff(Model project) {
-    ledger.journal().writeOff(project.id, "", "");
-    project.change(0, Math.max(0, -project.funds));
   }
 
   private void debit(Model project, long satoshis) {

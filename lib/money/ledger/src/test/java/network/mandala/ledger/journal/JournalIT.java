@@ -81,19 +81,6 @@ class JournalIT {
   }
 
   @Test
-  void aDebtIsWrittenOffToZero() {
-    journal.adjust(project, sat(-30), key("take"), "chargeback", "provider");
-
-    var entry = journal.writeOff(project, "gone for a year", "provider");
-
-    assertThat(entry).hasValueSatisfying(e -> assertThat(e.amount()).isEqualTo(sat(30)));
-    assertThat(balance()).isEqualTo(Satoshis.ZERO);
-    assertThat(journal.writeOff(project, "again", "provider")).isEmpty();
-    journal.adjust(project, sat(-1), key("more"), "chargeback", "provider");
-    assertThat(journal.writeOff(project, "again", "provider")).isPresent();
-  }
-
-  @Test
   void anEntryIsReversedOnce() {
     var wrong = journal.credit(project, sat(500), key("a"), "paid", "tenant");
     journal.adjust(project, sat(-100), key("spent"), "spent", "provider");
