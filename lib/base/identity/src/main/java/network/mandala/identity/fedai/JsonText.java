@@ -30,26 +30,17 @@ final class JsonText {
 
   /** JavaScript writes half a surrogate pair as an escape; UTF-8 has no way to write it. */
   private static String withEscapedHalves(String canonical) {
-    StringBuilder escaped = null;
-    for (int i = 0; i < canonical.length(); i++) {
-      char c = canonical.charAt(i);
-      boolean pair =
-          Character.isHighSurrogate(c)
-              && i + 1 < canonical.length()
-              && Character.isLowSurrogate(canonical.charAt(i + 1));
-      if (Character.isSurrogate(c) && !pair) {
-        escaped = escaped == null ? new StringBuilder(canonical.substring(0, i)) : escaped;
-        escaped.append("\\u%04x".formatted((int) c));
-      } else if (pair) {
-        if (escaped != null) {
-          escaped.append(c).append(canonical.charAt(i + 1));
-        }
-        i++;
-      } else if (escaped != null) {
-        escaped.append(c);
+    var escaped = new StringBuilder(canonical.length());
+    for (int i = 0; i < canonical.length(); ) {
+      int point = canonical.codePointAt(i);
+      if (Character.getType(point) == Character.SURROGATE) {
+        escaped.append("\\u%04x".formatted(point));
+      } else {
+        escaped.appendCodePoint(point);
       }
+      i += Character.charCount(point);
     }
-    return escaped == null ? canonical : escaped.toString();
+    return escaped.toString();
   }
 
   private static void requireShallow(String json) {
