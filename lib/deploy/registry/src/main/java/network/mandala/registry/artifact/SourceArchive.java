@@ -36,22 +36,13 @@ public final class SourceArchive {
    * @throws SourceRefused when the folder has a link that leads out of it, or exceeds the limits
    */
   public static Packed pack(Path folder, OutputStream out, Limits limits) throws IOException {
-    return pack(folder, Map.of(), out, limits);
+    return pack(folder, Map.of(), Set.of(), out, limits);
   }
 
   /**
    * Packs {@code folder} as above, and files that are not in it.
    *
    * @param added content by path; they come first, in place of what the folder has there
-   */
-  public static Packed pack(Path folder, Map<String, byte[]> added, OutputStream out, Limits limits)
-      throws IOException {
-    return pack(folder, added, Set.of(), out, limits);
-  }
-
-  /**
-   * As above.
-   *
    * @param without paths that are left out whatever the rules say
    */
   public static Packed pack(
