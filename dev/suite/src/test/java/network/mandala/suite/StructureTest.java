@@ -21,10 +21,11 @@ import org.junit.jupiter.api.Test;
 class StructureTest {
   private static final List<SourceFile> SOURCES = SourceFile.loadAll();
 
-  /** These two limits only fall. */
+  /** These three limits only fall. */
   private static final int LARGEST_LOOP = 3;
 
   private static final int CLASSES_IN_LOOPS = 91;
+  private static final int MODULES_WITH_UNMARKED_PACKAGES = 53;
 
   @Test
   void loopsBetweenTheClassesOfAPackageAreFewAndSmall() {
@@ -79,6 +80,22 @@ class StructureTest {
             .collect(toSet());
 
     assertThat(SOURCES).filteredOn(file -> !described.contains(file.packageName())).isEmpty();
+  }
+
+  /** NullAway checks only the packages that are marked. */
+  @Test
+  void everyPackageOfANewModuleIsNullMarked() {
+    var marks =
+        SOURCES.stream()
+            .filter(file -> file.name().equals("package-info"))
+            .collect(
+                groupingBy(
+                    SourceFile::module,
+                    mapping(file -> file.code().contains("@NullMarked"), toSet())));
+
+    assertThat(marks.keySet())
+        .filteredOn(module -> marks.get(module).contains(false))
+        .hasSize(MODULES_WITH_UNMARKED_PACKAGES);
   }
 
   @Test
