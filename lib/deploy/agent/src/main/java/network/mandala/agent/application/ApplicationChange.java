@@ -10,6 +10,7 @@ import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.price.Estimate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the plan of a push or commit with what is deployed, before anything is written. Pure.
@@ -59,7 +60,7 @@ public record ApplicationChange(
    *
    * @param estimate null if nothing is charged
    */
-  public static String noteOnLeft(Agent service, AgentSpec spec, Estimate estimate) {
+  public static String noteOnLeft(Agent service, AgentSpec spec, @Nullable Estimate estimate) {
     return "%1$s is no longer in the application's files. It %2$s%3$s%4$s. Delete it with 'mandala agent delete %1$s %5$s'."
         .formatted(
             name(service),
@@ -69,7 +70,7 @@ public record ApplicationChange(
             project(service));
   }
 
-  private static String price(Estimate estimate) {
+  private static String price(@Nullable Estimate estimate) {
     return estimate == null ? "" : ", estimated at " + EstimateText.of(estimate);
   }
 

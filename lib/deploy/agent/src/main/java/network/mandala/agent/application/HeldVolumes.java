@@ -39,7 +39,10 @@ final class HeldVolumes {
                     .filter(
                         volume ->
                             volume.name().isEmpty()
-                                || !isReplaced(agent, holders.get(volume.name()), versions)))
+                                || !isReplaced(
+                                    agent,
+                                    holders.getOrDefault(volume.name(), Set.of()),
+                                    versions)))
         .toList();
   }
 

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A folder of an agent's claim, and what the application's files call it.
@@ -59,7 +60,7 @@ public record NamedVolume(String agent, String folder, String name) {
    * @return empty if no volume is planned, and none had a name
    */
   public static Optional<String> annotationOf(
-      Agent before, List<NamedVolume> planned, Set<String> namesInUse) {
+      @Nullable Agent before, List<NamedVolume> planned, Set<String> namesInUse) {
     var kept = before == null ? List.<NamedVolume>of() : of(before);
     var staying =
         kept.stream()

@@ -9,13 +9,14 @@ import java.util.Objects;
 import java.util.Optional;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.metadata.ResourceAnnotations;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A change of a service's {@code spec.release}, by which it follows its main agent. Pure.
  *
  * @param release null: it runs its newest again
  */
-public record ServicePin(String release) {
+public record ServicePin(@Nullable String release) {
 
   /** Empty if the service is as it should be. */
   public static Optional<ServicePin> due(Agent service, Agent main) {

@@ -6,11 +6,13 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.metadata.ObjectAnnotations;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A claim of an agent, with its state in annotations. Claims cannot be renamed, so while a removed
@@ -52,7 +54,8 @@ public record AgentClaim(PersistentVolumeClaim claim) {
     return annotation(ObjectAnnotations.DATA_ID).orElse(claim.getMetadata().getUid());
   }
 
-  public String agent() {
+  /** Null for a claim without the label of an agent. */
+  public @Nullable String agent() {
     return claim.getMetadata().getLabels().get(LabelKeys.AGENT);
   }
 
@@ -69,7 +72,8 @@ public record AgentClaim(PersistentVolumeClaim claim) {
   }
 
   public Quantity size() {
-    return claim.getSpec().getResources().getRequests().get("storage");
+    // The API server refuses a claim without it.
+    return Objects.requireNonNull(claim.getSpec().getResources().getRequests().get("storage"));
   }
 
   public boolean isUnbound() {

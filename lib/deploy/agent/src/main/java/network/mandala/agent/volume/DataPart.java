@@ -8,6 +8,7 @@ import java.util.Optional;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.kubernetes.FieldManager;
+import org.jspecify.annotations.Nullable;
 
 /** A part of an Agent's spec that holds data. */
 public enum DataPart {
@@ -44,7 +45,7 @@ public enum DataPart {
   }
 
   /** A spec with only this part. In a merge patch, null removes it. */
-  public Map<String, Object> spec(Object definition) {
+  public Map<String, Object> spec(@Nullable Object definition) {
     Map<String, Object> field = Collections.singletonMap(word(), definition);
     return this == STORAGE ? field : Map.of("databases", field);
   }
