@@ -62,35 +62,51 @@ public final class ResourceAnnotations {
   @Key(on = "Agent", writers = "client", readers = "operator", format = "text")
   public static final String PLAN = "mandala.network/plan";
 
-  /** The fields that the last push planned from files. The next push plans them again. */
-  @Key(on = "Agent", writers = "client", readers = "client operator", format = "list")
-  public static final String PLANNED = "mandala.network/planned";
+  /** Who gave each field of the spec: a setting, an option, the plan, a repository or a parent. */
+  @Key(
+      on = "Agent",
+      writers = "client operator admin",
+      readers = "client operator admin",
+      format = "JSON")
+  public static final String FIELD_ORIGINS = "mandala.network/field-origins";
 
   /** The fields that a push's patch stated, without the defaults that the API server added. */
   @Key(on = "Agent", writers = "client", readers = "client", format = "JSON")
   public static final String PATCHED_FIELDS = "mandala.network/patched-fields";
 
-  /** The variables that came from a manifest. The next manifest may drop them. */
-  @Key(on = "Agent", writers = "client", readers = "client", format = "list")
+  /** For older releases: the fields that the last push planned from files. */
+  @Key(on = "Agent", writers = "client", readers = "client operator admin", format = "list")
+  public static final String PLANNED = "mandala.network/planned";
+
+  /** For older releases: the variables that came from a manifest or a plan. */
+  @Key(on = "Agent", writers = "client", readers = "client operator admin", format = "list")
   public static final String MANIFEST_VARIABLES = "mandala.network/manifest-variables";
 
-  /** The ports of an image are a person's choice, and not what the image declares. */
-  @Key(on = "Agent", writers = "client", readers = "client", format = "true")
+  /** For older releases: a person chose the ports of the image. */
+  @Key(on = "Agent", writers = "client", readers = "client operator admin", format = "true")
   public static final String GIVEN_PORTS = "mandala.network/given-ports";
 
-  /** The paths that a person set with {@code agent set}. Pushes and commits keep them. */
-  @Key(on = "Agent", writers = "client operator", readers = "client operator", format = "list")
-  public static final String SET_FIELDS = "mandala.network/set-fields";
-
-  /** The fields that the operator wrote from the agent's repository, as {@code PATH=HASH}. */
-  @Key(on = "Agent", writers = "operator client admin", readers = "operator", format = "words")
-  public static final String GIT_FIELDS = "mandala.network/git-fields";
-
-  /** The fields that a service or a preview got from its parent, as {@code PATH=HASH}. */
+  /** For older releases: the paths that a person set with {@code agent set}. */
   @Key(
       on = "Agent",
-      writers = "operator client admin",
-      readers = "operator client",
+      writers = "client operator",
+      readers = "client operator admin",
+      format = "list")
+  public static final String SET_FIELDS = "mandala.network/set-fields";
+
+  /** For older releases: the fields from the agent's repository, as {@code PATH=HASH}. */
+  @Key(
+      on = "Agent",
+      writers = "client operator admin",
+      readers = "client operator admin",
+      format = "words")
+  public static final String GIT_FIELDS = "mandala.network/git-fields";
+
+  /** For older releases: the fields from the agent's parent, as {@code PATH=HASH}. */
+  @Key(
+      on = "Agent",
+      writers = "client operator admin",
+      readers = "client operator admin",
       format = "words")
   public static final String PARENT_FIELDS = "mandala.network/parent-fields";
 

@@ -71,6 +71,19 @@ class StructureTest {
         .isEmpty();
   }
 
+  /** They can then be dropped with the last release that needs them. */
+  @Test
+  void onlyTwoClassesKnowTheOlderMarksOfWhoGaveAField() {
+    var marks =
+        Pattern.compile(
+            "ResourceAnnotations\\s*\\.(PLANNED|MANIFEST_VARIABLES|GIVEN_PORTS|(SET|GIT|PARENT)_FIELDS)\\b");
+
+    assertThat(SOURCES)
+        .filteredOn(file -> marks.matcher(file.code()).find())
+        .extracting(SourceFile::name)
+        .containsExactlyInAnyOrder("OlderMarksReader", "OlderMarksWriter");
+  }
+
   @Test
   void everyPackageSaysWhatItIsFor() {
     var described =

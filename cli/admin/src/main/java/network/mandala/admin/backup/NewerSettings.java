@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import network.mandala.agent.spec.PlannedFields;
 import network.mandala.crds.agent.Access;
 import network.mandala.crds.agent.AgentEgress;
 import network.mandala.crds.agent.AgentSpec;
@@ -163,23 +163,9 @@ record NewerSettings(SavedObject object, List<String> notes) {
         }
       }
     }
-    Predicate<String> isCopied = entry -> fields.contains(entry.replaceFirst("=.*", ""));
-    for (var annotation : RegistryMove.PLANNED_FIELDS) {
-      var entries =
-          Stream.concat(
-                  entries(to, annotation).filter(isCopied.negate()),
-                  entries(from, annotation).filter(isCopied))
-              .toList();
-      if (!entries(to, annotation).sorted().toList().equals(entries.stream().sorted().toList())) {
-        to.withObject("/metadata/annotations")
-            .put(annotation, entries.stream().sorted().collect(Collectors.joining(" ")));
-      }
+    for (var planned : PlannedFields.values()) {
+      planned.copyOrigins(fields, from, to);
     }
-  }
-
-  private static Stream<String> entries(JsonNode agent, String annotation) {
-    return Stream.of(agent.at("/metadata/annotations").path(annotation).asText().split(" ", -1))
-        .filter(entry -> !entry.isEmpty());
   }
 
   private static void copyAnnotations(Predicate<String> keys, ObjectNode from, ObjectNode to) {

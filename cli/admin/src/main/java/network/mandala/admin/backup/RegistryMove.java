@@ -8,12 +8,11 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import network.mandala.agent.spec.PlannedFields;
 import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.crds.metadata.ResourceAnnotations;
-import network.mandala.registry.Digest;
 
 /**
  * Makes a saved object name the registry of the installation that it is restored into. Only fields
@@ -25,12 +24,6 @@ import network.mandala.registry.Digest;
 record RegistryMove(String from, String to) {
   private static final String OCI = "oci://";
   private static final String ANNOTATIONS = "/metadata/annotations/";
-
-  /** They list the fields that the operator wrote into a spec, each with a hash of its value. */
-  static final List<String> PLANNED_FIELDS =
-      List.of(ResourceAnnotations.GIT_FIELDS, ResourceAnnotations.PARENT_FIELDS);
-
-  private static final int PLANNED_HASH_DIGITS = 8;
 
   /** JSON pointers, in which {@code *} is each element of a list. */
   static List<String> references(ResourceKind kind) {
@@ -72,12 +65,13 @@ record RegistryMove(String from, String to) {
     if (!isNeeded()) {
       return saved;
     }
-    JsonNode moved = saved.deepCopy();
+    ObjectNode moved = saved.deepCopy();
     var kind = ResourceKind.of(saved);
     references(kind).forEach(pointer -> edit(moved, pointer, this::reference));
     if (kind == ResourceKind.AGENT) {
-      PLANNED_FIELDS.forEach(
-          name -> edit(moved, annotation(name), entries -> rehashed(entries, saved, moved)));
+      for (var planned : PlannedFields.values()) {
+        planned.followTexts(moved, saved.path("spec"));
+      }
     }
     if (kind == ResourceKind.SECRET) {
       moveCredentials(moved);
@@ -104,19 +98,6 @@ record RegistryMove(String from, String to) {
           "/data/.dockerconfigjson",
           inBase64(json -> json.replace('"' + from + '"', '"' + to + '"')));
     }
-  }
-
-  private static String rehashed(String entries, JsonNode saved, JsonNode moved) {
-    var result = entries;
-    for (var field : List.of("source/artifact", "source/image", "build/builder")) {
-      result = result.replace(entry(field, saved), entry(field, moved));
-    }
-    return result;
-  }
-
-  private static String entry(String field, JsonNode agent) {
-    var hash = Digest.sha256().digest(agent.at("/spec/" + field).toString().getBytes(UTF_8));
-    return field + "=" + HexFormat.of().formatHex(hash).substring(0, PLANNED_HASH_DIGITS);
   }
 
   private static void edit(JsonNode root, String pointer, UnaryOperator<String> change) {

@@ -62,7 +62,9 @@ class RegistryMoveTest {
 
     assertThat(MOVE.applyTo(agent).at("/metadata/annotations"))
         .extracting(JsonNode::asText)
-        .containsExactly("runtime=11111111 source/artifact=fd10deed");
+        .satisfiesExactlyInAnyOrder(
+            older -> assertThat(older).isEqualTo("runtime=11111111 source/artifact=fd10deed"),
+            origins -> assertThat(origins).contains("\"source.artifact\":\"fd10deed\""));
   }
 
   @Test

@@ -6,7 +6,7 @@ import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.request.ProgramChoice;
 import network.mandala.tenant.service.folder.NamedImage;
 import network.mandala.tenant.service.folder.PushSource;
-import network.mandala.tenant.service.push.PushAnnotations;
+import network.mandala.tenant.service.push.RememberedOptions;
 import network.mandala.terminal.Console;
 import network.mandala.terminal.Failure;
 import picocli.CommandLine.Option;
@@ -49,7 +49,7 @@ final class ImageOptions {
     var named = new NamedImage(image, volume);
     var agent = name == null ? named.agentName() : name;
     var before = TenantError.ifFound(() -> at.project(project).agents().get(agent));
-    var ports = before.flatMap(PushAnnotations::givenPorts).orElse(null);
+    var ports = before.flatMap(RememberedOptions::portsOfImage).orElse(null);
     var remembered = new ProgramChoice(null, null, null, null, null, null, ports);
 
     console.progress("reading the image " + image);

@@ -11,7 +11,7 @@ import network.mandala.manifest.Service;
 import network.mandala.tenant.api.request.ProgramChoice;
 import network.mandala.tenant.api.request.PushFlags;
 import network.mandala.tenant.api.request.RunChoice;
-import network.mandala.tenant.service.push.ManagedFields;
+import network.mandala.tenant.service.push.RememberedOptions;
 import network.mandala.tenant.service.push.RequestedAgent;
 import org.junit.jupiter.api.Test;
 
@@ -20,8 +20,8 @@ class AgentWishSecretsTest {
   private static final SecretKey OLD = new SecretKey("bot-secret-1", "TOKEN");
   private static final SecretKey NEW = new SecretKey("bot-secret-2", "TOKEN");
   private static final SecretKey OTHER = new SecretKey("bot-secret-3", "OTHER");
-  private static final ManagedFields EARLIER =
-      new ManagedFields(
+  private static final RememberedOptions EARLIER =
+      new RememberedOptions(
           ProgramChoice.NONE,
           Map.of("PLAIN", "1"),
           Set.of(),
@@ -69,7 +69,7 @@ class AgentWishSecretsTest {
   @Test
   void aManifestLeavesValuesToThePerson() {
     var needs = service("env: {TOKEN: {secret: true}, KEY: {secret: true}, LOG: 'x'}");
-    var first = ManagedFields.of(null);
+    var first = RememberedOptions.of(null);
 
     assertThatThrownBy(() -> requested(needs, Map.of(), Map.of("KEY", "k")).requireSecrets(first))
         .hasMessage("agent bot needs secrets that it was never given: add --secret TOKEN");
@@ -95,7 +95,7 @@ class AgentWishSecretsTest {
   @Test
   void aReferenceThatIsNoLongerInTheManifestGoes() {
     var earlier =
-        new ManagedFields(
+        new RememberedOptions(
             ProgramChoice.NONE,
             Map.of(),
             Set.of("TOKEN"),

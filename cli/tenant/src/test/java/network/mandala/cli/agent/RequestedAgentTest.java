@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.manifest.Service;
 import network.mandala.plan.BuildPlan;
 import network.mandala.plan.Found;
@@ -17,8 +18,7 @@ import network.mandala.tenant.api.request.PlanFacts;
 import network.mandala.tenant.api.request.ProgramChoice;
 import network.mandala.tenant.api.request.PushFlags;
 import network.mandala.tenant.api.request.RunChoice;
-import network.mandala.tenant.service.push.ManagedFields;
-import network.mandala.tenant.service.push.PushAnnotations;
+import network.mandala.tenant.service.push.RememberedOptions;
 import network.mandala.tenant.service.push.RequestedAgent;
 import org.junit.jupiter.api.Test;
 
@@ -31,11 +31,9 @@ class RequestedAgentTest {
   void whatIsPlannedFromTheFilesIsSaidAndPlannedAnewTheNextTime() {
     var requested = requested(PushFlags.NONE);
 
-    assertThat(requested.spec(ARTIFACT, ManagedFields.of(null), plan("3.12", false)))
+    assertThat(requested.spec(ARTIFACT, RememberedOptions.of(null), plan("3.12", false)))
         .containsEntry("build", Map.of("runtimeVersion", "3.12"))
         .containsEntry("ports", List.of());
-    assertThat(requested.planned(ManagedFields.of(null)))
-        .containsExactly("ports", "runtimeVersion");
   }
 
   @Test
@@ -44,7 +42,7 @@ class RequestedAgentTest {
         new Service("agent", "", Map.of("databases", Map.of("mongo", Map.of())), Map.of());
     var requested = new RequestedAgent("demo", "shop", manifest, PushFlags.NONE, Map.of());
 
-    assertThat(requested.spec(ARTIFACT, ManagedFields.of(null), PLAN))
+    assertThat(requested.spec(ARTIFACT, RememberedOptions.of(null), PLAN))
         .containsEntry("hostAliases", Map.of("mongo", "shop-mongo"));
   }
 
@@ -54,7 +52,7 @@ class RequestedAgentTest {
 
     assertThat(
             requested(new PushFlags(program, Map.of(), Map.of(), Set.of(), null, RunChoice.NONE))
-                .spec(ARTIFACT, ManagedFields.of(null), PLAN))
+                .spec(ARTIFACT, RememberedOptions.of(null), PLAN))
         .containsEntry("command", List.of("/bin/sh", "-c", "a && b"));
   }
 
@@ -64,7 +62,7 @@ class RequestedAgentTest {
         requested(
             new PushFlags(ProgramChoice.NONE, Map.of(), Map.of(), Set.of(), null, RunChoice.NONE));
 
-    assertThat(requested.spec(ARTIFACT, ManagedFields.of(null), PLAN))
+    assertThat(requested.spec(ARTIFACT, RememberedOptions.of(null), PLAN))
         .isEqualTo(Map.of("source", Map.of("artifact", ARTIFACT), "runtime", "node"));
   }
 
@@ -75,7 +73,7 @@ class RequestedAgentTest {
             new PushFlags(
                 ProgramChoice.NONE, Map.of("NEW", "2"), Map.of(), Set.of(), null, RunChoice.NONE));
 
-    var spec = requested.spec(ARTIFACT, ManagedFields.of(pushedBefore()), PLAN);
+    var spec = requested.spec(ARTIFACT, RememberedOptions.of(pushedBefore()), PLAN);
 
     assertThat(spec)
         .containsEntry("env", Map.of("OURS", "1", "NEW", "2"))
@@ -95,7 +93,7 @@ class RequestedAgentTest {
                 null,
                 RunChoice.NONE));
 
-    var spec = requested.spec(ARTIFACT, ManagedFields.of(pushedBefore()), PLAN);
+    var spec = requested.spec(ARTIFACT, RememberedOptions.of(pushedBefore()), PLAN);
 
     assertThat(spec)
         .containsEntry("env", Map.of("OURS", "3"))
@@ -108,7 +106,7 @@ class RequestedAgentTest {
     var agent = pushedBefore();
     agent.getMetadata().getManagedFields().getFirst().setManager("kubectl");
 
-    assertThat(ManagedFields.of(agent)).isEqualTo(ManagedFields.of(null));
+    assertThat(RememberedOptions.of(agent)).isEqualTo(RememberedOptions.of(null));
   }
 
   @Test
@@ -118,7 +116,7 @@ class RequestedAgentTest {
             new PushFlags(
                 ProgramChoice.NONE, Map.of(), Map.of(), Set.of("OURS"), null, RunChoice.NONE));
 
-    assertThat(requested.spec(ARTIFACT, ManagedFields.of(pushedBefore()), PLAN))
+    assertThat(requested.spec(ARTIFACT, RememberedOptions.of(pushedBefore()), PLAN))
         .doesNotContainKey("env");
   }
 
@@ -127,7 +125,7 @@ class RequestedAgentTest {
     var service = service("agent: {}", "env: {A: '1'}", "ports: [7000]");
     var requested = new RequestedAgent("demo", "hello", service, PushFlags.NONE, Map.of());
 
-    var spec = requested.spec(ARTIFACT, ManagedFields.of(pushedBefore()), PLAN);
+    var spec = requested.spec(ARTIFACT, RememberedOptions.of(pushedBefore()), PLAN);
 
     assertThat(spec)
         .as(
@@ -136,7 +134,7 @@ class RequestedAgentTest {
         .containsEntry("ports", List.of(7000))
         .containsEntry("runtime", "node")
         .doesNotContainKey("build");
-    assertThat(requested.variablesOfManifest(ManagedFields.of(null))).containsExactly("A");
+    assertThat(requested.variablesOfManifest(RememberedOptions.of(null))).containsExactly("A");
   }
 
   @Test
@@ -144,18 +142,19 @@ class RequestedAgentTest {
     var service = service("agent: {}", "env: {OURS: 'm', A: 'm'}");
     var requested = new RequestedAgent("demo", "hello", service, PushFlags.NONE, Map.of());
 
-    assertThat(requested.variablesOfManifest(ManagedFields.of(pushedBefore())))
+    assertThat(requested.variablesOfManifest(RememberedOptions.of(pushedBefore())))
         .containsExactly("A");
   }
 
   @Test
   void whatIsNoLongerInTheManifestGoes() {
     var before = pushedBefore();
-    before.getMetadata().setAnnotations(PushAnnotations.of("alice", 3, Set.of("OURS"), Set.of()));
+    before.getMetadata().setAnnotations(Map.of(ResourceAnnotations.MANIFEST_VARIABLES, "OURS"));
     var requested =
         new RequestedAgent("demo", "hello", service("agent: {}"), PushFlags.NONE, Map.of());
 
-    assertThat(requested.spec(ARTIFACT, ManagedFields.of(before), PLAN)).doesNotContainKey("env");
+    assertThat(requested.spec(ARTIFACT, RememberedOptions.of(before), PLAN))
+        .doesNotContainKey("env");
   }
 
   @Test
@@ -172,11 +171,11 @@ class RequestedAgentTest {
     var requested =
         new RequestedAgent("demo", "hello", service, flags, Map.of("A", "link", "B", "link"));
 
-    assertThat(requested.spec(ARTIFACT, ManagedFields.of(null), PLAN))
+    assertThat(requested.spec(ARTIFACT, RememberedOptions.of(null), PLAN))
         .containsEntry("env", Map.of("A", "flag", "B", "link", "C", "m"))
         .containsEntry("build", Map.of("directory", "api", "entry", "x.py"))
         .containsEntry("ports", List.of(1));
-    assertThat(requested.variablesOfManifest(ManagedFields.of(null))).containsExactly("B", "C");
+    assertThat(requested.variablesOfManifest(RememberedOptions.of(null))).containsExactly("B", "C");
   }
 
   @Test
@@ -186,7 +185,7 @@ class RequestedAgentTest {
             "demo", "hello", service("agent: {image: 'a:1'}"), PushFlags.NONE, Map.of());
 
     assertThat(requested.needsSource()).isFalse();
-    assertThat(requested.spec(null, ManagedFields.of(null), null))
+    assertThat(requested.spec(null, RememberedOptions.of(null), null))
         .containsEntry("source", Map.of("image", "a:1"))
         .doesNotContainKey("runtime");
   }

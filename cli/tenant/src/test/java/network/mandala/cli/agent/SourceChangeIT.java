@@ -20,7 +20,8 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
-import network.mandala.agent.spec.SetFields;
+import network.mandala.agent.spec.FieldOwners;
+import network.mandala.agent.spec.StoredOrigins;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSource;
 import network.mandala.crds.metadata.ResourceAnnotations;
@@ -30,7 +31,7 @@ import network.mandala.kubernetes.FieldManager;
 import network.mandala.tenant.service.data.AgentUpdate;
 import network.mandala.tenant.service.data.AgentWriter;
 import network.mandala.tenant.service.data.DataGuard;
-import network.mandala.tenant.service.push.ManagedFields;
+import network.mandala.tenant.service.push.RememberedOptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -116,7 +117,7 @@ class SourceChangeIT {
     assertThatThrownBy(() -> push("{source: {image: 'shop:1'}, runtime: node}"))
         .isInstanceOf(KubernetesClientException.class);
 
-    assertThat(ManagedFields.of(agent().get()).environment()).isEmpty();
+    assertThat(RememberedOptions.of(agent().get()).environment()).isEmpty();
   }
 
   @ParameterizedTest
@@ -131,7 +132,7 @@ class SourceChangeIT {
     assertThatThrownBy(() -> pushWith(write, cut, folder.formatted(ARTIFACT))).isNotNull();
 
     var left = agent().get();
-    assertThat(ManagedFields.of(left).environment())
+    assertThat(RememberedOptions.of(left).environment())
         .isEqualTo(left.getSpec().source().git() == null ? Map.of("OWN", "a") : Map.of());
     var next = push("{source: {artifact: '%s'}, runtime: node}".formatted(ARTIFACT)).getSpec();
     assertThat(next.env()).isEmpty();
@@ -179,7 +180,7 @@ class SourceChangeIT {
 
   @Test
   void aSettingDoesNotCarryAPlannedSectionIntoAnImage() {
-    SetFields.MANAGER.merge(
+    FieldOwners.SETTER.merge(
         agent(),
         fields(
             "{metadata: {annotations: {%s: healthCheck.startupSeconds}}, spec: {healthCheck: {startupSeconds: 600}}}"
@@ -188,7 +189,7 @@ class SourceChangeIT {
     var pushed = push("source: {image: 'shop:1'}");
 
     assertThat(pushed.getSpec().healthCheck()).isNull();
-    assertThat(SetFields.listed(pushed)).isEmpty();
+    assertThat(StoredOrigins.read(pushed).settings()).isEmpty();
   }
 
   /** Runs the event before the push's write of this number. */

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import network.mandala.agent.spec.NightlyBackups;
+import network.mandala.agent.spec.PlannedFields;
 import network.mandala.agent.volume.AgentClaim;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentReason;

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import network.mandala.agent.spec.PlannedFields;
 import network.mandala.crds.agent.AgentEgress;
 import network.mandala.crds.agent.EgressSecret;
 import network.mandala.crds.metadata.ResourceAnnotations;

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import network.mandala.agent.spec.StoredOrigins;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.agent.GitStatus;
-import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import network.mandala.operator.agent.observed.Observed;
 import network.mandala.operator.reconcile.StatusWriter;
@@ -89,7 +89,7 @@ public record PlanWriter(KubernetesClient client) {
     writer
         .load(cached, cached.getMetadata().getName())
         .filter(agent -> agent.at("/spec/source").has("git"))
-        .filter(agent -> !agent.at("/metadata/annotations").has(ResourceAnnotations.GIT_FIELDS))
+        .filter(agent -> !ReplacedAgent.hasPlannedFields(StoredOrigins.read(agent)))
         .ifPresent(agent -> writer.write(ReplacedAgent.withLasting(agent, fields), false));
   }
 

@@ -8,20 +8,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import network.mandala.agent.spec.DeployedAgent;
+import network.mandala.agent.spec.FieldOrigins;
+import network.mandala.agent.spec.PlannedFields;
 import network.mandala.agent.spec.SetFields;
 import network.mandala.agent.spec.SpecPath;
+import network.mandala.agent.spec.StoredOrigins;
 import network.mandala.agent.volume.DataPart;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.agent.GitStatus;
-import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
-import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.reconcile.Problem;
 
 /**
- * {@code kubectl replace} drops the planned fields and their annotation, but not the status. So the
+ * {@code kubectl replace} drops the planned fields and their origins, but not the status. So the
  * status keeps the fields that hold or guard data, which the newest plan may not name, and the
  * digest of the plan for the rest. Pure.
  */
@@ -37,7 +38,11 @@ public final class ReplacedAgent {
   /** {@code status.git} with the lasting fields as they are now; null if there is none. */
   public static GitStatus status(Agent agent) {
     return git(agent)
-        .map(git -> hasPlannedFields(agent) ? git.withLasting(lastingIn(agent)) : git)
+        .map(
+            git ->
+                hasPlannedFields(StoredOrigins.read(agent))
+                    ? git.withLasting(lastingIn(agent))
+                    : git)
         .orElse(null);
   }
 
@@ -59,7 +64,8 @@ public final class ReplacedAgent {
 
   /** Whether a replacement has dropped lasting fields that are not back yet. */
   static boolean lacksLastingFields(Agent agent) {
-    return !hasPlannedFields(agent) && git(agent).map(GitStatus::lasting).isPresent();
+    return git(agent).map(GitStatus::lasting).isPresent()
+        && !hasPlannedFields(StoredOrigins.read(agent));
   }
 
   /** Why nothing may be changed yet. It shows only if the cluster refuses to take them back. */
@@ -88,10 +94,12 @@ public final class ReplacedAgent {
     }
   }
 
-  /** A push that returns to a repository also leaves no artifact, but it keeps the annotation. */
+  /** A push that returns to a repository also leaves no artifact, but it keeps the origins. */
   static boolean lacksPlan(Agent agent) {
     return agent.getSpec().source().artifact() == null
-        && !Labels.annotation(agent, ResourceAnnotations.GIT_FIELDS).contains("source/artifact=");
+        && !StoredOrigins.read(agent)
+            .hashes(FieldOrigins.Source.REPOSITORY)
+            .containsKey("source.artifact");
   }
 
   /**
@@ -110,9 +118,8 @@ public final class ReplacedAgent {
         PlannedFields.variablesIn(PlannedFields.OF_REPOSITORY.rest(Json.PLAIN.valueToTree(agent))));
   }
 
-  private static boolean hasPlannedFields(Agent agent) {
-    var annotations = agent.getMetadata().getAnnotations();
-    return annotations != null && annotations.containsKey(ResourceAnnotations.GIT_FIELDS);
+  static boolean hasPlannedFields(FieldOrigins origins) {
+    return origins.byOperator().containsKey(FieldOrigins.Source.REPOSITORY);
   }
 
   private static Optional<GitStatus> git(Agent agent) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.List;
+import network.mandala.agent.spec.PlannedFields;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import network.mandala.agent.spec.PlannedFields;
 import network.mandala.agent.spec.SetFields;
 import network.mandala.agent.spec.SpecPath;
 import network.mandala.crds.agent.Agent;

@@ -24,7 +24,7 @@ import network.mandala.runtime.http.Refusal;
 import network.mandala.tenant.service.data.AgentUpdate;
 import network.mandala.tenant.service.data.AgentWriter;
 import network.mandala.tenant.service.data.DataGuard;
-import network.mandala.tenant.service.push.ManagedFields;
+import network.mandala.tenant.service.push.RememberedOptions;
 
 /** Writes the Agents of deployments: their specs, and which variables they are given. */
 public final class DeployedAgents {
@@ -83,7 +83,7 @@ public final class DeployedAgents {
   AgentUpdate update(Project project, String name, Map<String, Object> spec) {
     var before = agent(project, name).get();
     return AgentUpdate.ofUpload(
-        FieldManager.BRIDGE, before, spec, ManagedFields.of(before).byHand().environment());
+        FieldManager.BRIDGE, before, spec, RememberedOptions.of(before).byHand().environment());
   }
 
   private AgentWriter writer(Project project) {
@@ -101,17 +101,12 @@ public final class DeployedAgents {
   }
 
   private static Map<String, String> annotations(ReleaseRequest deployment, long generation) {
-    return Map.of(
-        ResourceAnnotations.PUSHED_BY,
-        deployment.creator(),
-        ResourceAnnotations.PUSHED_GENERATION,
-        Long.toString(generation),
-        ResourceAnnotations.SOURCE_PUSHED_BY,
-        source(deployment.requested()) + " " + deployment.creator(),
-        ResourceAnnotations.DEPLOYMENT,
-        deployment.id(),
-        ResourceAnnotations.DEPLOYMENT_SOURCE,
-        source(deployment.requested()));
+    var annotations = AgentWriter.author(deployment.creator(), generation);
+    var source = source(deployment.requested());
+    annotations.put(ResourceAnnotations.SOURCE_PUSHED_BY, source + " " + deployment.creator());
+    annotations.put(ResourceAnnotations.DEPLOYMENT, deployment.id());
+    annotations.put(ResourceAnnotations.DEPLOYMENT_SOURCE, source);
+    return annotations;
   }
 
   static String source(RequestedAgent requested) {
@@ -180,12 +175,7 @@ public final class DeployedAgents {
     var metadata = new TreeMap<String, Object>();
     metadata.put("resourceVersion", read.getMetadata().getResourceVersion());
     metadata.put(
-        "annotations",
-        Map.of(
-            ResourceAnnotations.PUSHED_BY,
-            by.hex(),
-            ResourceAnnotations.PUSHED_GENERATION,
-            Long.toString(read.getMetadata().getGeneration() + 1)));
+        "annotations", AgentWriter.author(by.hex(), read.getMetadata().getGeneration() + 1));
     FieldManager.BRIDGE.merge(
         resource, Map.of("metadata", metadata, "spec", Map.of(ENV_FROM, sources)));
     return environments.forPods(project).equals(given);

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import network.mandala.agent.spec.FieldOrigins;
+import network.mandala.agent.spec.StoredOrigins;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.metadata.ResourceAnnotations;
@@ -28,9 +30,10 @@ public final class Applications {
           .filter(main -> !main.equals(name(agent)));
     }
     // A repository's services from an earlier release have only their owner.
-    boolean isPushed =
-        !isOfCommit(agent) && !annotation(agent, ResourceAnnotations.PUSHED_BY).isEmpty();
-    return owner(agent).filter(_ -> !isPushed).map(OwnerReference::getName);
+    return owner(agent)
+        .filter(
+            _ -> isOfCommit(agent) || annotation(agent, ResourceAnnotations.PUSHED_BY).isEmpty())
+        .map(OwnerReference::getName);
   }
 
   /** The owner that an agent still has from when it, or its original, was a service. */
@@ -95,7 +98,7 @@ public final class Applications {
   private static boolean isOfCommit(Agent agent) {
     return agent.getSpec().source().commit() != null
         || (artifact(agent).isEmpty()
-            && !annotation(agent, ResourceAnnotations.PARENT_FIELDS).isEmpty());
+            && !StoredOrigins.read(agent).hashes(FieldOrigins.Source.PARENT).isEmpty());
   }
 
   private static boolean hasVersion(Agent agent) {
@@ -127,7 +130,7 @@ public final class Applications {
   /** A plan gave it its image, and only a main agent remembers which service of the file it is. */
   private static boolean isImageOf(String main, Agent agent, List<Agent> all) {
     return agent.getSpec().source().image() != null
-        && annotation(agent, ResourceAnnotations.PLANNED).contains("application")
+        && StoredOrigins.read(agent).lastPush().contains(FieldOrigins.Fact.DETECTED)
         && !remembersService(agent)
         && all.stream()
             .filter(other -> name(other).length() > main.length() && remembersService(other))

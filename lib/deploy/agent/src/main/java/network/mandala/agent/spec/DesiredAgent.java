@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import network.mandala.agent.volume.DataPart;
 
@@ -20,18 +19,6 @@ import network.mandala.agent.volume.DataPart;
  */
 public record DesiredAgent(
     ObjectNode stated, ObjectNode spec, FieldSet ofOthers, SetFields set, List<String> notes) {
-
-  /** Each entry of these sections is decided on its own. Any other field is decided whole. */
-  public static final Set<String> SECTIONS =
-      Set.of(
-          "source",
-          "build",
-          "env",
-          "secretEnv",
-          "databases",
-          "resources",
-          "scaling",
-          "hostAliases");
 
   /** Settings win over options, and options over the plan. Pure: it changes no argument. */
   public static DesiredAgent of(SourcePlan plan, AgentOptions options, DeployedAgent deployed) {
@@ -91,7 +78,8 @@ public record DesiredAgent(
     plan.deepCopy()
         .forEachEntry(
             (name, value) -> {
-              if (SECTIONS.contains(name) && fields.get(name) instanceof ObjectNode section) {
+              if (SpecPath.SECTIONS.contains(name)
+                  && fields.get(name) instanceof ObjectNode section) {
                 value.forEachEntry(section::putIfAbsent);
               } else {
                 fields.putIfAbsent(name, value);

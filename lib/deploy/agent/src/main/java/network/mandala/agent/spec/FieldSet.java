@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import network.mandala.http.Json;
 import network.mandala.kubernetes.FieldManager;
 
@@ -73,6 +75,41 @@ public record FieldSet(JsonNode fieldsV1) {
       fields = fields.path("f:" + step);
     }
     return new FieldSet(fields);
+  }
+
+  /** The paths of a spec that are decided on their own. See {@link SpecPath#SECTIONS}. */
+  public Set<String> paths() {
+    var paths = new TreeSet<String>();
+    for (var name : names()) {
+      if (SpecPath.SECTIONS.contains(name)) {
+        at(name).names().forEach(entry -> paths.add(name + "." + entry));
+      } else {
+        paths.add(name);
+      }
+    }
+    return paths;
+  }
+
+  private List<String> names() {
+    return fieldsV1
+        .propertyStream()
+        .map(Map.Entry::getKey)
+        .filter(key -> key.startsWith("f:"))
+        .map(key -> key.substring(2))
+        .toList();
+  }
+
+  /** The part of an object that it has. Lists are taken whole: a push writes only atomic ones. */
+  public ObjectNode extract(JsonNode object) {
+    var part = Json.object();
+    object.forEachEntry(
+        (name, value) -> {
+          var below = member("f:" + name);
+          if (below.exists()) {
+            part.set(name, value.isObject() ? below.extract(value) : value);
+          }
+        });
+    return part;
   }
 
   private boolean exists() {

@@ -2,30 +2,27 @@ package network.mandala.agent.spec;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
-import network.mandala.kubernetes.FieldManager;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The fields of an Agent that a person set with {@code agent set}. They take precedence over the
  * files of every later push and commit. Pure.
  *
- * <p>An annotation lists only their paths, so whoever changes such a field later also changes what
- * is kept. The path of a section, such as {@code databases.redis}, says that a person added it.
+ * <p>{@link FieldOrigins} lists only their paths, so whoever changes such a field later also
+ * changes what is kept. The path of a section, such as {@code databases.redis}, says that a person
+ * added it.
  *
  * @param spec of the Agent, which has a value for each path
  */
 public record SetFields(String agent, Set<String> paths, JsonNode spec) {
-  public static final FieldManager MANAGER = new FieldManager("mandala-set");
 
   /** These only group fields. Any other section asks for something by being there. */
   private static final Set<String> GROUPS =
@@ -39,32 +36,21 @@ public record SetFields(String agent, Set<String> paths, JsonNode spec) {
                 .collect(Collectors.<String, TreeSet<String>>toCollection(TreeSet::new)));
   }
 
-  /** {@code agent} may be null: there is none yet. */
-  public static SetFields of(Agent agent) {
+  /** Null says that there is no agent yet. */
+  public static SetFields of(@Nullable Agent agent) {
     return agent == null
         ? new SetFields("", Set.of(), Json.object())
         : new SetFields(
-            agent.getMetadata().getName(), listed(agent), Json.PLAIN.valueToTree(agent.getSpec()));
+            agent.getMetadata().getName(),
+            StoredOrigins.read(agent).settings(),
+            Json.PLAIN.valueToTree(agent.getSpec()));
   }
 
   public static SetFields of(JsonNode agent) {
     return new SetFields(
         agent.at("/metadata/name").asText(),
-        parse(agent.at("/metadata/annotations").path(ResourceAnnotations.SET_FIELDS).asText()),
+        StoredOrigins.read(agent).settings(),
         agent.path("spec"));
-  }
-
-  /** The annotation's paths, also those whose fields somebody has removed since. */
-  public static Set<String> listed(HasMetadata agent) {
-    var annotations = agent.getMetadata().getAnnotations();
-    return parse(
-        annotations == null ? "" : annotations.getOrDefault(ResourceAnnotations.SET_FIELDS, ""));
-  }
-
-  private static Set<String> parse(String annotation) {
-    return Stream.of(annotation.split(","))
-        .filter(path -> !path.isEmpty())
-        .collect(Collectors.toSet());
   }
 
   public static boolean isGroup(String path) {
@@ -84,10 +70,6 @@ public record SetFields(String agent, Set<String> paths, JsonNode spec) {
 
   public boolean hasWithin(String section) {
     return paths.stream().anyMatch(path -> SpecPath.isWithin(path, section));
-  }
-
-  public String annotation() {
-    return String.join(",", paths);
   }
 
   /**

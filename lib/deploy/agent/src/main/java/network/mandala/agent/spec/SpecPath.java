@@ -3,15 +3,30 @@ package network.mandala.agent.spec;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /** Reads and writes a field of an Agent's spec by its path, such as {@code scaling.targetCPU}. */
 public final class SpecPath {
+  /** Each entry of these sections is decided on its own. Any other field is decided whole. */
+  static final Set<String> SECTIONS =
+      Set.of(
+          "source",
+          "build",
+          "env",
+          "secretEnv",
+          "databases",
+          "resources",
+          "scaling",
+          "hostAliases");
+
+  private static final List<String> MAPS = List.of("env.", "secretEnv.", "hostAliases.");
+
   private SpecPath() {}
 
-  /** The keys of {@code hostAliases} are host names, which have dots of their own. */
+  /** The keys of maps, such as host names, may have dots of their own. */
   public static List<String> steps(String path) {
-    return List.of(path.split("\\.", path.startsWith("hostAliases.") ? 2 : -1));
+    return List.of(path.split("\\.", MAPS.stream().anyMatch(path::startsWith) ? 2 : -1));
   }
 
   /** The paths of the objects around it, the outermost first. */

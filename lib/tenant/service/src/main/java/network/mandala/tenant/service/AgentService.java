@@ -33,10 +33,10 @@ import network.mandala.tenant.api.view.Inspection;
 import network.mandala.tenant.api.view.PodView;
 import network.mandala.tenant.service.application.ApplicationRollback;
 import network.mandala.tenant.service.data.AccessFields;
+import network.mandala.tenant.service.data.AgentWriter;
 import network.mandala.tenant.service.exec.PodSession;
 import network.mandala.tenant.service.inspection.Inspector;
 import network.mandala.tenant.service.inspection.UnusedDatabases;
-import network.mandala.tenant.service.push.PushAnnotations;
 import network.mandala.tenant.service.push.RollbackTarget;
 
 /** Reads Agents, and changes how they run. */
@@ -126,7 +126,7 @@ record AgentService(Scope scope) implements Agents {
     var annotations = new HashMap<String, String>();
     if (!Objects.equals(agent.getSpec().release(), goal.release())) {
       annotations.putAll(
-          PushAnnotations.author(scope.caller(), agent.getMetadata().getGeneration() + 1));
+          AgentWriter.author(scope.caller(), agent.getMetadata().getGeneration() + 1));
     }
     annotations.put(ResourceAnnotations.ROLLBACK_VERSION, goal.version());
     annotations.put(ResourceAnnotations.ROLLED_BACK_WITH_MAIN, null);
@@ -194,7 +194,7 @@ record AgentService(Scope scope) implements Agents {
               .formatted(name));
     }
     scope.annotate(
-        agent, PushAnnotations.author(scope.caller(), agent.getMetadata().getGeneration() + 1));
+        agent, AgentWriter.author(scope.caller(), agent.getMetadata().getGeneration() + 1));
     return change(
         agent,
         Map.of("resources", Map.of("memory", memory, "memoryLimit", memory)),

@@ -35,10 +35,10 @@ import network.mandala.tenant.api.view.Inspection.Finding;
 import network.mandala.tenant.service.data.AccessFields;
 import network.mandala.tenant.service.folder.PushSteps;
 import network.mandala.tenant.service.folder.SourceFolder;
-import network.mandala.tenant.service.push.ManagedFields;
 import network.mandala.tenant.service.push.PlannedSpec;
 import network.mandala.tenant.service.push.PodReplacement;
 import network.mandala.tenant.service.push.PushedAgent;
+import network.mandala.tenant.service.push.RememberedOptions;
 import network.mandala.tenant.service.push.RequestedAgent;
 
 /** Takes notes of what a push would do, and writes nothing. Not thread-safe. */
@@ -68,7 +68,7 @@ final class PreviewSteps implements PushSteps {
     } catch (TenantError e) {
       warnings.add(e.getMessage());
     }
-    return ManagedFields.of(scope.resource(Agent.class, agent).get()).program();
+    return RememberedOptions.of(scope.resource(Agent.class, agent).get()).program();
   }
 
   @Override

@@ -37,9 +37,9 @@ import network.mandala.tenant.service.data.AccessFields;
 import network.mandala.tenant.service.data.AgentUpdate;
 import network.mandala.tenant.service.data.DataGuard;
 import network.mandala.tenant.service.data.EgressFields;
-import network.mandala.tenant.service.push.ManagedFields;
 import network.mandala.tenant.service.push.PlannedSpec;
 import network.mandala.tenant.service.push.PushedAgent;
+import network.mandala.tenant.service.push.RememberedOptions;
 import network.mandala.tenant.service.push.RequestedAgent;
 
 /** Applies pushes. */
@@ -51,7 +51,7 @@ record PushService(Scope scope) implements Pushes {
   public ProgramChoice prepare(String agent) {
     scope.installation().requireFunds(scope.project());
     scope.requireReady();
-    return ManagedFields.of(scope.resource(Agent.class, agent).get()).program();
+    return RememberedOptions.of(scope.resource(Agent.class, agent).get()).program();
   }
 
   @Override

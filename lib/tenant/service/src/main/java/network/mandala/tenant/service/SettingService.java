@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import network.mandala.agent.spec.FieldOwners;
 import network.mandala.agent.spec.SetFields;
 import network.mandala.agent.spec.SpecPath;
 import network.mandala.agent.volume.AgentClaim;
@@ -24,9 +25,9 @@ import network.mandala.tenant.api.request.Engine;
 import network.mandala.tenant.api.view.AgentChange;
 import network.mandala.tenant.api.view.EstimateChange;
 import network.mandala.tenant.api.view.SettingView;
+import network.mandala.tenant.service.data.AgentWriter;
 import network.mandala.tenant.service.data.DataGuard;
 import network.mandala.tenant.service.data.EgressFields;
-import network.mandala.tenant.service.push.PushAnnotations;
 import network.mandala.tenant.service.settings.SettableFields;
 import network.mandala.tenant.service.settings.SettingChange;
 import network.mandala.tenant.service.settings.SettingFile;
@@ -182,7 +183,7 @@ record SettingService(Scope scope) implements Settings {
     }
     if (!change.paths().isEmpty()) {
       annotations.putAll(
-          PushAnnotations.author(scope.caller(), before.getMetadata().getGeneration() + 1));
+          AgentWriter.author(scope.caller(), before.getMetadata().getGeneration() + 1));
     }
     secrets.forEach(scope.writer()::create);
     var metadata =
@@ -192,7 +193,7 @@ record SettingService(Scope scope) implements Settings {
             "annotations",
             annotations);
     var written =
-        SetFields.MANAGER.merge(
+        FieldOwners.SETTER.merge(
             scope.client().resource(before), Map.of("metadata", metadata, "spec", change.patch()));
     return new AgentChange(written, change.paths().stream().map(SpecPath::pointer).toList(), notes);
   }

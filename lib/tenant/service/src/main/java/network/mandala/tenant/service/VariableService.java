@@ -1,5 +1,6 @@
 package network.mandala.tenant.service;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import java.util.ArrayList;
@@ -12,6 +13,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import network.mandala.agent.release.ReleaseNames;
+import network.mandala.agent.spec.FieldOwners;
+import network.mandala.agent.spec.FieldSet;
+import network.mandala.agent.spec.StoredOrigins;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.reference.SecretKey;
@@ -23,8 +27,7 @@ import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.view.AgentChange;
 import network.mandala.tenant.api.view.PendingVariable;
 import network.mandala.tenant.api.view.Variable;
-import network.mandala.tenant.service.push.AppliedConfiguration;
-import network.mandala.tenant.service.push.PushAnnotations;
+import network.mandala.tenant.service.data.AgentWriter;
 import network.mandala.tenant.service.push.PushedAgent;
 import network.mandala.tenant.service.push.SecretWarning;
 
@@ -105,7 +108,7 @@ record VariableService(Scope scope) implements Variables {
     var spec = agent.getSpec();
     var notes = new ArrayList<String>();
     for (var variable : new TreeSet<>(names)) {
-      if (PushAnnotations.variablesOfManifest(agent).contains(variable)) {
+      if (StoredOrigins.read(agent).plannedVariables().contains(variable)) {
         notes.add(variable + " returns with the next push unless you remove it from the manifest");
       } else if (!spec.env().containsKey(variable)
           && !spec.secretEnv().containsKey(variable)
@@ -137,7 +140,7 @@ record VariableService(Scope scope) implements Variables {
   }
 
   private Map<String, String> author(long generation) {
-    return PushAnnotations.author(scope.caller(), generation);
+    return AgentWriter.author(scope.caller(), generation);
   }
 
   private static void requireGeneration(String name, long actual, Long expected) {
@@ -213,7 +216,7 @@ record VariableService(Scope scope) implements Variables {
             .inNamespace(scope.namespace());
     var read = agents.withName(name).require();
     requireGeneration(name, read.getMetadata().getGeneration(), generation);
-    var applied = AppliedConfiguration.of(read);
+    var applied = appliedByPushes(read);
     var env = applied.withObject("/spec/env").remove(secrets.keySet()).remove(unset);
     var secretEnv = applied.withObject("/spec/secretEnv").remove(variables.keySet()).remove(unset);
     variables.forEach(env::put);
@@ -223,9 +226,10 @@ record VariableService(Scope scope) implements Variables {
     Stream.of("env", "secretEnv")
         .filter(section -> spec.get(section).isEmpty())
         .forEach(spec::remove);
+    var origins = StoredOrigins.read(read);
+    var given = origins.withGivenVariables(variables.keySet()).withGivenVariables(secrets.keySet());
+    StoredOrigins.write(applied, origins, given.withPushed(FieldSet.of(spec).paths()));
     var annotations = applied.withObject("/metadata/annotations");
-    PushAnnotations.setByHand(annotations, variables.keySet());
-    PushAnnotations.setByHand(annotations, secrets.keySet());
     author(read.getMetadata().getGeneration() + 1).forEach(annotations::put);
     var written =
         agents
@@ -234,6 +238,22 @@ record VariableService(Scope scope) implements Variables {
             .forceConflicts()
             .serverSideApply();
     return scope.client().getKubernetesSerialization().convertValue(written, Agent.class);
+  }
+
+  /** It has the Agent's resourceVersion, so that applying it cannot undo a concurrent push. */
+  private static ObjectNode appliedByPushes(GenericKubernetesResource agent) {
+    var metadata = agent.getMetadata();
+    var applied =
+        StoredOrigins.owners(agent, FieldOwners.PUSHERS)
+            .pushed()
+            .extract(Json.PLAIN.valueToTree(agent));
+    applied.put("apiVersion", agent.getApiVersion()).put("kind", agent.getKind());
+    applied
+        .withObjectProperty("metadata")
+        .put("name", metadata.getName())
+        .put("namespace", metadata.getNamespace())
+        .put("resourceVersion", metadata.getResourceVersion());
+    return applied;
   }
 
   private static List<String> uploaded(AgentSpec spec) {

@@ -11,6 +11,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import network.mandala.agent.application.ApplicationVersion;
 import network.mandala.agent.application.NamedVolume;
+import network.mandala.agent.spec.FieldOrigins;
+import network.mandala.agent.spec.StoredOrigins;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.metadata.ResourceAnnotations;
@@ -81,7 +83,9 @@ public final class PushRecords {
     }
     if (wanted.get(ResourceAnnotations.APPLICATION_VERSION) == null
         && written.getMetadata().getLabels().get(LabelKeys.PREVIEW) == null) {
-      wanted.put(ResourceAnnotations.PARENT_FIELDS, null);
+      var origins = StoredOrigins.read(written);
+      wanted.putAll(
+          StoredOrigins.changes(origins, origins.withHashes(FieldOrigins.Source.PARENT, null)));
     }
     wanted
         .entrySet()

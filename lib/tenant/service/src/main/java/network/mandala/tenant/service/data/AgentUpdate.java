@@ -12,9 +12,12 @@ import java.util.stream.Stream;
 import network.mandala.agent.spec.AgentOptions;
 import network.mandala.agent.spec.DeployedAgent;
 import network.mandala.agent.spec.DesiredAgent;
+import network.mandala.agent.spec.FieldOrigins;
+import network.mandala.agent.spec.FieldOwners;
 import network.mandala.agent.spec.FieldSet;
 import network.mandala.agent.spec.SourcePlan;
 import network.mandala.agent.spec.SpecPath;
+import network.mandala.agent.spec.StoredOrigins;
 import network.mandala.agent.volume.DataPart;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.metadata.ResourceAnnotations;
@@ -29,12 +32,19 @@ import network.mandala.kubernetes.FieldManager;
  *
  * @param before null for a new agent
  * @param pushers the managers whose earlier applies it replaces
+ * @param origins who gave each field of the desired spec
  */
-public record AgentUpdate(Agent before, Set<FieldManager> pushers, DesiredAgent desired) {
+public record AgentUpdate(
+    Agent before, Set<FieldManager> pushers, DesiredAgent desired, FieldOrigins origins) {
 
-  /** Access, open paths, price and egress stay unless the push names them, and a pin ends. */
-  public static AgentUpdate ofPush(Agent before, ObjectNode plan, AgentOptions options) {
-    return of(before, Set.of(FieldManager.CLI, FieldManager.BRIDGE), plan, options);
+  /**
+   * Access, open paths, price and egress stay unless the push names them, and a pin ends.
+   *
+   * @param origins from {@link FieldOrigins#ofNextPush}
+   */
+  public static AgentUpdate ofPush(
+      Agent before, ObjectNode plan, AgentOptions options, FieldOrigins origins) {
+    return of(before, FieldOwners.PUSHERS, plan, options, origins);
   }
 
   /**
@@ -49,11 +59,16 @@ public record AgentUpdate(Agent before, Set<FieldManager> pushers, DesiredAgent 
         before,
         Set.of(manager),
         Json.PLAIN.valueToTree(spec),
-        new AgentOptions(given, List.of(), List.of(), AgentOptions.OmittedData.GOES));
+        new AgentOptions(given, List.of(), List.of(), AgentOptions.OmittedData.GOES),
+        StoredOrigins.read(before).ofNextPush(Set.of(), Set.of()));
   }
 
   private static AgentUpdate of(
-      Agent before, Set<FieldManager> pushers, ObjectNode planned, AgentOptions options) {
+      Agent before,
+      Set<FieldManager> pushers,
+      ObjectNode planned,
+      AgentOptions options,
+      FieldOrigins origins) {
     var plan = planned.deepCopy();
     var given = options.fields().deepCopy();
     for (var name : List.of("source", "access", "visibility", "openPaths", "price")) {
@@ -79,10 +94,15 @@ public record AgentUpdate(Agent before, Set<FieldManager> pushers, DesiredAgent 
             options.overSettings(),
             removed,
             options.omittedData());
-    var deployed =
-        before == null ? DeployedAgent.none() : new FieldOwners(before, pushers).deployed(before);
+    var deployed = before == null ? DeployedAgent.none() : DeployedAgent.of(before, pushers);
+    var desired = DesiredAgent.of(new SourcePlan(kind, plan), complete, deployed);
     return new AgentUpdate(
-        before, pushers, DesiredAgent.of(new SourcePlan(kind, plan), complete, deployed));
+        before,
+        pushers,
+        desired,
+        origins
+            .withSettings(desired.set().paths())
+            .withPushed(FieldSet.of(desired.stated()).paths()));
   }
 
   /** The fields to apply, in a new map. */
@@ -103,10 +123,11 @@ public record AgentUpdate(Agent before, Set<FieldManager> pushers, DesiredAgent 
     if (before == null) {
       return true;
     }
-    var owners = new FieldOwners(before, pushers);
+    var owners = StoredOrigins.owners(before, pushers);
     var own = owners.of(entry -> FieldOwners.isApplyOf(manager, entry)).at("spec");
     var others = owners.of(entry -> !FieldOwners.isApplyOf(manager, entry)).at("spec");
-    return owners.deployed(before).kind() == SourcePlan.Kind.of(desired.stated().path("source"))
+    return DeployedAgent.of(before, pushers).kind()
+            == SourcePlan.Kind.of(desired.stated().path("source"))
         && own.apply(desired.stated(), Json.PLAIN.valueToTree(before.getSpec()), others)
             .equals(desired.spec());
   }
@@ -116,7 +137,7 @@ public record AgentUpdate(Agent before, Set<FieldManager> pushers, DesiredAgent 
    * changes to {@link FieldOwners#PATCHER}, which counts as a push, so no second write is needed.
    */
   ObjectNode patch(FieldManager manager, Map<String, String> annotations) {
-    var owners = new FieldOwners(before, pushers);
+    var owners = StoredOrigins.owners(before, pushers);
     JsonNode noted = Json.PLAIN.valueToTree(annotations);
     JsonNode had = Json.PLAIN.valueToTree(before.getMetadata().getAnnotations());
     var kept =

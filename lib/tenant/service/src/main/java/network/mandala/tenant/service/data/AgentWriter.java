@@ -16,7 +16,8 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
-import network.mandala.agent.spec.SetFields;
+import network.mandala.agent.spec.FieldOwners;
+import network.mandala.agent.spec.StoredOrigins;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentCondition;
 import network.mandala.crds.agent.AgentEgress;
@@ -65,15 +66,13 @@ public final class AgentWriter {
             : before.getMetadata();
     long expected = before == null ? 1 : read.getGeneration() + 1;
     var noted = new TreeMap<>(annotations.apply(expected));
-    if (before != null && !SetFields.listed(before).isEmpty()) {
-      noted.put(ResourceAnnotations.SET_FIELDS, update.desired().set().annotation());
-    }
+    noted.putAll(StoredOrigins.ofPush(StoredOrigins.read(before), update.origins()));
     var written =
         update.canBeAppliedBy(manager)
             ? manager.apply(client, Agent.class, read, noted, update.stated())
             : tidy(
                 FieldOwners.PATCHER.mergeStrictly(agent(name), update.patch(manager, noted)),
-                now -> adopt(now, new FieldOwners(now, update.pushers())));
+                now -> adopt(now, StoredOrigins.owners(now, update.pushers())));
     if (AccessFields.of(written).restricts()) {
       written = tidy(written, this::shareAccess);
     }
@@ -85,6 +84,16 @@ public final class AgentWriter {
     return actual == expected
         ? written
         : tidy(written, now -> annotate(now, actual, annotations.apply(actual)));
+  }
+
+  /** The annotations that name who made a generation of an Agent, in a new map. */
+  public static Map<String, String> author(String who, long generation) {
+    return new TreeMap<>(
+        Map.of(
+            ResourceAnnotations.PUSHED_BY,
+            who,
+            ResourceAnnotations.PUSHED_GENERATION,
+            String.valueOf(generation)));
   }
 
   /** Fails as the push would, but stores nothing. */
@@ -112,7 +121,7 @@ public final class AgentWriter {
    * it is safe alone. Fails with 409 if the Agent has changed since it was read.
    */
   public Agent adopt(Agent read) {
-    return adopt(read, FieldOwners.of(read));
+    return adopt(read, StoredOrigins.owners(read, FieldOwners.PUSHERS));
   }
 
   private Agent adopt(Agent read, FieldOwners owners) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import network.mandala.agent.spec.StoredOrigins;
 import network.mandala.crds.agent.Agent;
 import network.mandala.tenant.api.request.PushFlags;
 
@@ -38,11 +39,11 @@ public final class OlderPlan {
       // A variable would hide the secret of its name.
       names.stream().filter(name -> !spec.env().containsKey(name)).forEach(env::remove);
     }
-    var earlier = new TreeSet<>(PushAnnotations.variablesOfManifest(before));
+    var earlier = new TreeSet<>(StoredOrigins.read(before).plannedVariables());
     if (spec.source().commit() != null) {
       // The operator planned these, and they go with the repository.
       earlier.addAll(spec.env().keySet());
-      earlier.removeAll(ManagedFields.of(before).environment().keySet());
+      earlier.removeAll(RememberedOptions.of(before).environment().keySet());
     }
     for (var name : earlier) {
       var value = spec.env().getOrDefault(name, "");

@@ -9,9 +9,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.agent.spec.AgentOptions;
+import network.mandala.agent.spec.FieldOrigins;
+import network.mandala.agent.spec.StoredOrigins;
 import network.mandala.agent.volume.DataPart;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentStatus;
@@ -35,9 +38,6 @@ import network.mandala.tenant.api.request.RunChoice;
 public record PlannedSpec(Push push, Agent before) {
   /** Beside the fields of a plan: the keys that its plan file states for the service. */
   public static final String STATED = "stated";
-
-  /** Among the planned fields of an Agent whose last push had no manifest. */
-  private static final String MARK = "application";
 
   /** No others, so that a plan names no Secret. */
   public static final List<String> FIELDS =
@@ -73,10 +73,10 @@ public record PlannedSpec(Push push, Agent before) {
     // The operator's fields are not the pushes', but were planned too.
     var variables =
         new TreeMap<>(
-            spec.source().git() == null ? spec.env() : ManagedFields.of(agent).environment());
+            spec.source().git() == null ? spec.env() : RememberedOptions.of(agent).environment());
     variables
         .keySet()
-        .removeAll(isPlanned(agent) ? PushAnnotations.variablesOfManifest(agent) : Set.of());
+        .removeAll(isPlanned(agent) ? StoredOrigins.read(agent).plannedVariables() : Set.of());
     var secrets = new ArrayList<>(spec.secretEnv().keySet());
     secrets.addAll(spec.models() == null ? List.of() : Deployed.MODEL_VARIABLES);
     boolean served =
@@ -118,7 +118,7 @@ public record PlannedSpec(Push push, Agent before) {
 
   static boolean isPlanned(Agent agent) {
     return agent != null
-        && (PushAnnotations.planned(agent).contains(MARK)
+        && (StoredOrigins.read(agent).lastPush().contains(FieldOrigins.Fact.DETECTED)
             || agent.getSpec().source().git() != null);
   }
 
@@ -190,19 +190,26 @@ public record PlannedSpec(Push push, Agent before) {
         .collect(Collectors.toSet());
   }
 
-  /** The fields that the next push plans again. */
-  Set<String> fields(ProgramChoice asked, RunChoice run) {
-    return push.planned() == null
-        ? Set.of()
-        : Stream.of(
-                MARK,
-                stated().contains("entry") && asked.entry() == null ? "entry" : null,
-                hasPlannedSchedule(run) ? "schedule" : null,
-                asked.command() == null ? "command" : null,
-                asked.buildCommand() == null ? "buildCommand" : null,
-                asked.builder() == null ? "builder" : null)
-            .filter(Objects::nonNull)
-            .collect(Collectors.toSet());
+  /** The paths that the next push plans again, since no option names them. */
+  Set<String> replanned(ProgramChoice asked, RunChoice run) {
+    var paths = new TreeSet<String>();
+    if (asked.runtimeVersion() == null) {
+      paths.add("build.runtimeVersion");
+    }
+    if (asked.ports() == null) {
+      paths.add("ports");
+    }
+    if (push.planned() != null) {
+      Stream.of(
+              stated().contains("entry") && asked.entry() == null ? "build.entry" : null,
+              hasPlannedSchedule(run) ? "schedule" : null,
+              asked.command() == null ? "command" : null,
+              asked.buildCommand() == null ? "build.command" : null,
+              asked.builder() == null ? "build.builder" : null)
+          .filter(Objects::nonNull)
+          .forEach(paths::add);
+    }
+    return paths;
   }
 
   /** Earlier releases remembered a planned schedule as an option. It still equals the plan's. */

@@ -3,6 +3,7 @@ package network.mandala.tenant.service.push;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,8 +12,10 @@ import java.util.TreeSet;
 import java.util.function.DoubleSupplier;
 import java.util.stream.Stream;
 import network.mandala.agent.spec.AgentOptions;
+import network.mandala.agent.spec.FieldOrigins;
 import network.mandala.agent.spec.NightlyBackups;
 import network.mandala.agent.spec.SetFields;
+import network.mandala.agent.spec.StoredOrigins;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.GitSource;
 import network.mandala.crds.metadata.ResourceAnnotations;
@@ -27,8 +30,8 @@ import network.mandala.tenant.api.request.Push;
 import network.mandala.tenant.api.request.RunChoice;
 import network.mandala.tenant.service.data.AccessFields;
 import network.mandala.tenant.service.data.AgentUpdate;
+import network.mandala.tenant.service.data.AgentWriter;
 import network.mandala.tenant.service.data.EgressFields;
-import network.mandala.tenant.service.data.FieldOwners;
 
 /**
  * Reads a push as the plan and the options from which its Agent is decided.
@@ -125,7 +128,10 @@ public record PushedAgent(
     var overSettings = before == null ? List.<String>of() : OptionPaths.of(push.flags(), before);
     var update =
         AgentUpdate.ofPush(
-            before, plan, new AgentOptions(asked, overSettings, removed, planned.omittedData()));
+            before,
+            plan,
+            new AgentOptions(asked, overSettings, removed, planned.omittedData()),
+            origins(asked));
     var recorded = AccessFields.onlyAsked(update.stated(), fields);
     recorded.remove("egress");
     return new Result(update, notes(update.desired().notes(), backups), recorded);
@@ -167,8 +173,8 @@ public record PushedAgent(
   }
 
   /** A plan says its variables again, as a manifest does. */
-  private ManagedFields earlier() {
-    var earlier = ManagedFields.of(before).without(new PlannedSpec(push, before).stated());
+  private RememberedOptions earlier() {
+    var earlier = RememberedOptions.of(before).without(new PlannedSpec(push, before).stated());
     return PlannedSpec.isPlanned(before) ? earlier.byHand() : earlier;
   }
 
@@ -183,8 +189,7 @@ public record PushedAgent(
       new RunChoice(null, true, null).putInSpec(spec);
     }
     spec.put("secretEnv", requested.secretEnv(earlier, secrets));
-    if (!projectSecrets.isEmpty()
-        || (before != null && FieldOwners.of(before).pushed().has("spec.envFrom"))) {
+    if (!projectSecrets.isEmpty() || (StoredOrigins.read(before).options().contains("envFrom"))) {
       var kept = sources().filter(source -> requested.manifest() == null || !isUploaded(source));
       var added =
           projectSecrets.stream()
@@ -197,16 +202,27 @@ public record PushedAgent(
     return spec;
   }
 
-  public Map<String, String> annotations(String caller, long generation) {
+  /** What of this push is the plan's, so that the next one does not repeat it as an option. */
+  private FieldOrigins origins(ObjectNode asked) {
     var earlier = earlier();
     var planned = new PlannedSpec(push, before);
-    var variables =
-        new TreeSet<>(planned.variables(Json.PLAIN.valueToTree(asked(Map.of(), List.of()))));
+    var variables = new TreeSet<>(planned.variables(asked));
     variables.removeAll(push.flags().secrets().keySet());
     variables.addAll(requested.variablesOfManifest(earlier));
-    var fields = new TreeSet<>(planned.fields(requested.program(earlier), requested.run(earlier)));
-    fields.addAll(requested.planned(earlier));
-    var annotations = PushAnnotations.of(caller, generation, variables, fields);
+    var paths = planned.replanned(requested.program(earlier), requested.run(earlier));
+    variables.forEach(name -> paths.add("env." + name));
+    var facts = EnumSet.noneOf(FieldOrigins.Fact.class);
+    if (push.planned() != null) {
+      facts.add(FieldOrigins.Fact.DETECTED);
+    }
+    if (hasGivenPortsOfImage()) {
+      facts.add(FieldOrigins.Fact.IMAGE_PORTS_GIVEN);
+    }
+    return StoredOrigins.read(before).ofNextPush(paths, facts);
+  }
+
+  public Map<String, String> annotations(String caller, long generation) {
+    var annotations = AgentWriter.author(caller, generation);
     var choice = push.flags().application();
     if (before != null && choice.rules() == null) {
       // An older command line does not say it again.
@@ -224,9 +240,7 @@ public record PushedAgent(
     if (push.plan() != null && push.plan().digest() != null && push.artifact() != null) {
       annotations.put(ResourceAnnotations.PLAN, push.artifact() + " " + push.plan().digest());
     }
-    if (hasGivenPortsOfImage()) {
-      annotations.put(ResourceAnnotations.GIVEN_PORTS, "true");
-    }
+
     // It marks the agents that get the variables of /api/v1.
     Optional.ofNullable(before)
         .map(agent -> agent.getMetadata().getAnnotations().get(ResourceAnnotations.DEPLOYMENT))
@@ -238,7 +252,7 @@ public record PushedAgent(
   private boolean hasGivenPortsOfImage() {
     return !requested.isBuilt()
         && (push.flags().program().ports() != null
-            || PushAnnotations.givenPorts(before)
+            || RememberedOptions.portsOfImage(before)
                 .filter(ports -> ports.equals(requested.manifest().fields().get("ports")))
                 .isPresent());
   }
@@ -277,7 +291,7 @@ public record PushedAgent(
   }
 
   /** Where nobody has decided it, the packages of a web server do. */
-  private boolean needsSessionAffinity(ManagedFields earlier, Map<String, Object> spec) {
+  private boolean needsSessionAffinity(RememberedOptions earlier, Map<String, Object> spec) {
     var run = requested.run(earlier);
     return requested.manifest() == null
         && push.plan() != null

@@ -41,7 +41,7 @@ public record RequestedAgent(
   }
 
   /** What is said about the program: now, in the manifest, else by earlier pushes. */
-  public ProgramChoice program(ManagedFields earlier) {
+  public ProgramChoice program(RememberedOptions earlier) {
     return flags.program().or(manifest == null ? earlier.program() : ProgramChoice.of(manifest));
   }
 
@@ -56,7 +56,7 @@ public record RequestedAgent(
    * @param artifact null when there is no source to build from
    * @param plan of the source; null when an image is run as it is
    */
-  public Map<String, Object> spec(String artifact, ManagedFields earlier, PlanFacts plan) {
+  public Map<String, Object> spec(String artifact, RememberedOptions earlier, PlanFacts plan) {
     var spec =
         manifest == null
             ? new LinkedHashMap<String, Object>(
@@ -74,11 +74,11 @@ public record RequestedAgent(
     return spec;
   }
 
-  public RunChoice run(ManagedFields earlier) {
+  public RunChoice run(RememberedOptions earlier) {
     return manifest == null ? flags.run().or(earlier.run()) : flags.run();
   }
 
-  private void putModels(Map<String, Object> spec, ManagedFields earlier) {
+  private void putModels(Map<String, Object> spec, RememberedOptions earlier) {
     var models = flags.models() == null && manifest == null ? earlier.models() : flags.models();
     if (models != null && models.wanted()) {
       spec.put("models", models.fields());
@@ -88,7 +88,7 @@ public record RequestedAgent(
   }
 
   /** For a repository, which is planned in the cluster: only what a person says. */
-  void putChoices(Map<String, Object> spec, ManagedFields earlier) {
+  void putChoices(Map<String, Object> spec, RememberedOptions earlier) {
     var program = program(earlier);
     var language =
         program.builder() != null
@@ -133,18 +133,6 @@ public record RequestedAgent(
     }
   }
 
-  /** Fields that the next push plans again. */
-  public Set<String> planned(ManagedFields earlier) {
-    var planned = new TreeSet<String>();
-    if (program(earlier).runtimeVersion() == null) {
-      planned.add("runtimeVersion");
-    }
-    if (program(earlier).ports() == null) {
-      planned.add("ports");
-    }
-    return planned;
-  }
-
   private static void put(Map<Object, Object> fields, String name, String value) {
     if (value != null) {
       fields.put(name, value);
@@ -152,7 +140,7 @@ public record RequestedAgent(
   }
 
   /** The variables that the next push may take away without being told to. */
-  public Set<String> variablesOfManifest(ManagedFields earlier) {
+  public Set<String> variablesOfManifest(RememberedOptions earlier) {
     if (manifest == null) {
       return Set.of();
     }
@@ -166,7 +154,7 @@ public record RequestedAgent(
     return names;
   }
 
-  private Map<String, String> environment(ManagedFields earlier) {
+  private Map<String, String> environment(RememberedOptions earlier) {
     var variables = new TreeMap<String, String>();
     if (manifest != null) {
       variables.putAll(manifest.environment());
@@ -180,7 +168,7 @@ public record RequestedAgent(
   }
 
   /** What counts of an earlier push: a manifest says its part again. */
-  private ManagedFields said(ManagedFields earlier) {
+  private RememberedOptions said(RememberedOptions earlier) {
     return manifest == null ? earlier : earlier.byHand();
   }
 
@@ -193,12 +181,13 @@ public record RequestedAgent(
    *
    * @param written where the secrets of this push are
    */
-  public Map<String, SecretKey> secretEnv(ManagedFields earlier, Map<String, SecretKey> written) {
+  public Map<String, SecretKey> secretEnv(
+      RememberedOptions earlier, Map<String, SecretKey> written) {
     return secrets().all(said(earlier), written);
   }
 
   /** Refuses what cannot work for want of a secret. */
-  public void requireSecrets(ManagedFields earlier) {
+  public void requireSecrets(RememberedOptions earlier) {
     secrets().requireValues(said(earlier), environment(earlier).keySet());
   }
 }

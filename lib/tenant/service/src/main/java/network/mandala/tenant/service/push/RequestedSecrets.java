@@ -24,7 +24,7 @@ public record RequestedSecrets(String agent, Service manifest, PushFlags flags) 
    * @param earlier without what a manifest is to say again
    * @param written where those of this push are
    */
-  public Map<String, SecretKey> all(ManagedFields earlier, Map<String, SecretKey> written) {
+  public Map<String, SecretKey> all(RememberedOptions earlier, Map<String, SecretKey> written) {
     var variables = new TreeMap<String, SecretKey>();
     if (manifest != null) {
       variables.putAll(manifest.secretEnv());
@@ -37,7 +37,7 @@ public record RequestedSecrets(String agent, Service manifest, PushFlags flags) 
     return variables;
   }
 
-  public Set<String> names(ManagedFields earlier) {
+  public Set<String> names(RememberedOptions earlier) {
     var names = new TreeSet<>(all(earlier, Map.of()).keySet());
     names.addAll(flags.secrets().keySet());
     return names;
@@ -48,7 +48,7 @@ public record RequestedSecrets(String agent, Service manifest, PushFlags flags) 
    *
    * @param variables that are given in the open
    */
-  public void requireValues(ManagedFields earlier, Set<String> variables) {
+  public void requireValues(RememberedOptions earlier, Set<String> variables) {
     var missing = new TreeSet<>(manifest == null ? Set.of() : manifest.secrets());
     missing.removeAll(names(earlier));
     missing.removeAll(variables);

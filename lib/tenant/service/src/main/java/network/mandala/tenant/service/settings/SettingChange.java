@@ -11,17 +11,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import network.mandala.agent.spec.FieldConflicts;
-import network.mandala.agent.spec.PlannedEntries;
 import network.mandala.agent.spec.SetFields;
 import network.mandala.agent.spec.SpecPath;
+import network.mandala.agent.spec.StoredOrigins;
 import network.mandala.agent.volume.AgentClaim;
 import network.mandala.agent.volume.DataPart;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
-import network.mandala.tenant.service.push.ManagedFields;
+import network.mandala.tenant.service.push.RememberedOptions;
 
 /**
  * What setting and unsetting fields makes of an Agent. Pure.
@@ -159,7 +158,7 @@ public record SettingChange(SetFields before, SetFields after, List<String> note
   /** Pushes repeat an earlier {@code --memory} only while the request and the limit are equal. */
   private static void keepOtherHalfOfMemory(
       Agent agent, ObjectNode spec, Set<String> chosen, List<String> notes) {
-    var memory = ManagedFields.of(agent).run().memory();
+    var memory = RememberedOptions.of(agent).run().memory();
     var unchanged =
         Stream.of("resources.memory", "resources.memoryLimit")
             .filter(path -> SpecPath.get(spec, path).asText().equals(memory))
@@ -199,9 +198,8 @@ public record SettingChange(SetFields before, SetFields after, List<String> note
 
   /** What to write beside {@link #patch}. */
   public Map<String, String> annotations(Agent agent) {
-    var annotations = PlannedEntries.afterEditing(agent, paths());
-    annotations.put(ResourceAnnotations.SET_FIELDS, after.annotation());
-    return annotations;
+    var origins = StoredOrigins.read(agent);
+    return StoredOrigins.changes(origins, origins.withSettings(after.paths()).withEdits(paths()));
   }
 
   /** The volumes and databases that the agent loses. */

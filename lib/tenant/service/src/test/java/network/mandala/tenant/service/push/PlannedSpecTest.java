@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import network.mandala.agent.spec.StoredOrigins;
 import network.mandala.crds.agent.Access;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSpec;
@@ -173,7 +174,7 @@ class PlannedSpecTest {
 
     assertThat(spec.get("ports")).hasToString(ports);
     assertThat(spec).doesNotContainKey(PlannedSpec.STATED);
-    assertThat(desired.annotations("me", 2).get("mandala.network/planned").contains("ports"))
+    assertThat(marks(desired).get("mandala.network/planned").contains("ports"))
         .isEqualTo(stated.equals("ports"));
   }
 
@@ -200,10 +201,18 @@ class PlannedSpecTest {
       var pushed =
           new PushedAgent(PushedAgent.requested("demo", "shop", push), push, before, () -> 0);
 
-      before.getMetadata().setAnnotations(pushed.annotations("me", 2));
+      before.getMetadata().setAnnotations(marks(pushed));
     }
 
-    assertThat(PushAnnotations.givenPorts(before).isPresent()).isEqualTo(remembered);
+    assertThat(RememberedOptions.portsOfImage(before).isPresent()).isEqualTo(remembered);
+  }
+
+  @Test
+  void theNextPushPlansTheVersionAndThePortsThatNobodyGave() {
+    var push = new Push(null, null, null, null, "a", PLAN, false, false);
+
+    assertThat(new PlannedSpec(push, null).replanned(ProgramChoice.NONE, RunChoice.NONE))
+        .containsExactly("build.runtimeVersion", "ports");
   }
 
   @Test
@@ -240,6 +249,11 @@ class PlannedSpecTest {
     var push = new Push(null, null, flags, null, artifact, PLAN, false, false, planned, null);
 
     assertThat(PodReplacement.isExpected("demo", before, push)).isEqualTo(replaces);
+  }
+
+  private static Map<String, String> marks(PushedAgent pushed) {
+    var origins = pushed.decide(Map.of(), List.of(), null).update().origins();
+    return StoredOrigins.ofPush(StoredOrigins.read(pushed.before()), origins);
   }
 
   private static String spec(String planned, boolean deleteData) {

@@ -1,0 +1,114 @@
+package network.mandala.tenant.service.push;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import network.mandala.agent.spec.FieldOrigins;
+import network.mandala.agent.spec.SpecPath;
+import network.mandala.agent.spec.StoredOrigins;
+import network.mandala.crds.agent.Agent;
+import network.mandala.crds.agent.AgentSpec;
+import network.mandala.crds.reference.SecretKey;
+import network.mandala.http.Json;
+import network.mandala.tenant.api.request.ModelsChoice;
+import network.mandala.tenant.api.request.ProgramChoice;
+import network.mandala.tenant.api.request.RunChoice;
+
+/**
+ * The values that an Agent's {@link FieldOrigins} ascribe to earlier pushes, in the form of
+ * options.
+ *
+ * @param program what pushes said about it, not what was planned from its files
+ * @param fromManifest the variables that a manifest gave, not a person
+ * @param models null: no push spoke of them
+ * @param secretEnv where the values of variables are that nobody may read
+ */
+public record RememberedOptions(
+    ProgramChoice program,
+    Map<String, String> environment,
+    Set<String> fromManifest,
+    ModelsChoice models,
+    Map<String, SecretKey> secretEnv,
+    RunChoice run) {
+  private static final RememberedOptions NONE =
+      new RememberedOptions(ProgramChoice.NONE, Map.of(), Set.of(), null, Map.of(), RunChoice.NONE);
+
+  /** {@code agent} may be null: there was none. */
+  public static RememberedOptions of(Agent agent) {
+    if (agent == null) {
+      return NONE;
+    }
+    var origins = StoredOrigins.read(agent);
+    var spec = agent.getSpec();
+    var options = origins.options();
+    var run = RunChoice.of(spec);
+    return new RememberedOptions(
+        program(spec, options),
+        pushed("env.", spec.env(), origins),
+        origins.plannedVariables(),
+        options.contains("models") ? ModelsChoice.of(spec.models()) : null,
+        pushed("secretEnv.", spec.secretEnv(), origins),
+        new RunChoice(
+            options.contains("schedule") ? run.schedule() : null,
+            options.contains("scaling.sessionAffinity") ? run.sessionAffinity() : null,
+            options.contains("resources.memory") ? run.memory() : null));
+  }
+
+  /** What --port or --no-port said for the image of an agent, which may be null; else empty. */
+  public static Optional<List<Integer>> portsOfImage(Agent agent) {
+    return StoredOrigins.read(agent).lastPush().contains(FieldOrigins.Fact.IMAGE_PORTS_GIVEN)
+        ? Optional.of(agent.getSpec().ports())
+        : Optional.empty();
+  }
+
+  /** Without the variables that came from a manifest. */
+  public RememberedOptions byHand() {
+    var variables = new TreeMap<>(environment);
+    variables.keySet().removeAll(fromManifest);
+    var secrets = new TreeMap<>(secretEnv);
+    secrets.keySet().removeAll(fromManifest);
+    return new RememberedOptions(program, variables, Set.of(), models, secrets, run);
+  }
+
+  /** Without the options that these keys of a plan file take the place of. */
+  RememberedOptions without(Set<String> keys) {
+    return new RememberedOptions(
+        program.without(keys),
+        environment,
+        fromManifest,
+        models,
+        secretEnv,
+        new RunChoice(
+            keys.contains("schedule") ? null : run.schedule(),
+            run.sessionAffinity(),
+            keys.contains("memory") ? null : run.memory()));
+  }
+
+  private static <V> Map<String, V> pushed(
+      String prefix, Map<String, V> variables, FieldOrigins origins) {
+    var paths = origins.pushed();
+    var pushed = new TreeMap<>(variables);
+    pushed.keySet().removeIf(name -> !paths.contains(prefix + name));
+    return pushed;
+  }
+
+  private static ProgramChoice program(AgentSpec spec, Set<String> options) {
+    JsonNode fields = Json.PLAIN.valueToTree(spec);
+    UnaryOperator<String> given =
+        path -> options.contains(path) ? SpecPath.get(fields, path).textValue() : null;
+    var command = spec.command();
+    return new ProgramChoice(
+        null,
+        given.apply("build.runtimeVersion"),
+        null,
+        given.apply("build.entry"),
+        given.apply("build.command"),
+        options.contains("command") && StartCommand.isForShell(command) ? command.getLast() : null,
+        options.contains("ports") ? spec.ports() : null,
+        given.apply("build.builder"));
+  }
+}
