@@ -90,7 +90,7 @@ final class PlanAssembly {
     }
     var directory = service.directory().value();
     var dockerfile =
-        service.buildPlan().language() == Language.DOCKER && !service.dockerfile().value().isEmpty()
+        service.isBuiltWith(Language.DOCKER) && !service.dockerfile().value().isEmpty()
             ? service
                 .dockerfile()
                 .map(path -> path.substring(directory.isEmpty() ? 0 : directory.length() + 1))

@@ -128,7 +128,7 @@ final class SavedEntries {
                             || service.build().language() == Language.DOCKER))) {
       return List.of();
     }
-    return HostFiles.apart(application.files().in(application.folder())).processes().stream()
+    return HostFiles.apart(application.ownFiles()).processes().stream()
         .skip(1)
         .filter(
             process ->

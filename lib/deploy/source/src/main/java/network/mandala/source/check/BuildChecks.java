@@ -1,6 +1,5 @@
 package network.mandala.source.check;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -18,32 +17,32 @@ import network.mandala.source.detect.build.ContextUse;
 import network.mandala.source.override.Application;
 
 /** Warns of a build that needs what the source lacks, or that leaves out a part of the source. */
-record BuildChecks(Application application, Facts facts) {
+record BuildChecks(Application application, Facts facts, Report report) {
   private static final String MAKE_IT =
       "If a build step makes it, run that step before the push and let no ignore file leave the result out, or add the step to a Dockerfile.";
   private static final Pattern BUILD_SCRIPT =
       Pattern.compile("\"(build|prod|production|workspaces)\"\\s*+:");
   private static final int MOST_NAMED = 3;
 
-  void inputs(List<Notice> notices) {
+  void inputs() {
     for (var service :
         facts.services().stream()
             .filter(one -> one.isBuilt() && !one.publishedImage().wasSaid())
             .toList()) {
-      var context = application.files().in(service.directory().value());
-      if (service.buildPlan().language() == Language.DOCKER) {
+      var context = application.filesOf(service);
+      if (service.isBuiltWith(Language.DOCKER)) {
         var use =
             ContextUse.of(
                 DockerfileFacts.of(application, service).text(), service.target().value());
         BuildGaps.ofDockerfile(
                 application, application.given(), service, service.dockerfile().value())
             .map(BuildChecks::warning)
-            .ifPresent(notices::add);
-        unused(context, service, use).ifPresent(notices::add);
-      } else if (service.buildPlan().language() == Language.GO
+            .ifPresent(report::add);
+        unused(context, service, use).ifPresent(report::add);
+      } else if (service.isBuiltWith(Language.GO)
           && application.request().buildCommand().isEmpty()
           && service.buildCommand().value().isEmpty()) {
-        BuildGaps.embedded(application, service).map(BuildChecks::warning).forEach(notices::add);
+        BuildGaps.embedded(application, service).map(BuildChecks::warning).forEach(report::add);
       }
     }
   }
@@ -69,15 +68,15 @@ record BuildChecks(Application application, Facts facts) {
   }
 
   /** Warns of steps that the source has for its installation, and that the plan does not run. */
-  void stepsOfPhp(List<Notice> notices) {
+  void stepsOfPhp() {
     var service = facts.main();
     if (service.buildPlan() == null) {
       return;
     }
-    var files = application.files().in(service.directory().value());
-    if (service.buildPlan().language() == Language.BUILDPACKS && files.has("composer.json")) {
-      migrationOfLaravel(service, files).ifPresent(notices::add);
-      assets(files).ifPresent(notices::add);
+    var files = application.filesOf(service);
+    if (service.isBuiltWith(Language.BUILDPACKS) && files.has("composer.json")) {
+      migrationOfLaravel(service, files).ifPresent(report::add);
+      assets(files).ifPresent(report::add);
     }
   }
 
@@ -107,14 +106,14 @@ record BuildChecks(Application application, Facts facts) {
   }
 
   /** Says that a plan is a guess, if it passes over files that describe the deployment. */
-  void passedOverFiles(List<Notice> notices) {
+  void passedOverFiles() {
     var main = facts.main();
     if (!application.readsFiles()
         || !application.request().allowsDockerfile()
         || application.request().command().isPresent()
         || !main.name().isEmpty()
         || !main.isBuilt()
-        || main.buildPlan().language() == Language.DOCKER) {
+        || main.isBuiltWith(Language.DOCKER)) {
       return;
     }
     var passedOver =
@@ -123,11 +122,11 @@ record BuildChecks(Application application, Facts facts) {
                 Stream.concat(
                         application.find(ComposeSearch.USUAL).stream(),
                         ComposeSearch.otherFiles(application).stream())
-                    .filter(path -> application.files().text(path).orElse("").contains("build:")))
+                    .filter(path -> application.text(path).contains("build:")))
             .limit(MOST_NAMED)
             .collect(Collectors.joining(", "));
     if (!passedOver.isEmpty()) {
-      notices.add(
+      report.add(
           Notice.guess(
               "it does not follow %s, so check its build, start, databases and kept folders against what is written there."
                   .formatted(passedOver)));

@@ -1,6 +1,5 @@
 package network.mandala.source.check;
 
-import java.util.ArrayList;
 import java.util.List;
 import network.mandala.plan.Notice;
 import network.mandala.source.detect.Facts;
@@ -11,22 +10,22 @@ import network.mandala.source.override.Application;
  * sees them.
  */
 public final class Checks {
-  private final Application application;
+  private final BuildChecks builds;
   private final Facts facts;
   private final StartChecks starts;
   private final DataChecks data;
   private final VariableChecks variables;
-  private final List<Notice> notices = new ArrayList<>();
+  private final Report report = new Report();
 
   /**
    * @param otherDatabases the engines that the application has even if this plan lacks them
    */
   public Checks(Application application, Facts facts, List<String> otherDatabases) {
-    this.application = application;
     this.facts = facts;
-    starts = new StartChecks(application, facts);
-    data = new DataChecks(application, facts, otherDatabases);
-    variables = new VariableChecks(application, facts);
+    builds = new BuildChecks(application, facts, report);
+    starts = new StartChecks(application, facts, report);
+    data = new DataChecks(application, facts, otherDatabases, report);
+    variables = new VariableChecks(application, facts, report);
   }
 
   /**
@@ -36,36 +35,36 @@ public final class Checks {
   public List<Notice> ofFirstPush(List<Notice> aboutSecrets) {
     for (var service : facts.services()) {
       StartChecks.requireProgram(service);
-      starts.obstacles(service, notices);
-      starts.port(service, notices);
+      starts.obstacles(service);
+      starts.port(service);
     }
-    DataChecks.noteLostFiles(data.files(notices), notices);
-    data.drivers(notices);
-    data.undeclared(notices);
-    notices.addAll(aboutSecrets);
-    var builds = new BuildChecks(application, facts);
-    builds.stepsOfPhp(notices);
-    data.unchosen(notices);
-    builds.inputs(notices);
-    starts.inputs(notices);
-    variables.knownLogins(notices);
-    builds.passedOverFiles(notices);
-    variables.secretsInCode(notices);
-    variables.withoutDefault(notices);
-    variables.unset(notices);
-    variables.paidKeys().ifPresent(notices::add);
-    variables.invalidNames(notices);
-    return List.copyOf(notices);
+    data.noteLostFiles(data.files());
+    data.drivers();
+    data.undeclared();
+    report.notices.addAll(aboutSecrets);
+
+    builds.stepsOfPhp();
+    data.unchosen();
+    builds.inputs();
+    starts.inputs();
+    variables.knownLogins();
+    builds.passedOverFiles();
+    variables.secretsInCode();
+    variables.withoutDefault();
+    variables.unset();
+    variables.paidKeys().ifPresent(report::add);
+    variables.invalidNames();
+    return List.copyOf(report.notices);
   }
 
   /** An application that has served evidently builds and starts, so most doubts are settled. */
   public List<Notice> ofLaterPush(List<Notice> aboutSecrets) {
-    facts.services().forEach(service -> starts.obstacles(service, notices));
-    data.files(notices);
-    data.drivers(notices);
-    notices.addAll(aboutSecrets);
-    variables.unset(notices);
-    variables.invalidNames(notices);
-    return List.copyOf(notices);
+    facts.services().forEach(service -> starts.obstacles(service));
+    data.files();
+    data.drivers();
+    report.notices.addAll(aboutSecrets);
+    variables.unset();
+    variables.invalidNames();
+    return List.copyOf(report.notices);
   }
 }

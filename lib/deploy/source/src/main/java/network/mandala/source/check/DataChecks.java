@@ -33,7 +33,8 @@ import network.mandala.source.override.StatedBuild;
  *
  * @param otherDatabases the engines that the application has even if this plan lacks them
  */
-record DataChecks(Application application, Facts facts, List<String> otherDatabases) {
+record DataChecks(
+    Application application, Facts facts, List<String> otherDatabases, Report report) {
   /** What is read of a source stays in memory. */
   private static final int MOST_PHP_CHARACTERS = 16 << 20;
 
@@ -62,32 +63,30 @@ record DataChecks(Application application, Facts facts, List<String> otherDataba
   }
 
   /** Finds the programs that could not use their database. */
-  void drivers(List<Notice> notices) {
+  void drivers() {
 
     for (var service : facts.services()) {
       if (service.buildPlan() == null || service.isProcess()) {
         continue;
       }
-      var files = application.files().in(service.directory().value());
-      if (service.buildPlan().language() == Language.PHP) {
-        checkPhp(service, files).ifPresent(notices::add);
+      var files = application.filesOf(service);
+      if (service.isBuiltWith(Language.PHP)) {
+        checkPhp(service, files).ifPresent(report::add);
       }
       if (isManaged(Engine.MYSQL) && hasNodesOlderDriver(files)) {
-        notices.add(
-            Notice.note(
-                "%s has the package mysql, which cannot log in to the managed MySQL. mysql2 can, and takes the same calls:"
-                    + " run 'npm install mysql@npm:mysql2'.",
-                service.agent()));
+        report.note(
+            "%s has the package mysql, which cannot log in to the managed MySQL. mysql2 can, and takes the same calls:"
+                + " run 'npm install mysql@npm:mysql2'.",
+            service.agent());
       }
     }
     facts.databases().stream()
         .filter(database -> database.from().matches("the image (\\S*/)?(mariadb|mysql:5).*"))
         .forEach(
             database ->
-                notices.add(
-                    Notice.note(
-                        "MySQL 9 replaces %s. It has a stricter sql_mode, no mysql_native_password for old drivers, and none of MariaDB's own SQL.",
-                        database.from())));
+                report.note(
+                    "MySQL 9 replaces %s. It has a stricter sql_mode, no mysql_native_password for old drivers, and none of MariaDB's own SQL.",
+                    database.from()));
   }
 
   /** Stops only where a database would be billed in vain. A provider's image may have drivers. */
@@ -152,7 +151,7 @@ record DataChecks(Application application, Facts facts, List<String> otherDataba
    * Warns where a program seems to keep data in files, and returns the Agents that show no sign of
    * it.
    */
-  List<String> files(List<Notice> notices) {
+  List<String> files() {
     boolean hasSql =
         facts.databases().stream()
             .anyMatch(database -> database.engine().isSql() && database.isConnected());
@@ -166,48 +165,45 @@ record DataChecks(Application application, Facts facts, List<String> otherDataba
           || (service.buildPlan() != null && service.buildPlan().site().isPresent())) {
         continue;
       }
-      var files = application.files().in(service.directory().value());
+      var files = application.filesOf(service);
       var code = ProgramText.of(application, service);
       (service.isBuilt() ? FileData.kinds(files, code) : Stream.<List<String>>empty())
           .filter(row -> !hasSql || !row.getFirst().equals("sql"))
           .findFirst()
           .ifPresentOrElse(
               row ->
-                  notices.add(
-                      Notice.warning(
-                          "%s seems to keep data in files (%s), which are lost at each restart."
-                              .formatted(service.agent(), row.getLast()),
-                          FileData.folder(files, code)
-                              .map(
-                                  found ->
-                                      "Keep their folder with {VOLUME}. By %s, it may be %s."
-                                          .formatted(found.from(), found.value()))
-                              .orElse("Keep their folder with {VOLUME}."))),
+                  report.warn(
+                      "%s seems to keep data in files (%s), which are lost at each restart."
+                          .formatted(service.agent(), row.getLast()),
+                      FileData.folder(files, code)
+                          .map(
+                              found ->
+                                  "Keep their folder with {VOLUME}. By %s, it may be %s."
+                                      .formatted(found.from(), found.value()))
+                          .orElse("Keep their folder with {VOLUME}.")),
               () ->
                   FileData.ignoredFolder(files, code)
                       .ifPresentOrElse(
                           found ->
-                              notices.add(
-                                  Notice.warning(
-                                      "%s seems to keep data in files, which are lost at each restart: %s names the folder %s, which Git ignores."
-                                          .formatted(service.agent(), found.from(), found.value()),
-                                      "Keep that folder with {VOLUME}.")),
+                              report.warn(
+                                  "%s seems to keep data in files, which are lost at each restart: %s names the folder %s, which Git ignores."
+                                      .formatted(service.agent(), found.from(), found.value()),
+                                  "Keep that folder with {VOLUME}."),
                           () -> others.add(service.agent())));
     }
     return others;
   }
 
-  static void noteLostFiles(List<String> others, List<Notice> notices) {
+  void noteLostFiles(List<String> others) {
     if (!others.isEmpty()) {
-      notices.add(
-          Notice.note(
-              "Files that %s %s are lost at each restart. {VOLUME} keeps a folder.",
-              String.join(", ", others), others.size() == 1 ? "writes" : "write"));
+      report.note(
+          "Files that %s %s are lost at each restart. {VOLUME} keeps a folder.",
+          String.join(", ", others), others.size() == 1 ? "writes" : "write");
     }
   }
 
   /** Warns of a database that the program expects on localhost, and that no file declares. */
-  void undeclared(List<Notice> notices) {
+  void undeclared() {
     var given = application.given();
     if (DatabaseServer.of(application, facts) == DatabaseServer.KNOWN) {
       return;
@@ -215,19 +211,14 @@ record DataChecks(Application application, Facts facts, List<String> otherDataba
     var main = facts.main();
     // With SQLite on a volume, the SQL servers are only alternatives.
     boolean keepsSqlite = !main.volumes().isEmpty() && FileData.hasSqlite(application, main);
-    if (!keepsSqlite
-        && Engine.POSTGRES.hasDriverIn(application.files().in(main.directory().value()))) {
-      notices.add(
-          Notice.note(
-              "It has a PostgreSQL driver, and no file declares a database. If it needs one, add postgres with {DATABASE}."));
+    if (!keepsSqlite && Engine.POSTGRES.hasDriverIn(application.filesOf(main))) {
+      report.note(
+          "It has a PostgreSQL driver, and no file declares a database. If it needs one, add postgres with {DATABASE}.");
     }
     if (main.isBuilt()
-        && Migrations.packageJson(application.files().in(main.directory().value()))
-            .path("dependencies")
-            .has("mongoose")) {
-      notices.add(
-          Notice.note(
-              "It uses Mongoose, and no file declares a database. If it needs one, add mongo with {DATABASE}, and set the variable that it reads to ${{MONGO_URL}}."));
+        && Migrations.packageJson(application.filesOf(main)).path("dependencies").has("mongoose")) {
+      report.note(
+          "It uses Mongoose, and no file declares a database. If it needs one, add mongo with {DATABASE}, and set the variable that it reads to ${{MONGO_URL}}.");
     }
     var expected = new TreeMap<Engine, String>();
     ProgramText.of(application, facts.main())
@@ -243,16 +234,15 @@ record DataChecks(Application application, Facts facts, List<String> otherDataba
                     .ifPresent(engine -> expected.putIfAbsent(engine, url.from())));
     expected.forEach(
         (engine, path) ->
-            notices.add(
-                Notice.warning(
-                    "%s names a %s database on localhost, and no file declares one."
-                        .formatted(path, engine.word()),
-                    "If the program needs it, add %s with {DATABASE}, and set the variable that it reads to %s."
-                        .formatted(engine.word(), Facts.reference(engine + "_URL")))));
+            report.warn(
+                "%s names a %s database on localhost, and no file declares one."
+                    .formatted(path, engine.word()),
+                "If the program needs it, add %s with {DATABASE}, and set the variable that it reads to %s."
+                    .formatted(engine.word(), Facts.reference(engine + "_URL"))));
   }
 
   /** Warns of variables of the example file that choose a database. */
-  void unchosen(List<Notice> notices) {
+  void unchosen() {
     for (var service : facts.services()) {
       var unset = unset(service);
 
@@ -264,8 +254,8 @@ record DataChecks(Application application, Facts facts, List<String> otherDataba
           .findFirst()
           .filter(_ -> FileData.hasSqlite(application, service))
           .flatMap(name -> database(name))
-          .ifPresent(notices::add);
-      absentDatabase(service).ifPresent(notices::add);
+          .ifPresent(report::add);
+      absentDatabase(service).ifPresent(report::add);
     }
   }
 

@@ -1,7 +1,6 @@
 package network.mandala.source.check;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -23,7 +22,7 @@ import network.mandala.source.override.Application;
 import network.mandala.source.override.ServiceBuilds;
 
 /** Warns of what a program needs at its start, and gets from neither its image nor the plan. */
-record StartChecks(Application application, Facts facts) {
+record StartChecks(Application application, Facts facts, Report report) {
   private static final String SETTINGS_FILE = "[\\w./-]{1,200}\\.(?:ya?ml|toml|json|ini)";
   private static final Pattern SETTINGS_OPTION =
       Pattern.compile("\\s--?(?:config|conf|settings)[\\w.-]{0,10}[ =](" + SETTINGS_FILE + ")\\b");
@@ -34,26 +33,25 @@ record StartChecks(Application application, Facts facts) {
    */
   private static final int MOST_CHECKED = 10;
 
-  void inputs(List<Notice> notices) {
+  void inputs() {
     for (var service : facts.services().stream().filter(ServiceFacts::isBuilt).toList()) {
-      if (service.buildPlan().language() == Language.DOCKER) {
+      if (service.isBuiltWith(Language.DOCKER)) {
         var dockerfile = DockerfileFacts.of(application, service);
         var start = ServiceBuilds.start(application, service, dockerfile.image());
         settingsFiles(service, start)
             .limit(MOST_CHECKED)
             .filter(path -> !isSupplied(service, dockerfile, path))
-            .forEach(path -> notices.add(missing(service, path)));
-        stdio(service, start).ifPresent(notices::add);
+            .forEach(path -> report.add(missing(service, path)));
+        stdio(service, start).ifPresent(report::add);
         if (service.isPublished() && start.matches("(p?npm|yarn|bun) (run )?dev( .*)?")) {
-          notices.add(
-              Notice.warning(
-                  "%s starts a development server, which may refuse its public host name and pass requests on to localhost."
-                      .formatted(service.agent()),
-                  "Name the command for production with {COMMAND}."));
+          report.warn(
+              "%s starts a development server, which may refuse its public host name and pass requests on to localhost."
+                  .formatted(service.agent()),
+              "Name the command for production with {COMMAND}.");
         }
 
       } else {
-        movedVolumes(service).forEach(notices::add);
+        movedVolumes(service).forEach(report::add);
       }
     }
   }
@@ -74,7 +72,7 @@ record StartChecks(Application application, Facts facts) {
    */
   private boolean isSupplied(ServiceFacts service, DockerfileFacts dockerfile, String path) {
     var name = path.substring(path.lastIndexOf('/') + 1);
-    var context = application.files().in(service.directory().value());
+    var context = application.filesOf(service);
     var candidates =
         context.paths().stream()
             .filter(file -> ("/" + file).endsWith("/" + name))
@@ -116,7 +114,7 @@ record StartChecks(Application application, Facts facts) {
   }
 
   private Optional<Notice> stdio(ServiceFacts service, String start) {
-    var context = application.files().in(service.directory().value());
+    var context = application.filesOf(service);
     boolean isMcpServer =
         context.text("package.json").orElse("").contains("\"mcpName\"")
             || context.text("server.json").orElse("").contains("\"stdio\"");
@@ -171,33 +169,29 @@ record StartChecks(Application application, Facts facts) {
   }
 
   /** Warns of what the start of a Dockerfile's image cannot do here. */
-  void obstacles(ServiceFacts service, List<Notice> notices) {
-    if (isOfDockerfile(service)) {
+  void obstacles(ServiceFacts service) {
+    if (service.isBuiltWith(Language.DOCKER)) {
       var start =
           ServiceBuilds.start(
               application, service, DockerfileFacts.of(application, service).image());
-      StartObstacles.in(application.files().in(service.directory().value()), start)
+      StartObstacles.in(application.filesOf(service), start)
           .forEach(
-              obstacle ->
-                  notices.add(
-                      Notice.warning(service.agent() + " " + obstacle.text(), obstacle.remedy())));
+              obstacle -> report.warn(service.agent() + " " + obstacle.text(), obstacle.remedy()));
     }
   }
 
-  void port(ServiceFacts service, List<Notice> notices) {
-    if (isOfDockerfile(service) && !service.isWorker()) {
-      aboutPort(service, DockerfileFacts.of(application, service).image()).ifPresent(notices::add);
+  void port(ServiceFacts service) {
+    if (service.isBuiltWith(Language.DOCKER) && !service.isWorker()) {
+      aboutPort(service, DockerfileFacts.of(application, service).image()).ifPresent(report::add);
     }
-  }
-
-  private static boolean isOfDockerfile(ServiceFacts service) {
-    return service.buildPlan() != null && service.buildPlan().language() == Language.DOCKER;
   }
 
   /** Refuses a command that was written for the entrypoint of an image that is not built here. */
   static void requireProgram(ServiceFacts service) {
     var command = service.command();
-    if (command.value().startsWith("-") && service.isBuilt() && !isOfDockerfile(service)) {
+    if (command.value().startsWith("-")
+        && service.isBuilt()
+        && !service.isBuiltWith(Language.DOCKER)) {
       throw PlanRefused.invalid(
           "The command of %s in %s has only options for an image's entrypoint, and this build has none. Give the program with its options in %s.",
           service.agent(), command.from(), service.isMain() ? "{COMMAND}" : "mandala-app.yaml");

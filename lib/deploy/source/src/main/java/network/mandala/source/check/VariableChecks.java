@@ -24,7 +24,7 @@ import network.mandala.source.detect.variable.SecretNames;
 import network.mandala.source.detect.variable.SecretPurpose;
 import network.mandala.source.override.Application;
 import network.mandala.source.override.DatabaseVariables;
-import network.mandala.source.override.KnownLogins;
+import network.mandala.source.override.FixedSecrets;
 
 /** Names the variables and logins that the person may still have to set. */
 final class VariableChecks {
@@ -43,6 +43,7 @@ final class VariableChecks {
 
   private final Application application;
   private final Facts facts;
+  private final Report report;
   private final Map<String, Found<ExampleVariables.Expected>> examples = new LinkedHashMap<>();
 
   /**
@@ -50,41 +51,39 @@ final class VariableChecks {
    */
   private final Set<String> optional;
 
-  VariableChecks(Application application, Facts facts) {
+  VariableChecks(Application application, Facts facts, Report report) {
     this.application = application;
     this.facts = facts;
+    this.report = report;
     optional = new TreeSet<>(facts.optional());
     for (var service : facts.services()) {
       ExampleVariables.read(application, service).variables().forEach(examples::putIfAbsent);
     }
   }
 
-  void withoutDefault(List<Notice> notices) {
+  void withoutDefault() {
     var demanded = demanded(examples.keySet());
     if (!demanded.isEmpty()) {
-      notices.add(
-          Notice.warning(
-              "The code reads variables that have no value, and has no default for them: %s."
-                  .formatted(Notice.listed(demanded)),
-              "Set those that it needs with {SECRET}."));
+      report.warn(
+          "The code reads variables that have no value, and has no default for them: %s."
+              .formatted(Notice.listed(demanded)),
+          "Set those that it needs with {SECRET}.");
     }
   }
 
-  void unset(List<Notice> notices) {
+  void unset() {
     var unset = optional(examples.keySet());
     if (!unset.isEmpty()) {
-      notices.add(
-          Notice.note(
-              "Its files name variables that have no value. Set those that it needs with {SECRET}: %s.",
-              Notice.listed(unset)));
+      report.note(
+          "Its files name variables that have no value. Set those that it needs with {SECRET}: %s.",
+          Notice.listed(unset));
     }
     var local = local();
     if (!local.isEmpty()) {
-      notices.add(
-          Notice.warning(
-              "The files have addresses on localhost, where nothing else runs here: %s."
-                  .formatted(Notice.listed(local)),
-              "Set those that the program needs. {DATABASE} adds a database."));
+      report.warn(
+          "The files have addresses on localhost, where nothing else runs here: %s."
+              .formatted(Notice.listed(local)),
+          "Set those that the program needs. {DATABASE} adds a database.");
     }
   }
 
@@ -158,7 +157,7 @@ final class VariableChecks {
   }
 
   /** Names the secrets that a program reads, where no example file lists them. */
-  void secretsInCode(List<Notice> notices) {
+  void secretsInCode() {
     for (var service : facts.services()) {
       if (!ExampleFiles.of(application, service).values().isEmpty()) {
         continue;
@@ -173,11 +172,10 @@ final class VariableChecks {
               .toList();
       optional.addAll(unset);
       if (!keys.isEmpty()) {
-        notices.add(
-            Notice.warning(
-                "The code reads %s, and no file gives a value. The program may then check no login, or not start."
-                    .formatted(Notice.listed(keys)),
-                "Unless it makes its own, give a random one with {SECRET}."));
+        report.warn(
+            "The code reads %s, and no file gives a value. The program may then check no login, or not start."
+                .formatted(Notice.listed(keys)),
+            "Unless it makes its own, give a random one with {SECRET}.");
       }
     }
   }
@@ -236,38 +234,36 @@ final class VariableChecks {
   }
 
   /** Names the variables that no pod can have. */
-  void invalidNames(List<Notice> notices) {
+  void invalidNames() {
     facts.services().stream()
         .flatMap(service -> service.environment().keySet().stream())
         .filter(name -> !ServiceFacts.isVariableName(name))
         .forEach(
             name ->
-                notices.add(
-                    Notice.note(
-                        "Left out: the variable %.50s, whose name has more than letters, digits and _.",
-                        name)));
+                report.note(
+                    "Left out: the variable %.50s, whose name has more than letters, digits and _.",
+                    name));
   }
 
   /** It never names a value. */
-  void knownLogins(List<Notice> notices) {
+  void knownLogins() {
     for (var service : facts.services()) {
       if (!service.isBuilt() && PASSWORD_OPTION.matcher(service.commandLine().value()).find()) {
-        notices.add(
-            Notice.warning(
-                "%s starts with a password from %s, which lets in every reader of that file who can reach it."
-                    .formatted(service.agent(), service.commandLine().from()),
-                "Change it there before the first push, also for the services that log in with it."));
+        report.warn(
+            "%s starts with a password from %s, which lets in every reader of that file who can reach it."
+                .formatted(service.agent(), service.commandLine().from()),
+            "Change it there before the first push, also for the services that log in with it.");
       }
-      KnownLogins.find(application, service)
+      FixedSecrets.findLogin(application, service)
           .map(reason -> knownLogin(service, reason))
-          .ifPresent(notices::add);
+          .ifPresent(report::add);
     }
   }
 
   private static Notice knownLogin(ServiceFacts service, String reason) {
     return Notice.warning(
         "%s, with which anybody could sign in to %s.".formatted(reason, service.agent()),
-        service.firstAccess().equals(KnownLogins.CLOSED)
+        service.firstAccess().equals(FixedSecrets.CLOSED)
             ? "So a new agent has the access members. Change that password, and then open it with 'mandala agent access AGENT --access public'."
             : "If it works, change it as soon as the application runs.");
   }

@@ -29,7 +29,7 @@ public final class BuildGaps {
   /** Returns a clause that says why the Dockerfile cannot be built from the pushed files. */
   public static Optional<String> ofDockerfile(
       Source source, GivenVariables given, ServiceFacts service, String path) {
-    var text = source.files().text(path).orElse("");
+    var text = source.text(path);
     var absent =
         ContextUse.of(text, service.target().value()).copied().stream()
             .distinct()

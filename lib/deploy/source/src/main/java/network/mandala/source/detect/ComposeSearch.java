@@ -46,24 +46,24 @@ public final class ComposeSearch {
 
   /** Those that are not among the usual ones, the nearest to the top first. */
   public static List<String> otherFiles(Source source) {
-    return source.files().in(source.folder()).paths().stream()
+    return source.ownFiles().paths().stream()
         .filter(path -> path.contains("compose") && COMPOSE.matcher(path).matches())
         .filter(path -> !List.of(USUAL).contains(path) && !NOT_FOR_RUNNING.matcher(path).find())
         .sorted(
             Comparator.comparing((String path) -> path.split("/").length)
                 .thenComparing(path -> !path.contains("prod")))
         .limit(MOST)
-        .map(path -> SourcePaths.resolve(source.folder(), path))
+        .map(path -> source.resolve(path))
         .toList();
   }
 
   /** Those with any name in a folder such as contrib/compose. They are the last choice. */
   public static List<String> samples(Source source) {
-    return source.files().in(source.folder()).paths().stream()
+    return source.ownFiles().paths().stream()
         .filter(path -> SAMPLE.matcher(path).matches() && !NOT_FOR_RUNNING.matcher(path).find())
         .sorted()
         .limit(MOST)
-        .map(path -> SourcePaths.resolve(source.folder(), path))
+        .map(path -> source.resolve(path))
         .toList();
   }
 
@@ -77,7 +77,7 @@ public final class ComposeSearch {
    * Finds the one Dockerfile anywhere that exposes a port, unless it builds only its own folder.
    */
   private static List<String> onlyServer(Source source) {
-    var files = source.files().in(source.folder());
+    var files = source.ownFiles();
     var serving =
         files.paths().stream()
             .filter(
@@ -94,7 +94,7 @@ public final class ComposeSearch {
             path ->
                 DockerfileFacts.read(files, path).mentions(ComposePaths.folderOf(path) + "/")
                     || path.contains("docker/"))
-        .map(path -> SourcePaths.resolve(source.folder(), path))
+        .map(path -> source.resolve(path))
         .toList();
   }
 
@@ -148,7 +148,7 @@ public final class ComposeSearch {
    * deployment.
    */
   public static List<String> variants(Source source) {
-    return source.files().in(source.folder()).paths().stream()
+    return source.ownFiles().paths().stream()
         .filter(
             path ->
                 VARIANT.matcher(path).matches()
@@ -157,7 +157,7 @@ public final class ComposeSearch {
                     && !path.contains("override"))
         .sorted(Comparator.comparing(String::length))
         .limit(MOST)
-        .map(path -> SourcePaths.resolve(source.folder(), path))
+        .map(path -> source.resolve(path))
         .toList();
   }
 

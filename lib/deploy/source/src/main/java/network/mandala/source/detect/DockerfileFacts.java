@@ -22,9 +22,7 @@ public record DockerfileFacts(String text, Dockerfile image) {
   /** Of the stage that is built, once the service's build is planned. */
   public static DockerfileFacts of(Source source, ServiceFacts service) {
     return parse(
-        service.buildPlan() != null && service.buildPlan().language() == Language.DOCKER
-            ? source.files().text(service.dockerfile().value()).orElse("")
-            : "",
+        service.isBuiltWith(Language.DOCKER) ? source.text(service.dockerfile().value()) : "",
         service.target().value());
   }
 

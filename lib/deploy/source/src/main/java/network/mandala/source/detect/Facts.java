@@ -54,6 +54,10 @@ public record Facts(
     return withServices(services.stream().map(change).toList());
   }
 
+  public Facts withMain(Consumer<ServiceFacts.Builder> change) {
+    return mapServices(service -> service.isMain() ? service.with(change) : service);
+  }
+
   public Facts withServices(List<ServiceFacts> others) {
     return new Facts(others, databases, required, optional, notices, ofFirstPush, ofEnvFiles);
   }
@@ -96,8 +100,12 @@ public record Facts(
       return reference(name);
     }
 
+    public void warn(String text, String remedy) {
+      notices.add(Notice.warning(text, remedy));
+    }
+
     public void note(String format, Object... values) {
-      notices.add(Notice.note(format.formatted(values)));
+      notices.add(Notice.note(format, values));
     }
 
     public void warnOnFirstPush(String text, String remedy) {

@@ -40,7 +40,7 @@ public final class FileData {
   private FileData() {}
 
   public static boolean hasSqlite(Source source, ServiceFacts service) {
-    return kinds(source.files().in(service.directory().value()), ProgramText.of(source, service))
+    return kinds(source.filesOf(service), ProgramText.of(source, service))
         .anyMatch(row -> row.getLast().equals("SQLite"));
   }
 

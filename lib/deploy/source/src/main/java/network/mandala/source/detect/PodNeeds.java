@@ -19,35 +19,34 @@ public final class PodNeeds {
     if (!source.hasThirdRules()) {
       return facts;
     }
-    var result = facts.mapServices(service -> withFoldersOfNginx(source, service)).toBuilder();
+    var result = facts.mapServices(service -> withFoldersOfNginx(source, service));
     var main = facts.main();
-    var library =
-        RUNS_MODELS.matcher(Engine.packageLists(source.files().in(main.directory().value())));
+    var library = RUNS_MODELS.matcher(Engine.packageLists(source.filesOf(main)));
     if (main.isBuilt()
         && !main.memoryMebibytes().wasSaid()
         && main.pod().value().resources().memoryMebibytes() == 0
         && library.find()) {
-      result.change(
-          main.agent(),
-          edit ->
-              edit.memoryMebibytes =
-                  Found.guessed(FOR_MODELS_MEBIBYTES, "the package " + library.group(1)));
+      result =
+          result.withMain(
+              edit ->
+                  edit.memoryMebibytes =
+                      Found.guessed(FOR_MODELS_MEBIBYTES, "the package " + library.group(1)));
     }
     // These servers believe only a proxy on localhost that a request came over TLS.
     var dockerfile = DockerfileFacts.of(source, main);
-    var files = source.files().in(main.directory().value());
+    var files = source.filesOf(main);
     if (!dockerfile.text().isEmpty()
         && !dockerfile.mentions(TRUSTED_PROXIES)
         && PYTHON_SERVER
             .matcher(Engine.packageLists(files) + files.text("setup.py").orElse(""))
             .find()) {
-      result.change(
-          main.agent(),
-          edit ->
-              edit.environment.putIfAbsent(
-                  TRUSTED_PROXIES, Found.guessed("*", "its Python server")));
+      result =
+          result.withMain(
+              edit ->
+                  edit.environment.putIfAbsent(
+                      TRUSTED_PROXIES, Found.guessed("*", "its Python server")));
     }
-    return result.build();
+    return result;
   }
 
   private static ServiceFacts withFoldersOfNginx(Source source, ServiceFacts service) {

@@ -44,7 +44,7 @@ public record ProjectNames(Set<String> names) {
   }
 
   private static ProjectNames of(Source source, Function<String, Stream<String>> parts) {
-    var files = source.files().in(source.folder());
+    var files = source.ownFiles();
     var ofPackages =
         PACKAGE_NAME
             .matcher(Engine.packageLists(files) + "\n" + files.text("setup.py").orElse(""))

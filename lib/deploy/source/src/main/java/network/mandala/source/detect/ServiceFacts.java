@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import network.mandala.plan.BuildPlan;
 import network.mandala.plan.Found;
+import network.mandala.plan.Language;
 import network.mandala.plan.PodSettings;
 import network.mandala.plan.ServicePlan.Authentication;
 import network.mandala.plan.ServicePlan.Mount;
@@ -107,6 +108,11 @@ public record ServiceFacts(
     return image.value().isEmpty();
   }
 
+  /** False for an image, and until builds are planned. */
+  public boolean isBuiltWith(Language language) {
+    return buildPlan != null && buildPlan.language() == language;
+  }
+
   public boolean isPublished() {
     return published.value();
   }
@@ -157,6 +163,52 @@ public record ServiceFacts(
   /** The reference to one of its variables. */
   public String reference(String variable) {
     return "${{" + agent + "." + variable + "}}";
+  }
+
+  /**
+   * Joins what two readers say of one service: stated wins over read, and read over guessed. Of two
+   * values with the same origin, that of {@code said} wins. Collections are joined.
+   */
+  public ServiceFacts join(ServiceFacts said) {
+    return with(
+        merged -> {
+          merged.image = said.image().over(merged.image);
+          merged.user = said.user().over(merged.user);
+          merged.directory = said.directory().over(merged.directory);
+          merged.dockerfile = said.dockerfile().over(merged.dockerfile);
+          merged.target = said.target().over(merged.target);
+          merged.buildCommand = said.buildCommand().over(merged.buildCommand);
+          merged.command = said.command().over(merged.command);
+          merged.entrypoint = said.entrypoint().over(merged.entrypoint);
+          merged.arguments = said.arguments().over(merged.arguments);
+          merged.release = said.release().over(merged.release);
+          merged.schedule = said.schedule().over(merged.schedule);
+          merged.healthCheck = said.healthCheck().over(merged.healthCheck);
+          merged.published = said.published().over(merged.published);
+          merged.worker = said.worker().over(merged.worker);
+          merged.memoryMebibytes = said.memoryMebibytes().over(merged.memoryMebibytes);
+          merged.volumeGibibytes = said.volumeGibibytes().over(merged.volumeGibibytes);
+          merged.pod = said.pod().over(merged.pod);
+          merged.firstAccess = said.firstAccess().over(merged.firstAccess);
+          merge(said.volumes(), merged.volumes);
+          // A volume keeps the name that the source gives it.
+          merged.volumes.replaceAll(
+              (folder, volume) ->
+                  volume.value().name().isEmpty()
+                      ? volume.with(volumes.getOrDefault(folder, volume).value())
+                      : volume);
+          merge(said.environment(), merged.environment);
+          merge(said.generated(), merged.generated);
+          merge(said.buildVariables(), merged.buildVariables);
+          merge(said.needs(), merged.needs);
+          merge(said.ports(), merged.ports);
+          merged.localPorts.addAll(said.localPorts());
+          merged.hostNames.addAll(said.hostNames());
+        });
+  }
+
+  private static <K, V> void merge(Map<K, Found<V>> said, Map<K, Found<V>> known) {
+    said.forEach((key, value) -> known.merge(key, value, (old, _) -> value.over(old)));
   }
 
   /** A copy with changes. */

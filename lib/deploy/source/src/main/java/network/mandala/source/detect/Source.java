@@ -55,6 +55,26 @@ public interface Source {
     }
   }
 
+  /** The files of the application's folder. */
+  default SourceFiles ownFiles() {
+    return files().in(folder());
+  }
+
+  /** The files that a service is built from. */
+  default SourceFiles filesOf(ServiceFacts service) {
+    return files().in(service.directory().value());
+  }
+
+  /** Returns an empty text if the file is missing or no text. */
+  default String text(String path) {
+    return files().text(path).orElse("");
+  }
+
+  /** Turns a path of the application's folder into one from the top of the source. */
+  default String resolve(String path) {
+    return SourcePaths.resolve(folder(), path);
+  }
+
   default boolean readsFiles() {
     return edition() != PROGRAM_ONLY;
   }
@@ -66,16 +86,13 @@ public interface Source {
 
   /** The first of these files of the folder, from the top of the source. */
   default Optional<String> find(String... names) {
-    return Stream.of(names)
-        .map(file -> SourcePaths.resolve(folder(), file))
-        .filter(files()::has)
-        .findFirst();
+    return Stream.of(names).map(this::resolve).filter(files()::has).findFirst();
   }
 
   /** Empty, with a note, if it cannot be read. */
   default Map<String, String> dotenv(String path, Consumer<Notice> notices) {
     try {
-      var values = Dotenv.parse(files().text(path).orElse(""), path);
+      var values = Dotenv.parse(text(path), path);
       requireFewVariables(values.size(), path);
       return values;
     } catch (Dotenv.Unreadable e) {

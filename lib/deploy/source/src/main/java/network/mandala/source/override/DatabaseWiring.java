@@ -1,17 +1,20 @@
 package network.mandala.source.override;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.plan.Found;
-import network.mandala.plan.Notice;
 import network.mandala.plan.PlanRefused;
 import network.mandala.plan.ServicePlan.Authentication;
+import network.mandala.source.detect.Addresses;
 import network.mandala.source.detect.DatabaseFacts;
 import network.mandala.source.detect.Engine;
 import network.mandala.source.detect.Facts;
 import network.mandala.source.detect.ProgramText;
 import network.mandala.source.detect.ServiceFacts;
+import network.mandala.source.detect.variable.ExampleFiles;
+import network.mandala.source.detect.variable.SecretNames;
 
 /** Gives each database to a service, and has all services' variables lead to it. */
 public final class DatabaseWiring {
@@ -56,7 +59,7 @@ public final class DatabaseWiring {
         facts.services().stream().anyMatch(variables::leadsHere)
             ? facts.services()
             : facts.services().stream()
-                .map(new ExampleAddresses(application, variables, compatibility)::addTo)
+                .map(service -> withExampleAddress(variables, service, compatibility))
                 .toList();
     var connections = services.stream().map(variables::connect).toList();
     result.services.clear();
@@ -73,14 +76,13 @@ public final class DatabaseWiring {
     }
     if (!open && services.stream().noneMatch(service -> uses(application, variables, service))) {
       result.databases.replaceAll(other -> other.equals(database) ? other.unconnected() : other);
-      result.notices.add(
-          Notice.warning(
-              "No variable in the files leads to the %s database of %s, which is billed all the same."
-                  .formatted(engine.word(), owner.agent()),
-              "Unless the program reads %s, set the variable that it does read to %s."
-                  .formatted(
-                      variables.standardAddresses().collect(Collectors.joining(" or ")),
-                      owner.reference(engine + "_URL"))));
+      result.warn(
+          "No variable in the files leads to the %s database of %s, which is billed all the same."
+              .formatted(engine.word(), owner.agent()),
+          "Unless the program reads %s, set the variable that it does read to %s."
+              .formatted(
+                  variables.standardAddresses().collect(Collectors.joining(" or ")),
+                  owner.reference(engine + "_URL")));
     }
     given
         .names()
@@ -152,5 +154,60 @@ public final class DatabaseWiring {
             .find(List.of("databases", engine.word()))
             .filter(flag -> flag.value().asBoolean())
             .isPresent();
+  }
+
+  /** Adds the variables of a service's example files for a database that no other file leads to. */
+  private static ServiceFacts withExampleAddress(
+      DatabaseVariables variables, ServiceFacts service, Compatibility compatibility) {
+    var application = variables.application();
+    var example = ExampleFiles.of(application, service);
+    var given = application.given();
+    // A comment is a weak hint, so it gives no other service the login of a database.
+    var offered = new LinkedHashMap<>(example.values());
+    example
+        .commented()
+        .forEach(
+            (name, value) -> {
+              if (service.isMain() && !name.matches(".*" + Addresses.HOST_SUFFIX)) {
+                offered.putIfAbsent(name, value);
+              }
+            });
+    return offered.keySet().stream()
+        .filter(name -> !name.matches(".*(TEST|SHADOW).*") && !given.gives(name))
+        .filter(
+            name ->
+                !service.environment().containsKey(name)
+                    && variables.leadsHere(name, offered.get(name).value()))
+        .findFirst()
+        .filter(
+            name ->
+                compatibility.allowsOnlyAddress(
+                    service.agent(), variables.database().engine(), name))
+        .map(name -> service.with(edit -> addAddress(edit, name, offered.get(name), example)))
+        .orElse(service);
+  }
+
+  /** DB_HOST brings the names of its login, and DB_CONNECTION=mysql. */
+  static void addAddress(
+      ServiceFacts.Builder service, String name, Found<String> address, ExampleFiles example) {
+    service.environment.put(name, address);
+    var prefix = name.replaceFirst(Addresses.HOST_SUFFIX + "$", "");
+    example
+        .values()
+        .forEach(
+            (other, value) -> {
+              if (!prefix.isEmpty()
+                  && !prefix.equals(name)
+                  && other.startsWith(prefix)
+                  && isCopied(other, prefix, value)) {
+                service.environment.putIfAbsent(other, value);
+              }
+            });
+  }
+
+  /** A login is replaced by the database's. Other values of a .env may be a person's own. */
+  private static boolean isCopied(String name, String prefix, Found<String> value) {
+    return DatabaseVariables.isLogin(name.substring(prefix.length()))
+        || !(("/" + value.from()).endsWith("/.env") || SecretNames.isSecret(name, value.value()));
   }
 }

@@ -11,7 +11,6 @@ import network.mandala.plan.Process;
 import network.mandala.source.SourcePaths;
 import network.mandala.source.detect.DockerfileFacts;
 import network.mandala.source.detect.Migrations;
-import network.mandala.source.detect.Precedence;
 import network.mandala.source.detect.ServiceFacts;
 import network.mandala.source.detect.build.DockerfilePlan;
 import network.mandala.source.detect.host.CommandLine;
@@ -38,7 +37,7 @@ record DockerfileBuild(Application application, ServiceFacts service, DatabaseSe
           path.value(), service.agent());
     }
     var files = application.files().in(directory);
-    var text = application.files().text(path.value()).orElse("");
+    var text = application.text(path.value());
     var built =
         service.with(
             edit -> {
@@ -66,7 +65,7 @@ record DockerfileBuild(Application application, ServiceFacts service, DatabaseSe
     var host = service.name().isEmpty() ? HostFiles.apart(files) : HostFacts.NONE;
     var processes = processes(host, DockerfilePlan.command(text).orElse(""));
     return new PlannedBuild(
-        withMigration(Precedence.apply(saidBy(host, processes, dockerfile), built), dockerfile),
+        withMigration(built.join(saidBy(host, processes, dockerfile)), dockerfile),
         processes.stream().skip(1).toList(),
         notices);
   }

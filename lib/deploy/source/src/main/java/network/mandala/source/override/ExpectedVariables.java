@@ -75,8 +75,7 @@ record ExpectedVariables(Application application, Compatibility compatibility) {
     var values = new LinkedHashMap<String, String>();
     example.values().forEach((name, found) -> values.put(name, found.value()));
     var result = facts.toBuilder();
-    DatabaseParts.in(
-            values, Laravel.usualDatabase(application.files().in(main.directory().value())))
+    DatabaseParts.in(values, Laravel.usualDatabase(application.filesOf(main)))
         .filter(parts -> !"false".equals(values.get(parts.host().replace("HOST", "ENABLED"))))
         .filter(
             parts ->
@@ -100,7 +99,8 @@ record ExpectedVariables(Application application, Compatibility compatibility) {
                       parts.host() + " in " + host.from(),
                       Origin.GUESSED));
               result.change(
-                  main.agent(), edit -> ExampleAddresses.add(edit, parts.host(), host, example));
+                  main.agent(),
+                  edit -> DatabaseWiring.addAddress(edit, parts.host(), host, example));
             });
     return result.build();
   }

@@ -19,26 +19,23 @@ final class GuideAdditions {
     if (!application.hasThirdRules()
         || application.namesFile()
         || facts.services().size() > 1
-        || !main.isBuilt()
-        || main.buildPlan().language() != Language.DOCKER) {
+        || !main.isBuiltWith(Language.DOCKER)) {
       return facts;
     }
-    var result = facts.toBuilder();
-    InstallGuides.find(application).stream()
+    return InstallGuides.find(application).stream()
         .filter(file -> file.value().path("services").size() == 1 && file.value().has("volumes"))
         .findFirst()
-        .ifPresent(
+        .map(
             file ->
-                result.change(
-                    main.agent(),
+                facts.withMain(
                     edit -> {
                       var shown = file.map(all -> all.path("services").iterator().next());
                       if (facts.databases().isEmpty() && !Volumes.areDeclared(main)) {
                         addVolumes(shown, edit);
                       }
                       addSecrets(compatibility, shown, edit);
-                    }));
-    return result.build();
+                    }))
+        .orElse(facts);
   }
 
   private static void addVolumes(Found<JsonNode> shown, ServiceFacts.Builder main) {

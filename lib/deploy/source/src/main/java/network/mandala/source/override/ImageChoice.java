@@ -3,7 +3,6 @@ package network.mandala.source.override;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import network.mandala.plan.Found;
-import network.mandala.plan.Notice;
 import network.mandala.plan.Origin;
 import network.mandala.plan.PlanRequest;
 import network.mandala.source.detect.BuildGaps;
@@ -119,19 +118,17 @@ public record ImageChoice(Application application, Compatibility compatibility) 
       return service;
     }
     result.notices.removeIf(notice -> PublishedImage.isAboutBuildOf(service.name(), notice));
-    result.notices.add(
-        Notice.warning(
-            "%s runs the published image %s as user %d, and not the code that you push, because %s."
-                .formatted(
-                    service.agent(), published.get().value(), user(service).value(), gap.get()),
-            "It may write only to its volumes, and to what that user owns. To build this source, name a Dockerfile with {DOCKERFILE}."));
+    result.warn(
+        "%s runs the published image %s as user %d, and not the code that you push, because %s."
+            .formatted(service.agent(), published.get().value(), user(service).value(), gap.get()),
+        "It may write only to its volumes, and to what that user owns. To build this source, name a Dockerfile with {DOCKERFILE}.");
     return ChoiceMark.PUBLISHED_IMAGE
         .set(service, published.get().value())
         .with(edit -> edit.publishedImage = published.get());
   }
 
   private ServiceFacts withStage(ServiceFacts service, String path) {
-    return DockerfileFacts.servingStage(application.files().text(path).orElse(""))
+    return DockerfileFacts.servingStage(application.text(path))
         .filter(_ -> !service.target().wasSaid() && service.isPublished())
         .map(stage -> service.with(edit -> edit.target = Found.guessed(stage, path)))
         .orElse(service);
@@ -154,8 +151,7 @@ public record ImageChoice(Application application, Compatibility compatibility) 
   private boolean canStart(ServiceFacts service, String path) {
     var image = DockerfileFacts.read(application.files(), path).image();
     return StartObstacles.in(
-                application.files().in(service.directory().value()),
-                ServiceBuilds.start(application, service, image))
+                application.filesOf(service), ServiceBuilds.start(application, service, image))
             .isEmpty()
         || application.files().text(path).filter(OTHER_USER.asPredicate()).isPresent();
   }
@@ -179,8 +175,7 @@ public record ImageChoice(Application application, Compatibility compatibility) 
             })
         .filter(
             other ->
-                CopiedSource.read(application.files(), other)
-                    .hasCodeOf(application.files().in(application.folder()), ""))
+                CopiedSource.read(application.files(), other).hasCodeOf(application.ownFiles(), ""))
         .filter(other -> canStart(service, other))
         .filter(
             other ->

@@ -68,7 +68,7 @@ record LanguageBuild(Application application, ServiceFacts service, DatabaseServ
   }
 
   private SourceFiles files() {
-    return application.files().in(service.directory().value());
+    return application.filesOf(service);
   }
 
   /** The build is planned again with it, so that its tools stay installed. */

@@ -28,17 +28,14 @@ final class Laravel {
 
   static Facts plan(Application application, Facts facts) {
     var main = facts.main();
-    var files = application.files().in(main.directory().value());
+    var files = application.filesOf(main);
     if (!application.hasThirdRules()
-        || !main.isBuilt()
-        || main.buildPlan().language() != Language.BUILDPACKS
+        || !main.isBuiltWith(Language.BUILDPACKS)
         || !files.has("artisan")
         || DatabaseServer.of(application, facts) != DatabaseServer.KNOWN) {
       return facts;
     }
-    var result = facts.toBuilder();
-    result.change(
-        main.agent(),
+    return facts.withMain(
         edit -> {
           if (!edit.release.wasSaid() && files.hasFolder("database/migrations")) {
             edit.release = Found.guessed("php artisan migrate --force", "database/migrations");
@@ -49,6 +46,5 @@ final class Laravel {
                   folder ->
                       edit.keep(Found.guessed(new Volume("", "/workspace/" + folder), folder)));
         });
-    return result.build();
   }
 }

@@ -1,11 +1,11 @@
 package network.mandala.source.override;
 
 import network.mandala.plan.Found;
+import network.mandala.source.detect.Addresses;
 import network.mandala.source.detect.Facts;
 import network.mandala.source.detect.PodNeeds;
 import network.mandala.source.detect.Ports;
 import network.mandala.source.detect.ReaderInput;
-import network.mandala.source.detect.ServiceAddresses;
 import network.mandala.source.detect.variable.OwnAddresses;
 
 /**
@@ -53,15 +53,15 @@ public record Overrides(Application application, Compatibility compatibility) {
     var expected = new ExpectedVariables(application, compatibility);
     var facts = expected.addDatabaseOfParts(expected.add(named));
     facts = OwnAddresses.set(application, facts);
-    facts = StatedOptions.apply(application, facts);
+    facts = StatedServices.applyOptions(application, facts);
     facts = DatabaseWiring.applyStated(application, facts);
     facts = DatabaseWiring.connectAll(application, facts, compatibility);
-    return ServiceAddresses.connectAll(facts);
+    return Addresses.connectServices(facts);
   }
 
   /** Afterward each built service has its build plan. Databases decide where migrations run. */
   private Facts planBuilds(Facts connected) {
-    var facts = BuildScripts.moveMigrations(application, connected);
+    var facts = ServiceBuilds.moveMigrations(application, connected);
     facts = new ImageChoice(application, compatibility).choose(facts);
     compatibility.requireSameChoices(facts);
     return ServiceBuilds.plan(application, facts);

@@ -51,14 +51,14 @@ public final class StatedBuild {
     if (!service.name().isEmpty()
         || !main.others().isEmpty()
         || service.buildPlan() == null
-        || service.buildPlan().language() == Language.DOCKER
+        || service.isBuiltWith(Language.DOCKER)
         || options.command().isPresent()
         || options.entry().isPresent()
         || Stream.of(COMMAND, ENTRY, ENTRYPOINT, ARGS)
             .noneMatch(key -> application.stated().states("", key))) {
       return main.others();
     }
-    var host = HostFiles.apart(application.files().in(service.directory().value()));
+    var host = HostFiles.apart(application.filesOf(service));
     return host.processes().stream().skip(1).toList();
   }
 

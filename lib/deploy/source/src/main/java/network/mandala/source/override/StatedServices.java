@@ -21,17 +21,20 @@ import static network.mandala.source.planfile.ServiceKey.VOLUME_SIZE;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import network.mandala.plan.Found;
 import network.mandala.plan.Origin;
 import network.mandala.plan.PlanRefused;
 import network.mandala.plan.ServicePlan.Volume;
-import network.mandala.source.SourcePaths;
+import network.mandala.source.detect.Engine;
 import network.mandala.source.detect.Facts;
-import network.mandala.source.detect.Precedence;
 import network.mandala.source.detect.ServiceFacts;
 import network.mandala.source.planfile.PlanFile;
 
-/** Adds, changes and removes services as the plan file states, before anything is derived. */
+/**
+ * Adds, changes and removes services as the plan file and the options state, before anything is
+ * derived.
+ */
 final class StatedServices {
   /** The user of most images that have one. */
   private static final int USUAL_USER = 1000;
@@ -86,7 +89,7 @@ final class StatedServices {
       return Optional.empty();
     }
     var said = read(application, service.name());
-    var merged = Precedence.apply(said, service.with(edit -> forgetReplaced(edit, said)));
+    var merged = service.with(edit -> forgetReplaced(edit, said)).join(said);
     StatedConflicts.refuse(application.stated(), merged);
     return Optional.of(merged.with(StatedServices::complete));
   }
@@ -168,7 +171,7 @@ final class StatedServices {
   }
 
   private static Found<String> inSource(Application application, Found<String> path) {
-    var resolved = path.map(text -> SourcePaths.resolve(application.folder(), text));
+    var resolved = path.map(text -> application.resolve(text));
     if (resolved.value().equals("..") || resolved.value().startsWith("../")) {
       throw PlanRefused.invalid(
           "%s: the path leaves the source. Push a folder that holds it.", path.from());
@@ -179,5 +182,46 @@ final class StatedServices {
   private static long mebibytes(String amount) {
     return Long.parseLong(amount.substring(0, amount.length() - 2))
         * (amount.endsWith("Gi") ? 1024 : 1);
+  }
+
+  /** Applies what the options say about the main service and the databases. */
+  static Facts applyOptions(Application application, Facts facts) {
+    var choice = application.options();
+    var result = facts.toBuilder();
+    var stated = readOptions(application);
+    result.services.replaceAll(
+        service -> service.isMain() ? staysAServer(service.join(stated)) : staysAServer(service));
+    Stream.of(Engine.values())
+        .filter(engine -> choice.databases().contains(engine.word()))
+        .forEach(engine -> result.addDatabase(Found.stated(engine, "{DATABASE}")));
+    return result.build();
+  }
+
+  private static ServiceFacts readOptions(Application application) {
+    var choice = application.options();
+    var main = new ServiceFacts.Builder("");
+    choice.volumes().forEach(folder -> main.keep(Found.stated(new Volume("", folder), "{VOLUME}")));
+    if (choice.release() != null) {
+      main.release = Found.stated(choice.release(), "{RELEASE}");
+    }
+    if (choice.published() != null) {
+      main.published = Found.stated(choice.published(), "{PUBLIC}");
+    }
+    if (choice.dockerfile() != null) {
+      main.dockerfile = Found.stated(application.resolve(choice.dockerfile()), "{DOCKERFILE}");
+    }
+    return main.build();
+  }
+
+  /** The folder's own program keeps the port of its plan when it loses its URL. */
+  private static ServiceFacts staysAServer(ServiceFacts program) {
+    if (program.isPublished() || !program.name().isEmpty()) {
+      return program;
+    }
+    return program.with(
+        service -> {
+          service.published = program.published().with(true);
+          service.internal = service.published;
+        });
   }
 }

@@ -6,7 +6,6 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.mandala.plan.Found;
-import network.mandala.plan.Notice;
 import network.mandala.plan.Origin;
 import network.mandala.plan.ServicePlan.Mount;
 import network.mandala.plan.ServicePlan.Volume;
@@ -80,19 +79,17 @@ final class Volumes {
                       && folder.equals(home)
                       && !folder.endsWith("data")
                       && !dockerfile.image().copiesBeside(folder))) {
-                result.notices.add(
-                    Notice.warning(
-                        "Left out: a volume at %s, which would hide the program or is no folder for data."
-                            .formatted(given),
-                        "If it holds data, keep a folder inside it with {VOLUME}."));
+                result.warn(
+                    "Left out: a volume at %s, which would hide the program or is no folder for data."
+                        .formatted(given),
+                    "If it holds data, keep a folder inside it with {VOLUME}.");
               } else if (dockerfile.hasShell() || kept.isEmpty()) {
                 kept.put(given, volume.with(new Volume(volume.value().name(), folder)));
               } else {
-                result.notices.add(
-                    Notice.warning(
-                        "Left out: a volume at %s. An image without a shell can have only one."
-                            .formatted(folder),
-                        "Let the program keep all its data in one folder."));
+                result.warn(
+                    "Left out: a volume at %s. An image without a shell can have only one."
+                        .formatted(folder),
+                    "Let the program keep all its data in one folder.");
               }
             });
     return service.with(
@@ -117,7 +114,7 @@ final class Volumes {
     var values = new TreeMap<>(dockerfile.image().environment());
     main.environment().forEach((name, value) -> values.put(name, value.value()));
     values.replaceAll(application.given().variables()::getOrDefault);
-    var context = application.files().in(main.directory().value());
+    var context = application.filesOf(main);
     var result = facts.toBuilder();
     var named =
         values.keySet().stream()

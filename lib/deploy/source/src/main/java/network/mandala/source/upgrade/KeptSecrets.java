@@ -60,11 +60,10 @@ final class KeptSecrets {
             unneeded.contains(name)
                 && result.services.stream().noneMatch(service -> service.refersTo(name)));
     if (!parted.isEmpty()) {
-      result.notices.add(
-          Notice.warning(
-              "%s shared a generated secret with a variable that is now given, and keep it, since data may depend on it."
-                  .formatted(Notice.listed(List.copyOf(parted))),
-              "If they have to stay equal, give them with {SECRET} too."));
+      result.warn(
+          "%s shared a generated secret with a variable that is now given, and keep it, since data may depend on it."
+              .formatted(Notice.listed(List.copyOf(parted))),
+          "If they have to stay equal, give them with {SECRET} too.");
     }
     return result.build();
   }

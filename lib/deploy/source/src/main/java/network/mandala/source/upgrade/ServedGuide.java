@@ -73,18 +73,16 @@ public record ServedGuide(Application application, Deployed deployed) {
     dropped(shown)
         .forEach(
             engine ->
-                result.notices.add(
-                    Notice.warning(
-                        "%s no longer shows the %s database, so the program may not find its data."
-                            .formatted(path, engine.word()),
-                        "Restore the earlier example, or state the database and its variable in mandala-app.yaml.")));
+                result.warn(
+                    "%s no longer shows the %s database, so the program may not find its data."
+                        .formatted(path, engine.word()),
+                    "Restore the earlier example, or state the database and its variable in mandala-app.yaml."));
     var added = variables(shown).filter(this::isNew).toList();
     if (!added.isEmpty()) {
-      result.notices.add(
-          Notice.warning(
-              "%s sets variables that %s has served without: %s."
-                  .formatted(path, application.name(), Notice.listed(added)),
-              "If they are only an example, unset them in mandala-app.yaml."));
+      result.warn(
+          "%s sets variables that %s has served without: %s."
+              .formatted(path, application.name(), Notice.listed(added)),
+          "If they are only an example, unset them in mandala-app.yaml.");
     }
     return result.build();
   }

@@ -20,7 +20,6 @@ import network.mandala.source.override.Compatibility;
 import network.mandala.source.override.DatabaseVariables;
 import network.mandala.source.override.FixedSecrets;
 import network.mandala.source.override.GeneratedSecrets;
-import network.mandala.source.override.KnownLogins;
 import network.mandala.source.override.StatedBuild;
 import network.mandala.source.planfile.PlanFile;
 
@@ -84,12 +83,12 @@ public record Upgrade(Application application, Deployed deployed) implements Com
   /** Decides which secrets are generated and which stay, since data may depend on deployed ones. */
   public Facts apply(Facts overridden) {
     var facts = PublishedSecrets.replace(application, deployed, overridden);
-    facts = FixedSecrets.warn(application, facts);
+    facts = FixedSecrets.warnOfSecrets(application, facts);
     facts = GeneratedSecrets.applyStated(application, GeneratedSecrets.plan(application, facts));
     facts = new KeptSecrets(application, deployed).keep(facts);
     facts = GeneratedSecrets.dropHidden(application, facts);
     if (!deployed.served()) {
-      return KnownLogins.close(application, facts);
+      return FixedSecrets.closeKnownLogins(application, facts);
     }
     var result = facts.toBuilder();
     result.notices.removeAll(facts.ofFirstPush());

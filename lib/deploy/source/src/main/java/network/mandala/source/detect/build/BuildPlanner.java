@@ -3,6 +3,7 @@ package network.mandala.source.detect.build;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import network.mandala.plan.BuildPlan;
@@ -12,6 +13,7 @@ import network.mandala.plan.PlanRefused;
 import network.mandala.plan.PlanRequest;
 import network.mandala.plan.Process;
 import network.mandala.plan.Site;
+import network.mandala.plan.Step;
 import network.mandala.source.SourceFiles;
 import network.mandala.source.detect.build.AllLanguages.Rules;
 import network.mandala.source.detect.compiled.PhpRules;
@@ -19,6 +21,7 @@ import network.mandala.source.detect.host.HostFacts;
 import network.mandala.source.detect.host.HostFiles;
 import network.mandala.source.detect.node.AgentSetup;
 import network.mandala.source.detect.node.OutsidePackages;
+import network.mandala.text.ShellWords;
 
 /**
  * Makes the plan of a folder. What counts, first wins: what a person says, a Dockerfile, a
@@ -58,7 +61,7 @@ public final class BuildPlanner {
             .orElseGet(() -> AllLanguages.NODE.recognize(program));
     return isNode
         ? AllLanguages.NODE.planFolder(source, folder, request)
-        : FromAbove.plan(folder, plan(program, request));
+        : fromTheTop(folder, plan(program, request));
   }
 
   private static BuildPlan plan(SourceFiles files, PlanRequest request) {
@@ -145,7 +148,7 @@ public final class BuildPlanner {
     return request
         .command()
         .map(Found::value)
-        .flatMap(CommandLanguage::of)
+        .flatMap(BuildPlanner::languageOfCommand)
         .or(() -> startsByScript(files) ? Optional.of(Language.NODE) : Optional.empty());
   }
 
@@ -158,6 +161,25 @@ public final class BuildPlanner {
   }
 
   private static final Pattern START_SCRIPT = Pattern.compile("\"start\"\\s*:\\s*\"");
+  private static final Pattern VARIABLES =
+      Pattern.compile("^(?:exec +|env +|[A-Za-z_]\\w*=\\S* +)*");
+
+  private static final Map<Language, Pattern> PROGRAMS =
+      Map.of(
+          Language.NODE,
+          Pattern.compile("node|npm|npx|yarn|pnpm|pnpx|bun|bunx|deno|tsx|ts-node|next|nuxt"),
+          Language.PYTHON,
+          Pattern.compile(
+              "python[0-9.]*|gunicorn|uvicorn|hypercorn|daphne|waitress-serve|flask|fastapi|celery|uv|"
+                  + "poetry|pdm|pipenv|streamlit|chainlit|langgraph|rq|dramatiq"),
+          Language.RUBY,
+          Pattern.compile("ruby|bundle|rails|rackup|puma|(?:bin/)?rails|rake|sidekiq"),
+          Language.JAVA,
+          Pattern.compile("java|mvn|(?:\\./)?mvnw|(?:\\./)?gradlew|gradle"),
+          Language.GO,
+          Pattern.compile("go"),
+          Language.RUST,
+          Pattern.compile("cargo"));
 
   private static boolean startsByScript(SourceFiles files) {
     return files.text("package.json").filter(text -> START_SCRIPT.matcher(text).find()).isPresent();
@@ -208,5 +230,46 @@ public final class BuildPlanner {
                 host.siteFolder()
                     .map(folder -> new Site(folder.value(), site.singlePage(), folder.from()))
                     .orElse(site));
+  }
+
+  /** Which language a command belongs to, by the program that it calls. */
+  private static Optional<Language> languageOfCommand(String command) {
+    var program = VARIABLES.matcher(command.strip()).replaceFirst("").split("\\s", 2)[0];
+    return PROGRAMS.entrySet().stream()
+        .filter(entry -> entry.getValue().matcher(program).matches())
+        .map(Map.Entry::getKey)
+        .findAny();
+  }
+
+  /** The plan of a program in a folder, as it reads from the top of the source. */
+  private static BuildPlan fromTheTop(String folder, BuildPlan plan) {
+    String change = "cd " + ShellWords.quote(folder) + " && ";
+    return new BuildPlan(
+        plan.language(),
+        plan.version(),
+        plan.packageManager(),
+        plan.steps().stream()
+            .map(step -> new Step(step.kind(), change + step.command(), folder + "/" + step.from()))
+            .toList(),
+        plan.processes().stream()
+            .map(
+                process ->
+                    new Process(
+                        process.name(),
+                        change + "exec " + process.command().replaceFirst("^exec +", ""),
+                        process.listens(),
+                        process.from()))
+            .toList(),
+        plan.site()
+            .map(
+                site ->
+                    new Site(
+                        site.directory().isEmpty() ? folder : folder + "/" + site.directory(),
+                        site.singlePage(),
+                        site.from())),
+        plan.environment(),
+        plan.port(),
+        plan.healthCheck(),
+        plan.notes());
   }
 }

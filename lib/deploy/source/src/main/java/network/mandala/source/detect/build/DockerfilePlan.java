@@ -3,6 +3,8 @@ package network.mandala.source.detect.build;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.mandala.plan.BuildPlan;
@@ -12,6 +14,7 @@ import network.mandala.plan.PlanRefused;
 import network.mandala.plan.PlanRequest;
 import network.mandala.plan.Process;
 import network.mandala.source.SourceFiles;
+import network.mandala.source.detect.host.CommandLine;
 import network.mandala.source.detect.node.NodeRules;
 import network.mandala.source.detect.python.PythonRules;
 
@@ -25,6 +28,15 @@ public final class DockerfilePlan {
       Pattern.compile(
           "(?:(?:uv|poetry) run (?:python3? )?|python[\\d.]* )(?:-u )?([\\w./-]+\\.py)[\\w -]*");
   private static final Pattern NODE = Pattern.compile("(node|npm|yarn|pnpm|bun) [\\w ./:=-]+");
+  private static final Pattern EXPOSE = Pattern.compile("(?im)^[ \\t]*EXPOSE[ \\t].*");
+
+  private static final Pattern NUMBER = Pattern.compile("(?i)\\s*EXPOSE\\s+\\d{1,5}(/tcp)?(\\s|$)");
+
+  /** SSH, DNS, mail and databases, which an image may bring beside its web server. */
+  private static final Set<Integer> NOT_HTTP = Set.of(22, 25, 53, 3306, 5432, 6379, 27017);
+
+  /** Where a program is told to listen when nothing names a port. */
+  private static final int USUAL = 8080;
 
   private DockerfilePlan() {}
 
@@ -51,7 +63,7 @@ public final class DockerfilePlan {
             .toList(),
         Optional.empty(),
         Map.of(),
-        ExposedPort.in(text, image, file)
+        exposedPort(text, image, file)
             .or(() -> program(files, image.start()).flatMap(BuildPlan::port)),
         Optional.empty(),
         Stream.concat(
@@ -90,5 +102,26 @@ public final class DockerfilePlan {
 
   private static boolean isWorker(BuildPlan plan) {
     return !plan.processes().isEmpty() && plan.processes().stream().noneMatch(Process::listens);
+  }
+
+  /**
+   * The port that a Dockerfile names. Several lines of EXPOSE, or a variable there, name no port:
+   * deployed agents of such a file serve on 8080, and another port could stop them.
+   */
+  private static Optional<Found<Integer>> exposedPort(String text, Dockerfile image, String name) {
+    var lines = EXPOSE.matcher(text).results().map(MatchResult::group).toList();
+    var last = image.start().substring(image.start().lastIndexOf('&') + 1);
+    boolean isPlain = lines.size() == 1 && NUMBER.matcher(lines.getFirst()).lookingAt();
+    return (isPlain ? first(image.ports()) : Optional.of(USUAL).filter(image.ports()::contains))
+        .map(port -> new Found<>(port, "EXPOSE in " + name))
+        .or(() -> CommandLine.port(last).map(port -> new Found<>(port, "the command in " + name)))
+        .or(
+            () ->
+                first(isPlain ? Dockerfile.parse(lines.getFirst(), "").ports() : List.of())
+                    .map(port -> new Found<>(port, "EXPOSE in another stage of " + name)));
+  }
+
+  private static Optional<Integer> first(List<Integer> ports) {
+    return ports.stream().filter(port -> ports.size() == 1 || !NOT_HTTP.contains(port)).findFirst();
   }
 }

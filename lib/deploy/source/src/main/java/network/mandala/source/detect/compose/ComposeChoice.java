@@ -32,13 +32,7 @@ public record ComposeChoice(ReaderInput input) {
     var forDevelopers =
         usual
             .flatMap(this::readable)
-            .filter(
-                project ->
-                    project
-                        .model()
-                        .services()
-                        .valueStream()
-                        .anyMatch(DevelopmentSettings::isForDevelopers));
+            .filter(project -> project.services().anyMatch(DevelopmentSettings::isForDevelopers));
     var forProduction =
         forDevelopers
             .filter(_ -> input.pinned().allowsOtherFile())
@@ -105,11 +99,7 @@ public record ComposeChoice(ReaderInput input) {
                     .filter(this::runsTheProgram)
                     .filter(
                         project ->
-                            project
-                                .model()
-                                .services()
-                                .valueStream()
-                                .noneMatch(DevelopmentSettings::isForDevelopers))
+                            project.services().noneMatch(DevelopmentSettings::isForDevelopers))
                     .isPresent())
         .flatMap(path -> attempt(path, () -> ComposeReader.read(input, List.of(path))).stream())
         .findFirst()
@@ -161,13 +151,7 @@ public record ComposeChoice(ReaderInput input) {
         .or(
             () ->
                 others.stream()
-                    .filter(
-                        project ->
-                            project
-                                .model()
-                                .services()
-                                .valueStream()
-                                .anyMatch(service -> service.has("build")))
+                    .filter(project -> project.services().anyMatch(service -> service.has("build")))
                     .findFirst()
                     .map(
                         project -> PassedOverFile.notice(project, "it builds from another folder")))

@@ -49,11 +49,8 @@ public record ComposeDatabase(ComposeProject project, String name) {
       project.problem(name, "image", "%s", convention("postgres variant"));
     }
     if (Engine.imageName(image).matches("redismod|redis-stack(-server)?")) {
-      project
-          .found()
-          .note(
-              "The managed Redis replaces the service %s. %s",
-              name, convention("redis redis-stack"));
+      project.note(
+          "The managed Redis replaces the service %s. %s", name, convention("redis redis-stack"));
     }
     service
         .path("environment")
@@ -86,9 +83,7 @@ public record ComposeDatabase(ComposeProject project, String name) {
     var service = project.service(name);
     if (onlyStartsReplicaSet(
         ComposeProject.commandText(service) + project.mountedTexts(service).values())) {
-      project
-          .found()
-          .note("The service %s is not needed: the managed MongoDB is a replica set.", name);
+      project.note("The service %s is not needed: the managed MongoDB is a replica set.", name);
     } else {
       project.problem(name, "client", "%s", convention("any client"));
     }

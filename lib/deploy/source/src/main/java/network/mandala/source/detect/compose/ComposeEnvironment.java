@@ -42,11 +42,9 @@ final class ComposeEnvironment {
     }
     var example = new ComposeVariables(project.input(), project.found()).exampleOf(path);
     if (ComposeModel.isRequired(file)) {
-      project
-          .found()
-          .note(
-              "The env file %s is not in the source. The variables of the push%s stand in for it.",
-              path, example.map(" and the open ones of %s"::formatted).orElse(""));
+      project.note(
+          "The env file %s is not in the source. The variables of the push%s stand in for it.",
+          path, example.map(" and the open ones of %s"::formatted).orElse(""));
     }
     // A stranger's image gets only those that the file is known to be meant to have.
     var meant =
@@ -74,7 +72,7 @@ final class ComposeEnvironment {
                 ? Map.of("1", "0", "true", "false", "True", "False").getOrDefault(value, value)
                 : value;
     if (!changed.equals(value) && !project.input().given().gives(name)) {
-      project.found().note("%s is %s here, not %s.", name, changed, value);
+      project.note("%s is %s here, not %s.", name, changed, value);
     }
     return changed;
   }

@@ -47,11 +47,9 @@ record ComposeExposure(
                 && (isChosenAsMain(service)
                     || published.stream().allMatch(other -> other.firstAccess().wasSaid()));
     if (!needsUrl) {
-      project
-          .found()
-          .note(
-              "The service %s is published only on 127.0.0.1, so it is private. 'public: true' in mandala-app.yaml gives it a URL.",
-              service.name());
+      project.note(
+          "The service %s is published only on 127.0.0.1, so it is private. 'public: true' in mandala-app.yaml gives it a URL.",
+          service.name());
       return service;
     }
     return close(
@@ -137,11 +135,9 @@ record ComposeExposure(
 
   /** Only an agent's first push closes it, so that the person's later choice stays. */
   private ServiceFacts close(ServiceFacts service, String access, String why) {
-    project
-        .found()
-        .note(
-            "The service %s %s, so a new agent for it has the access %s. 'mandala agent access AGENT' shows who may call it, and with --access public opens it to anybody.",
-            service.name(), why, access);
+    project.note(
+        "The service %s %s, so a new agent for it has the access %s. 'mandala agent access AGENT' shows who may call it, and with --access public opens it to anybody.",
+        service.name(), why, access);
     return service.with(edit -> edit.firstAccess = Found.guessed(access, project.path()));
   }
 }

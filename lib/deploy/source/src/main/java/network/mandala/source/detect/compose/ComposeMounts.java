@@ -137,11 +137,9 @@ public final class ComposeMounts {
   private void file(JsonNode volume, String source, String target) {
     if (imageHasAt(source, target)) {
       if (isWritable(volume) && !CopiedSource.isCode(source)) {
-        project
-            .found()
-            .note(
-                "%s has %s from its image, so what it writes there does not last.",
-                service.name, target);
+        project.note(
+            "%s has %s from its image, so what it writes there does not last.",
+            service.name, target);
       }
     } else if (!files.addFile(source, target) && !imageHas(source, target)) {
       project.problem(
@@ -331,7 +329,7 @@ public final class ComposeMounts {
   private static void reportShared(
       ComposeProject project, String owner, String other, String source) {
     if (source.matches("(?i).*(logs?|cache|tmp|bundle|gems)")) {
-      project.found().note("%s and %s each have a %s of their own.", owner, other, source);
+      project.note("%s and %s each have a %s of their own.", owner, other, source);
     } else {
       project.problem(
           other,

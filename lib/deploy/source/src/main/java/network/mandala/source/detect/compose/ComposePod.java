@@ -104,11 +104,9 @@ record ComposePod(ComposeProject project, ServiceFacts.Builder service, JsonNode
           request.group(3) == null ? 80 : Math.clamp(Integer.parseInt(request.group(3)), 1, 65_535);
     } else if (definition.has("build")
         && DevelopmentSettings.dockerfileOf(project, service).isEmpty()) {
-      project
-          .found()
-          .note(
-              "%s is checked at its port, because its health check is for an image that is not built here.",
-              service.name);
+      project.note(
+          "%s is checked at its port, because its health check is for an image that is not built here.",
+          service.name);
       return PodSettings.Probe.NONE;
     } else if (test.getFirst().equals("CMD") && !line.contains("${{")) {
       command = words;

@@ -13,7 +13,6 @@ import network.mandala.plan.Found;
 import network.mandala.plan.Notice;
 import network.mandala.plan.PlanRefused;
 import network.mandala.source.SourceFiles;
-import network.mandala.source.SourcePaths;
 import network.mandala.source.detect.Addresses;
 import network.mandala.source.detect.Facts;
 import network.mandala.source.detect.ReaderInput;
@@ -46,9 +45,7 @@ public record ComposeProject(
 
   /** Loads what a document shows, as if it were saved in the application's folder. */
   static ComposeProject load(ReaderInput input, Found<ObjectNode> shown) {
-    var path =
-        SourcePaths.resolve(
-            input.folder(), shown.from().substring(shown.from().lastIndexOf('/') + 1));
+    var path = input.resolve(shown.from().substring(shown.from().lastIndexOf('/') + 1));
     return load(
         input,
         new ReplacedText(input.files(), path, shown.value().toString()),
@@ -122,6 +119,10 @@ public record ComposeProject(
     return input.files();
   }
 
+  Stream<JsonNode> services() {
+    return model.services().valueStream();
+  }
+
   JsonNode service(String name) {
     return model.services().path(name);
   }
@@ -156,8 +157,12 @@ public record ComposeProject(
             ""));
   }
 
+  void note(String format, Object... values) {
+    found.note(format, values);
+  }
+
   void warn(String text, String remedy) {
-    found.notices.add(Notice.warning(text, remedy));
+    found.warn(text, remedy);
   }
 
   /** Whether the first of these services waits for the second, or has its address. */
@@ -171,9 +176,7 @@ public record ComposeProject(
   /** Whether a variable of any service has this one's address with a port. */
   boolean namesPortOf(String name) {
     var address = Pattern.compile("[/@\"]" + Pattern.quote(name) + ":\\d");
-    return model
-        .services()
-        .valueStream()
+    return services()
         .anyMatch(other -> address.matcher(other.path("environment").toString()).find());
   }
 

@@ -200,9 +200,7 @@ public final class ComposeReader {
   /** One service builds an image, and others name it. */
   private Optional<JsonNode> buildOfImage(JsonNode image) {
     return project
-        .model()
         .services()
-        .valueStream()
         .filter(other -> other.has("build") && other.path("image").equals(image))
         .map(other -> other.get("build"))
         .findFirst();

@@ -80,9 +80,7 @@ final class ComposeRoles {
     }
     var programs =
         project
-            .model()
             .services()
-            .valueStream()
             .filter(service -> role(service) == Role.PROGRAM)
             .filter(service -> !KnownImages.isBacking(service.path("image").asText()))
             .map(service -> ComposeProject.words(service, "profiles"))
@@ -101,11 +99,9 @@ final class ComposeRoles {
             .toList();
     guess.forEach(
         profile ->
-            project
-                .found()
-                .note(
-                    "Every program of %s has a profile, so %s is chosen. The variable COMPOSE_PROFILES names others.",
-                    project.path(), profile));
+            project.note(
+                "Every program of %s has a profile, so %s is chosen. The variable COMPOSE_PROFILES names others.",
+                project.path(), profile));
     return guess;
   }
 }

@@ -62,7 +62,7 @@ public record ComposeService(
     service.image = project.said(chosen);
     service.user = Found.byDefault(USUAL_USER);
     if (!chosen.equals(image)) {
-      project.found().note("%s runs %s, because %s needs root.", service.name, chosen, image);
+      project.note("%s runs %s, because %s needs root.", service.name, chosen, image);
     }
     if (definition.has("entrypoint") && !service.entrypoint.wasSaid()) {
       // Kubernetes takes an empty command for the image's.

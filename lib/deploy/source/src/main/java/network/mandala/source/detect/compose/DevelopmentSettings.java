@@ -114,10 +114,8 @@ record DevelopmentSettings(ComposeProject project, ServiceFacts.Builder service)
   private boolean isForDevelopment(String kind, String name) {
     boolean matches = NAME.matcher(name).find();
     if (matches) {
-      project
-          .found()
-          .note(
-              "%s is built without the %s %s, which is for development.", service.name, kind, name);
+      project.note(
+          "%s is built without the %s %s, which is for development.", service.name, kind, name);
     }
     return matches;
   }
@@ -133,7 +131,7 @@ record DevelopmentSettings(ComposeProject project, ServiceFacts.Builder service)
       }
     }
     if (!kept.equals(words)) {
-      project.found().note("%s starts without the flags that reload or debug it.", service.name);
+      project.note("%s starts without the flags that reload or debug it.", service.name);
     }
     return command.with(List.copyOf(kept));
   }
@@ -152,11 +150,9 @@ record DevelopmentSettings(ComposeProject project, ServiceFacts.Builder service)
     if (hasOwnStart) {
       service.entrypoint = Found.byDefault(List.of());
       service.arguments = Found.byDefault(List.of());
-      project
-          .found()
-          .note(
-              "%s starts as its build says, and not with the development command '%s' of %s. {COMMAND} changes that.",
-              service.name, server.group(), project.path());
+      project.note(
+          "%s starts as its build says, and not with the development command '%s' of %s. {COMMAND} changes that.",
+          service.name, server.group(), project.path());
     } else {
       project.warn(
           "%s starts a development server ('%s'), because its Dockerfile starts nothing."

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import network.mandala.source.SourcePaths;
 import network.mandala.source.detect.DatabaseParts;
 import network.mandala.source.detect.Engine;
 import network.mandala.source.detect.ProjectNames;
@@ -91,8 +90,7 @@ record GuidePlaceholders(Source source, ProjectNames names, ObjectNode file) {
           ? text
           : "." + target.substring(target.lastIndexOf('/')) + ":" + target;
     }
-    if (mounted.startsWith("./")
-        && source.files().hasFolder(SourcePaths.resolve(source.folder(), mounted))) {
+    if (mounted.startsWith("./") && source.files().hasFolder(source.resolve(mounted))) {
       return text;
     }
     // An empty volume cannot stand in for settings that the program only reads.

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import network.mandala.http.Json;
 import network.mandala.plan.Found;
 import network.mandala.plan.PlanRefused;
-import network.mandala.source.SourcePaths;
 import network.mandala.source.YamlTree;
 import network.mandala.source.detect.Engine;
 import network.mandala.source.detect.ProjectNames;
@@ -79,7 +78,7 @@ public final class InstallGuides {
 
   /** Returns the README and the pages about installing. */
   public static List<String> documents(Source source) {
-    return source.files().in(source.folder()).paths().stream()
+    return source.ownFiles().paths().stream()
         .filter(InstallGuides::isDocument)
         .filter(
             path ->
@@ -89,7 +88,7 @@ public final class InstallGuides {
             Comparator.comparing((String path) -> !isReadme(path))
                 .thenComparing(path -> !path.contains("install"))
                 .thenComparing(String::length))
-        .map(path -> SourcePaths.resolve(source.folder(), path))
+        .map(path -> source.resolve(path))
         .filter(path -> !source.files().isLeftOut(path))
         .limit(MOST_DOCUMENTS)
         .toList();
@@ -100,8 +99,7 @@ public final class InstallGuides {
   }
 
   private static Stream<Found<ObjectNode>> in(Source source, ProjectNames names, String path) {
-    var text =
-        source.files().text(path).orElse("").replaceAll("\\\\[ \\t]*+(#[^\\n]{0,200}+)?\\n", " ");
+    var text = source.text(path).replaceAll("\\\\[ \\t]*+(#[^\\n]{0,200}+)?\\n", " ");
     var built =
         BUILD
             .matcher(text)

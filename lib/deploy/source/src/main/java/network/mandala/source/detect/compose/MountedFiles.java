@@ -57,10 +57,8 @@ final class MountedFiles {
     path.filter(example -> !example.equals(source))
         .ifPresent(
             example ->
-                project
-                    .found()
-                    .note(
-                        "%s is not in the source, so %s gets %s.", source, service.name, example));
+                project.note(
+                    "%s is not in the source, so %s gets %s.", source, service.name, example));
     return !DATA.matcher(source).matches()
         && path.flatMap(project.files()::text)
             .filter(text -> add(source, target, text, ""))
@@ -217,11 +215,9 @@ final class MountedFiles {
   private void ask(String target, String variable, String folder) {
     hold(target, variable, project.found().require(variable), folder);
     if (!project.input().given().gives(variable)) {
-      project
-          .found()
-          .note(
-              "The file %s of %s is secret, so the variable %s gives its text.",
-              target, service.name, variable);
+      project.note(
+          "The file %s of %s is secret, so the variable %s gives its text.",
+          target, service.name, variable);
     }
   }
 

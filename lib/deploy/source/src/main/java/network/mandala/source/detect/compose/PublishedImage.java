@@ -56,16 +56,14 @@ public record PublishedImage(ComposeProject project, List<String> programs) {
   public ObjectNode build(String name) {
     var folder = project.input().folder();
     var dockerfile = dockerfile();
-    project
-        .found()
-        .note(
-            "The service %s is built from this source%s, in place of the image %s.",
-            name,
-            dockerfile
-                .filter(_ -> project.input().request().allowsDockerfile())
-                .map(" with %s"::formatted)
-                .orElse(""),
-            image(name));
+    project.note(
+        "The service %s is built from this source%s, in place of the image %s.",
+        name,
+        dockerfile
+            .filter(_ -> project.input().request().allowsDockerfile())
+            .map(" with %s"::formatted)
+            .orElse(""),
+        image(name));
     if (dockerfile
         .filter(path -> path.equals(SourcePaths.resolve(folder, "Dockerfile")))
         .isEmpty()) {

@@ -6,7 +6,6 @@ import network.mandala.plan.Notice;
 import network.mandala.plan.PlanRefused;
 import network.mandala.source.detect.ComposeSearch;
 import network.mandala.source.detect.Facts;
-import network.mandala.source.detect.Precedence;
 import network.mandala.source.detect.ReaderInput;
 import network.mandala.source.detect.ServiceFacts;
 import network.mandala.source.detect.compose.ComposeChoice;
@@ -60,7 +59,7 @@ public record Description(List<Facts> ways, List<Notice> leftOut) {
       found.optional.addAll(hosts.optional());
       found.notices.addAll(hosts.notices());
       hosts.databases().forEach(database -> found.addDatabase(database.implies(database.engine())));
-      found.services.add(Precedence.apply(hosts.services().getFirst(), program(input).build()));
+      found.services.add(program(input).build().join(hosts.services().getFirst()));
     }
     return of(found);
   }
@@ -101,11 +100,10 @@ public record Description(List<Facts> ways, List<Notice> leftOut) {
   private static void warnOfLostService(ReaderInput.Pinned pinned, Facts.Builder found) {
     var earlier = pinned.mainService();
     if (earlier != null && pinned.isDeployed()) {
-      found.notices.add(
-          Notice.warning(
-              "No Compose file or document has the service %s any more, so its port, command and variables are gone."
-                  .formatted(earlier),
-              "Restore it, or state them in mandala-app.yaml and name the file that builds it with {FROM}."));
+      found.warn(
+          "No Compose file or document has the service %s any more, so its port, command and variables are gone."
+              .formatted(earlier),
+          "Restore it, or state them in mandala-app.yaml and name the file that builds it with {FROM}.");
     }
   }
 

@@ -4,9 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
 import java.util.stream.Stream;
 import network.mandala.plan.Found;
-import network.mandala.plan.Notice;
 import network.mandala.plan.ServicePlan.Volume;
-import network.mandala.source.SourcePaths;
 import network.mandala.source.YamlTree;
 import network.mandala.source.detect.Addresses;
 import network.mandala.source.detect.Engine;
@@ -51,10 +49,9 @@ public final class HostSettings {
         .ifPresent(stage -> service.target = said.with(stage.asText()));
     var entrypoint = file.at("/experimental/entrypoint");
     if (!entrypoint.isMissingNode()) {
-      found.notices.add(
-          Notice.warning(
-              "The entry point under [experimental] in %s is not used.".formatted(said.from()),
-              "Put it into the Dockerfile, or name the whole start with {COMMAND}."));
+      found.warn(
+          "The entry point under [experimental] in %s is not used.".formatted(said.from()),
+          "Put it into the Dockerfile, or name the whole start with {COMMAND}.");
     }
     file.at("/build/args")
         .forEachEntry(
@@ -156,7 +153,7 @@ public final class HostSettings {
 
   private void dockerfile(Found<JsonNode> path) {
     if (path.value().isTextual()) {
-      service.dockerfile = path.with(SourcePaths.resolve(source.folder(), path.value().asText()));
+      service.dockerfile = path.with(source.resolve(path.value().asText()));
     }
   }
 
@@ -166,8 +163,7 @@ public final class HostSettings {
         .flatMap(
             path -> {
               try {
-                return Optional.ofNullable(
-                        DataFile.parse(path, source.files().text(path).orElse("")))
+                return Optional.ofNullable(DataFile.parse(path, source.text(path)))
                     .map(file -> Found.read(file, path));
               } catch (DataFile.Unreadable e) {
                 found.note("%s. The file is not used.", e.getMessage());

@@ -105,11 +105,10 @@ final class RenderReader {
         && !found.databases.isEmpty()
         && BuildMigration.isIn(
             input.files().in(service.directory.value()), service.buildCommand.value())) {
-      found.notices.add(
-          Notice.warning(
-              "The build command of %s migrates, and a build reaches no database."
-                  .formatted(service.name),
-              "Name the build without that step with {BUILD}, and the migration with {RELEASE}."));
+      found.warn(
+          "The build command of %s migrates, and a build reaches no database."
+              .formatted(service.name),
+          "Name the build without that step with {BUILD}, and the migration with {RELEASE}.");
     }
     return migration.isPresent();
   }
@@ -126,7 +125,7 @@ final class RenderReader {
 
   private ServiceFacts.Builder service(JsonNode given) {
     var service = new ServiceFacts.Builder(given.path("name").asText("web"));
-    var root = SourcePaths.resolve(input.folder(), given.path("rootDir").asText(""));
+    var root = input.resolve(given.path("rootDir").asText(""));
     service.directory = said(SourcePaths.resolve(root, given.path("dockerContext").asText("")));
     if (given.has("dockerfilePath")) {
       service.dockerfile = said(SourcePaths.resolve(root, given.path("dockerfilePath").asText()));
@@ -174,11 +173,10 @@ final class RenderReader {
               "Write one of %s.".formatted(String.join(", ", Render.TYPES))));
     }
     if (given.hasNonNull("repo") && !given.has("image")) {
-      found.notices.add(
-          Notice.warning(
-              "The service %s of %s names the repository %.200s, and is built from this source all the same."
-                  .formatted(name, path, Addresses.withoutLogin(given.path("repo").asText())),
-              "If that is another repository, push it as an agent of its own, and remove the service here."));
+      found.warn(
+          "The service %s of %s names the repository %.200s, and is built from this source all the same."
+              .formatted(name, path, Addresses.withoutLogin(given.path("repo").asText())),
+          "If that is another repository, push it as an agent of its own, and remove the service here.");
     }
   }
 
@@ -189,11 +187,10 @@ final class RenderReader {
     if (Language.parse(runtime).filter(language -> language != Language.DOCKER).isPresent()
         && !input.hasNamedBuild().test(service.name)
         && input.files().has(dockerfile)) {
-      found.notices.add(
-          Notice.warning(
-              "%s builds with Render's runtime %s. Here %s builds, and no buildCommand runs."
-                  .formatted(path, runtime, dockerfile),
-              "To build as Render does, name %s with {LANGUAGE}.".formatted(runtime)));
+      found.warn(
+          "%s builds with Render's runtime %s. Here %s builds, and no buildCommand runs."
+              .formatted(path, runtime, dockerfile),
+          "To build as Render does, name %s with {LANGUAGE}.".formatted(runtime));
     }
   }
 

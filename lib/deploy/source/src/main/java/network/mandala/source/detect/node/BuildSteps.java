@@ -1,5 +1,7 @@
 package network.mandala.source.detect.node;
 
+import static network.mandala.source.detect.host.CommandLine.migrates;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +11,7 @@ import java.util.stream.Stream;
 import network.mandala.plan.Found;
 import network.mandala.plan.PlanRequest;
 import network.mandala.plan.Step;
+import network.mandala.text.ShellWords;
 
 /** The steps from the source to what can be started. */
 record BuildSteps(
@@ -108,7 +111,7 @@ record BuildSteps(
     script(project)
         .ifPresent(
             name ->
-                steps.addAll(ReleasedSteps.removal(project, name, request.release().orElse(""))));
+                steps.addAll(withoutReleasedSteps(project, name, request.release().orElse(""))));
     if (needsPrisma()) {
       steps.add(Step.build("prisma generate", PackageJson.NAME));
     }
@@ -171,5 +174,29 @@ record BuildSteps(
         .called(new CommandLine(command))
         .flatMap(project.json()::script)
         .orElse(command);
+  }
+
+  /**
+   * A migration that the release command runs need not run in the build, which has no database. The
+   * steps that take such migrations out of the build's copy of package.json.
+   */
+  private static List<Step> withoutReleasedSteps(Project project, String script, String release) {
+    var steps = new ArrayList<Step>();
+    for (var name : List.of("pre" + script, script, "post" + script)) {
+      var parts = CommandLine.parts(project.json().script(name).orElse(""));
+      var kept =
+          parts.stream()
+              .map(CommandLine::text)
+              .filter(part -> !migrates(part) || !release.contains(part))
+              .toList();
+      if (kept.size() < parts.size()) {
+        var text = kept.isEmpty() ? "true" : String.join(" && ", kept);
+        steps.add(
+            Step.build(
+                "npm pkg set scripts.%s=%s".formatted(name, ShellWords.quote(text)),
+                PackageJson.NAME));
+      }
+    }
+    return steps;
   }
 }

@@ -1,11 +1,13 @@
 package network.mandala.source.detect.node;
 
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import network.mandala.plan.Found;
 
-/** The port that a program listens at whatever PORT says. */
+/** Where a program listens, whatever PORT says. */
 final class ListeningPort {
   private static final Pattern READS_PORT =
       Pattern.compile(
@@ -20,6 +22,13 @@ final class ListeningPort {
       Pattern.compile("\\benv\\b[^;\\n]*(?:\\|\\||\\?\\?)\\s*['\"]?(\\d+)\\b");
 
   private static final Pattern SERVES = Pattern.compile("\\bserve\\(");
+  private static final String ALL_ADDRESSES = "0.0.0.0";
+  private static final Pattern READS_HOST =
+      Pattern.compile(
+          "\\benv\\s*(\\.|\\[\\s*['\"])HOST\\b|\\bHOST\\b[^;=]*\\}\\s*=\\s*process\\.env");
+  private static final Pattern LOCAL =
+      Pattern.compile("\\.listen\\([^;]*?['\"](localhost|127\\.0\\.0\\.1)['\"]");
+  private static final Pattern LISTEN_CALL = Pattern.compile("\\.listen\\(([^;]*?)\\)");
 
   private ListeningPort() {}
 
@@ -74,5 +83,39 @@ final class ListeningPort {
     return text.matches("[1-9]\\d{0,4}")
         ? Optional.of(Integer.parseInt(text)).filter(port -> port < 65536)
         : Optional.empty();
+  }
+
+  /**
+   * Whether others can reach a program: many listen for their own machine alone. Variables that
+   * make it listen for all.
+   */
+  static Map<String, String> environment(Project project) {
+    var variables = new TreeMap<String, String>();
+    if (SourceCode.contains(project, READS_HOST)) {
+      variables.put("HOST", ALL_ADDRESSES);
+    }
+    if (project.json().dependsOn("fastify-cli")) {
+      variables.put("FASTIFY_ADDRESS", ALL_ADDRESSES);
+    }
+    return variables;
+  }
+
+  /** What its owner has to change, when no variable does it. */
+  static Optional<String> noteOnLocalhost(Project project, String command) {
+    var file = StartFile.of(project, command);
+    String text = file.flatMap(project.files()::text).map(SourceText::withoutComments).orElse("");
+    var listens = LISTEN_CALL.matcher(text);
+    boolean isLocal =
+        LOCAL.matcher(text).find()
+            || project.json().dependsOn("fastify")
+                && !project.json().dependsOn("@nestjs/core", "express")
+                && listens.find()
+                && !listens.group(1).contains("host")
+                && listens.group(1).matches("(?s)\\s*(\\{.*|\\d+.*|\\w+)");
+    return file.filter(name -> isLocal)
+        .map(
+            name ->
+                "%s listens on localhost, which delays each start: let it listen on %s."
+                    .formatted(name, ALL_ADDRESSES));
   }
 }

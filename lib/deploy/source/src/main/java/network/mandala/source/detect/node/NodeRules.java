@@ -41,7 +41,7 @@ public final class NodeRules implements LanguageRules {
   /** For a source that is built in another way. */
   public static Optional<String> noteAboutStandardInput(SourceFiles files) {
     try {
-      return StandardInput.note(Project.in(files));
+      return Servers.noteOnStandardInput(Project.in(files));
     } catch (PlanRefused unknown) {
       return Optional.empty();
     }
@@ -97,7 +97,7 @@ public final class NodeRules implements LanguageRules {
   }
 
   private static Map<String, String> environment(Project program, Optional<Production> framework) {
-    var variables = new TreeMap<>(ListeningAddress.environment(program));
+    var variables = new TreeMap<>(ListeningPort.environment(program));
     framework.map(Production::environment).ifPresent(variables::putAll);
     return variables;
   }
@@ -152,8 +152,10 @@ public final class NodeRules implements LanguageRules {
         command.map(found -> listens ? Process.web(found) : Process.worker(found)).stream()
             .toList();
     var notes = new ArrayList<>(version.notes());
-    StandardInput.note(program).ifPresent(notes::add);
-    command.flatMap(found -> ListeningAddress.note(program, found.value())).ifPresent(notes::add);
+    Servers.noteOnStandardInput(program).ifPresent(notes::add);
+    command
+        .flatMap(found -> ListeningPort.noteOnLocalhost(program, found.value()))
+        .ifPresent(notes::add);
     return new BuildPlan(
         Language.NODE,
         Optional.of(version.chosen()),

@@ -1,5 +1,8 @@
 package network.mandala.source.detect.node;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -10,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import network.mandala.http.Json;
 import network.mandala.plan.Found;
 import network.mandala.plan.Language;
 import network.mandala.plan.PlanRefused;
@@ -43,9 +47,10 @@ record NodeVersion(Found<String> chosen, List<String> notes) {
           "lithium");
 
   private static final Pattern NUMBER = Pattern.compile("(\\d+)(?:\\.(\\d+))?(?:\\.(\\d+))?");
+  static final String LOCK_FILE = "package-lock.json";
 
   static NodeVersion of(Project project, PlanRequest request) {
-    var engines = DependencyEngines.of(project);
+    var engines = enginesOfDependencies(project);
     if (request.version().isPresent()) {
       var wish = request.version().get();
       return choose(wish).raisedFor(engines, wish.value());
@@ -66,9 +71,9 @@ record NodeVersion(Found<String> chosen, List<String> notes) {
     var usual =
         project
             .files()
-            .text(DependencyEngines.LOCK_FILE)
+            .text(LOCK_FILE)
             .filter(lock -> lock.contains("\"lockfileVersion\": 1,"))
-            .map(_ -> Found.guessed(SERVED.getFirst(), "the age of " + DependencyEngines.LOCK_FILE))
+            .map(_ -> Found.guessed(SERVED.getFirst(), "the age of " + LOCK_FILE))
             .orElse(new Found<>(Language.NODE.usualVersion(), Found.DEFAULT));
     return new NodeVersion(usual, unreadable).raisedFor(engines, "*");
   }
@@ -95,7 +100,7 @@ record NodeVersion(Found<String> chosen, List<String> notes) {
         .filter(major -> isIn(allowed, major))
         .filter(major -> unmet.stream().allMatch(range -> isIn(range.value(), major)))
         .findFirst()
-        .map(major -> new NodeVersion(new Found<>(major, DependencyEngines.LOCK_FILE), notes))
+        .map(major -> new NodeVersion(new Found<>(major, LOCK_FILE), notes))
         .orElseGet(() -> with(List.of(note)));
   }
 
@@ -249,6 +254,37 @@ record NodeVersion(Found<String> chosen, List<String> notes) {
       return Optional.of(RangeListFactory.create(plain));
     } catch (RuntimeException notOne) {
       return Optional.empty();
+    }
+  }
+
+  /**
+   * The versions of Node.js that a program's direct dependencies ask for. Each range with the name
+   * of its package. None without a readable lock file of npm.
+   */
+  private static List<Found<String>> enginesOfDependencies(Project project) {
+    var locked =
+        project
+            .files()
+            .text(LOCK_FILE)
+            .map(NodeVersion::lockedPackages)
+            .orElse(MissingNode.getInstance());
+    return Stream.concat(
+            project.json().dependencies().stream(),
+            project.json().developmentDependencies().stream())
+        .map(
+            name ->
+                new Found<>(
+                    locked.path("node_modules/" + name).path("engines").path("node").asText(),
+                    name))
+        .filter(range -> !range.value().isBlank())
+        .toList();
+  }
+
+  private static JsonNode lockedPackages(String lock) {
+    try {
+      return Json.PLAIN.readTree(lock).path("packages");
+    } catch (JsonProcessingException explainedByNpm) {
+      return MissingNode.getInstance();
     }
   }
 }

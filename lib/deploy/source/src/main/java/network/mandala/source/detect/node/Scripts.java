@@ -3,6 +3,7 @@ package network.mandala.source.detect.node;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -32,6 +33,57 @@ record Scripts(Project project) {
           "ncc");
   private static final Pattern OWN_VARIABLES = Pattern.compile("npm_(package|config|lifecycle)_");
 
+  /** Programs with the verbs that start such a server; "" stands for no verb at all. */
+  private static final Map<String, Set<String>> VERBS =
+      Map.ofEntries(
+          Map.entry("vite", Set.of("", "dev", "serve", "preview")),
+          Map.entry("next", Set.of("", "dev")),
+          Map.entry("nuxt", Set.of("", "dev", "preview")),
+          Map.entry("nuxi", Set.of("", "dev", "preview")),
+          Map.entry("astro", Set.of("", "dev", "start", "preview")),
+          Map.entry("ng", Set.of("serve", "s", "run")),
+          Map.entry("react-scripts", Set.of("start")),
+          Map.entry("react-app-rewired", Set.of("start")),
+          Map.entry("craco", Set.of("start")),
+          Map.entry("expo", Set.of("", "start", "run:ios", "run:android")),
+          Map.entry("react-native", Set.of("start", "run-ios", "run-android")),
+          Map.entry("vue-cli-service", Set.of("serve")),
+          Map.entry("gatsby", Set.of("develop", "serve")),
+          Map.entry("docusaurus", Set.of("start", "serve")),
+          Map.entry("vitepress", Set.of("", "dev", "serve", "preview")),
+          Map.entry("vuepress", Set.of("dev")),
+          Map.entry("vuepress-vite", Set.of("dev")),
+          Map.entry("parcel", Set.of("", "serve", "watch")),
+          Map.entry("webpack-dev-server", Set.of("")),
+          Map.entry("svelte-kit", Set.of("dev", "preview")),
+          Map.entry("remix", Set.of("dev", "vite:dev")),
+          Map.entry("react-router", Set.of("dev")),
+          Map.entry("ember", Set.of("serve", "server", "s")),
+          Map.entry("storybook", Set.of("dev")),
+          Map.entry("start-storybook", Set.of("")),
+          Map.entry("strapi", Set.of("develop", "dev")),
+          Map.entry("nest", Set.of("start")),
+          Map.entry("rsbuild", Set.of("", "dev", "preview")),
+          Map.entry("rspack", Set.of("serve", "dev")),
+          Map.entry("preact", Set.of("watch")),
+          Map.entry("ionic", Set.of("serve")),
+          Map.entry("hexo", Set.of("server", "s")),
+          Map.entry("vinxi", Set.of("dev")),
+          Map.entry("slidev", Set.of("")),
+          Map.entry("live-server", Set.of("")),
+          Map.entry("lite-server", Set.of("")),
+          Map.entry("browser-sync", Set.of("start")),
+          Map.entry("wrangler", Set.of("dev")),
+          Map.entry("vercel", Set.of("dev")),
+          Map.entry("netlify", Set.of("dev")),
+          Map.entry("brunch", Set.of("watch")),
+          Map.entry("umi", Set.of("dev")),
+          Map.entry("max", Set.of("dev")),
+          Map.entry("sanity", Set.of("dev", "start", "preview")),
+          Map.entry("sapper", Set.of("dev")),
+          Map.entry("polymer", Set.of("serve")),
+          Map.entry("docusaurus-start", Set.of("")));
+
   /** The program behind a script; empty: there is none, or it only builds or shows something. */
   Optional<Start> start(String name) {
     if (project.json().script(name).isEmpty()) {
@@ -45,7 +97,7 @@ record Scripts(Project project) {
         build.add(part.text());
       }
     }
-    if (parts.isEmpty() || DevelopmentServer.isOne(parts.getLast())) {
+    if (parts.isEmpty() || isDevelopmentServer(parts.getLast())) {
       return Optional.empty();
     }
     var last = parts.removeLast();
@@ -149,5 +201,24 @@ record Scripts(Project project) {
       }
     }
     return text.toString();
+  }
+
+  /** Commands that show a program to its developer, and are no way to run it for others. */
+  private static boolean isDevelopmentServer(CommandLine command) {
+    String program = command.program();
+    if (program.equals("parcel") || program.equals("slidev") || program.equals("live-server")) {
+      return !command.verb().equals("build");
+    }
+    if (program.matches("turbo|nx|lerna|moon")) {
+      return command.has("dev", "serve");
+    }
+    if (program.matches(
+        "tsc|tsup|webpack|rollup|esbuild|babel|sass|tailwindcss|stencil|(@11ty/)?eleventy")) {
+      return command.has("serve", "--serve", "--watch", "-w");
+    }
+    if (program.equals("node")) {
+      return command.verb().matches("ace(\\.js)?") && command.has("serve");
+    }
+    return VERBS.getOrDefault(program, Set.of()).contains(command.verb());
   }
 }

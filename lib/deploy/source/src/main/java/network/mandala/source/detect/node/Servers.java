@@ -1,5 +1,6 @@
 package network.mandala.source.detect.node;
 
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -27,6 +28,10 @@ final class Servers {
           """);
   private static final Pattern ANSWERS = Pattern.compile("\\bwebhook|receiver\\s*:|HTTPReceiver");
   private static final Pattern SOCKET_MODE = Pattern.compile("socketMode\\s*:\\s*true|SocketMode");
+  private static final Pattern OVER_INPUT =
+      Pattern.compile("StdioServerTransport|transportType:\\s*['\"]stdio");
+  private static final Pattern OVER_HTTP =
+      Pattern.compile("StreamableHTTP|SSEServerTransport|httpStream|createMcpHandler");
 
   private Servers() {}
 
@@ -48,5 +53,19 @@ final class Servers {
         && !SourceCode.listens(project)
         && !SourceCode.contains(project, ANSWERS)
         && (!isSlack || SourceCode.contains(project, SOCKET_MODE));
+  }
+
+  /** Servers of the Model Context Protocol that a program on the same machine has to start. */
+  static Optional<String> noteOnStandardInput(Project project) {
+    boolean only =
+        project
+                .json()
+                .dependsOn("@modelcontextprotocol/sdk", "@modelcontextprotocol/server", "fastmcp")
+            && SourceCode.contains(project, OVER_INPUT)
+            && !SourceCode.contains(project, OVER_HTTP);
+    return only
+        ? Optional.of(
+            "This MCP server speaks over standard input, which nobody reaches here. Let it speak over HTTP (StreamableHTTPServerTransport).")
+        : Optional.empty();
   }
 }

@@ -2,10 +2,13 @@ package network.mandala.source.detect.node;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.mandala.plan.Found;
 import network.mandala.plan.PlanRefused;
 import network.mandala.plan.PlanRequest;
+import network.mandala.plan.Site;
+import network.mandala.source.SourceFiles;
 
 /** Finds what starts a program: the first that says so wins. */
 record StartFinder(Project project, PlanRequest request, Optional<Production> framework) {
@@ -22,7 +25,7 @@ record StartFinder(Project project, PlanRequest request, Optional<Production> fr
 
   private Outcome search() {
     if (request.command().isPresent()) {
-      return StaticServer.ofCaddy(request.command().get(), project.files())
+      return siteOfCaddy(request.command().get(), project.files())
           .map(Outcome::site)
           .orElseGet(() -> Outcome.program(new Start(request.command().get())));
     }
@@ -75,7 +78,7 @@ record StartFinder(Project project, PlanRequest request, Optional<Production> fr
   }
 
   private static Outcome outcome(Start start) {
-    return StaticServer.site(start.command())
+    return siteOfStaticServer(start.command())
         .map(Outcome::site)
         .orElseGet(() -> Outcome.program(start));
   }
@@ -135,5 +138,43 @@ record StartFinder(Project project, PlanRequest request, Optional<Production> fr
     return new PlanRefused(
         PlanRefused.Cause.NO_START,
         looked + " Say what starts the program with {COMMAND}, or name its file with {ENTRY}.");
+  }
+
+  /** Programs that only show the files of a folder: a web server does that here. */
+  private static Optional<Site> siteOfStaticServer(Found<String> command) {
+    var line = new CommandLine(command.value());
+    if (!line.isSimple()
+        || !line.program().matches("serve|http-server|sirv|sirv-cli|static-server")) {
+      return Optional.empty();
+    }
+    var words = line.invocation();
+    String folder = "";
+    for (int i = 1; i < words.size(); i++) {
+      boolean isValue = words.get(i - 1).matches("-[lpac]|--(listen|port|config|host|cors)");
+      if (!isValue && !words.get(i).startsWith("-")) {
+        folder = words.get(i);
+      }
+    }
+    return Optional.of(
+        new Site(
+            SourceText.normalize(folder),
+            line.has("-s", "--single", "-sL", "--spa"),
+            command.from()));
+  }
+
+  /** Caddy, which Nixpacks installs, if it only shows a folder. */
+  private static Optional<Site> siteOfCaddy(Found<String> command, SourceFiles files) {
+    var settings = command.value() + "\n" + files.text("Caddyfile").orElse("");
+    if (!command.value().matches("(exec )?caddy (file-server|run)\\b.*")
+        || settings.contains("reverse_proxy")) {
+      return Optional.empty();
+    }
+    var root =
+        Pattern.compile("(?m)(?:--root[ =]|^\\s*root (?:\\* )?)(?:/app/)?(\\S+)").matcher(settings);
+    return Optional.of(
+        new Site(
+            root.find() ? SourceText.normalize(root.group(1)) : "",
+            settings.contains("try_files"),
+            command.from()));
   }
 }

@@ -2,6 +2,7 @@ package network.mandala.source.detect.python;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -24,6 +25,8 @@ public final class PythonRules implements LanguageRules {
   private static final List<String> LISTS =
       List.of(
           "requirements.txt", "pyproject.toml", "Pipfile", "uv.lock", "poetry.lock", "pdm.lock");
+  private static final Pattern RUNNER =
+      Pattern.compile("(?<![\\w/-])(uv|poetry|pipenv|pdm) run\\b");
 
   @Override
   public boolean recognize(SourceFiles files) {
@@ -59,7 +62,7 @@ public final class PythonRules implements LanguageRules {
 
     var environment = new TreeMap<>(start.environment());
     environment.put("PYTHONUNBUFFERED", "1");
-    StartTools.add(
+    addStartTools(
         files, start.process().command() + "\n" + request.release().orElse(""), steps, environment);
     start
         .server()
@@ -103,5 +106,44 @@ public final class PythonRules implements LanguageRules {
                             Django.build(files, GivenCommand.withoutRunner(command.value())),
                             command.from())))
         .toList();
+  }
+
+  /**
+   * Package managers that a start script calls. They are told to use what the build has installed.
+   */
+  private static void addStartTools(
+      SourceFiles files, String commands, List<Step> steps, Map<String, String> environment) {
+    var scripts =
+        Stream.of(commands.split("[\\s;&|()'\"]+"))
+            .map(word -> word.replaceFirst("^(\\./|/app/)", ""))
+            .filter(word -> !word.endsWith(".py") && files.has(word))
+            .flatMap(word -> files.text(word).stream());
+    for (var tool :
+        Stream.concat(Stream.of(commands), scripts)
+            .flatMap(text -> RUNNER.matcher(text).results())
+            .map(call -> call.group(1))
+            .distinct()
+            .toList()) {
+      if (tool.equals("uv")) {
+        steps.add(Step.install("pip install uv", "the start command"));
+        environment.putAll(
+            Map.of(
+                "UV_NO_SYNC",
+                "1",
+                "UV_PROJECT_ENVIRONMENT",
+                "/deps",
+                "UV_PYTHON",
+                "/deps/bin/python3",
+                "UV_CACHE_DIR",
+                "/tmp/uv"));
+      } else {
+        // Apart, so that its own dependencies replace none of the program's.
+        steps.add(
+            Step.install(
+                "python3 -m venv /deps/%1$s && /deps/%1$s/bin/pip install %1$s && ln -sf /deps/%1$s/bin/%1$s /deps/bin/"
+                    .formatted(tool),
+                "the start command"));
+      }
+    }
   }
 }

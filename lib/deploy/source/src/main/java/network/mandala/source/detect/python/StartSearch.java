@@ -1,13 +1,18 @@
 package network.mandala.source.detect.python;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.plan.Found;
 import network.mandala.plan.PlanRefused;
+import network.mandala.plan.Process;
 import network.mandala.source.SourceFiles;
 
 /** Finds what starts a program. */
@@ -17,6 +22,14 @@ final class StartSearch {
           "main", "app", "server", "bot", "run", "start", "wsgi", "asgi", "api", "index", "worker");
 
   private static final String MAIN_OF_A_PACKAGE = "__main__.py";
+  private static final Pattern ARQ = Pattern.compile("(?m)^class[ \\t]+WorkerSettings\\b");
+  private static final Pattern DRAMATIQ = Pattern.compile("(?m)^@dramatiq\\.actor|^@actor");
+  private static final List<String> STARTS =
+      List.of("start", "serve", "server", "web", "run", "main", "run_crew", "kickoff");
+
+  /** With these, a command wants to be told what to do. */
+  private static final Set<String> TOOLS =
+      Set.of("click", "typer", "fire", "argparse", "docopt", "cyclopts");
 
   private final SourceFiles all;
   private final PythonFiles files;
@@ -37,7 +50,7 @@ final class StartSearch {
         .or(() -> usual.stream().flatMap(path -> clear(mainOf(path, usual)).stream()).findFirst())
         .or(() -> elsewhere(usual))
         .or(this::worker)
-        .or(() -> installed ? Scripts.start(all, files) : Optional.empty())
+        .or(() -> installed ? startOfScript(all, files) : Optional.empty())
         .or(() -> usual.stream().findFirst().map(this::plain))
         .or(this::single)
         .map(this::withWorker)
@@ -46,14 +59,14 @@ final class StartSearch {
 
   /** Tasks of a web application run beside it; without one they are the program. */
   private Start withWorker(Start start) {
-    return Workers.find(files)
+    return findWorker(files)
         .filter(worker -> start.process().listens())
         .map(worker -> start.beside(List.of(worker)))
         .orElse(start);
   }
 
   private Optional<Start> worker() {
-    return Workers.find(files)
+    return findWorker(files)
         .map(worker -> Start.of(worker.command(), worker.from()).withoutListening());
   }
 
@@ -256,5 +269,77 @@ final class StartSearch {
     return names.isEmpty()
         ? " There is no Python file."
         : " There is " + names + (files.paths().size() > 5 ? " and more." : ".");
+  }
+
+  /**
+   * Programs that take tasks from a queue. The one of a folder, as its own documentation starts it.
+   */
+  private static Optional<Process> findWorker(PythonFiles files) {
+    return files.paths().stream().flatMap(path -> of(files.file(path), files).stream()).findFirst();
+  }
+
+  private static Optional<Process> of(PythonFile file, PythonFiles files) {
+    Optional<String> command = Optional.empty();
+    if (file.imports("celery") && makesCelery(file)) {
+      command = Optional.of("celery --app %s worker --loglevel INFO");
+    } else if (file.imports("dramatiq") && DRAMATIQ.matcher(file.code()).find()) {
+      command = Optional.of("dramatiq %s");
+    } else if (ARQ.matcher(file.code()).find()) {
+      command = Optional.of("arq %s.WorkerSettings");
+    }
+    return command.map(
+        text -> {
+          var module = files.module(file.path());
+          String line = text.formatted(module.name());
+          return Process.worker(new Found<>(Served.inRoot(module.root(), line), file.path()));
+        });
+  }
+
+  private static boolean makesCelery(PythonFile file) {
+    return file.values().values().stream()
+        .flatMap(value -> value.call().stream())
+        .map(Call::name)
+        .anyMatch(List.of("Celery")::contains);
+  }
+
+  /**
+   * The commands that pyproject.toml names. The one that starts the program, when it is clear which
+   * one that is.
+   */
+  private static Optional<Start> startOfScript(SourceFiles all, PythonFiles files) {
+    JsonNode project = Toml.read(all, "pyproject.toml");
+    Map<String, String> scripts = new LinkedHashMap<>();
+    List.of(
+            project.path("project").path("scripts"),
+            project.path("tool").path("poetry").path("scripts"))
+        .forEach(
+            table ->
+                table
+                    .properties()
+                    .forEach(one -> scripts.put(one.getKey(), one.getValue().asText())));
+    Optional<String> name =
+        scripts.size() == 1
+            ? scripts.keySet().stream().findFirst()
+            : STARTS.stream().filter(scripts::containsKey).findFirst();
+    return name.flatMap(
+        found -> {
+          var file = file(scripts.get(found), files);
+          var behind = file.map(files::withImports).orElse(List.of());
+          boolean listens = Listening.of(behind).isPresent();
+          boolean tool = behind.stream().anyMatch(one -> one.importsAny(TOOLS));
+          return file.isEmpty() || tool && !listens
+              ? Optional.empty()
+              : Optional.of(classified(Start.of(found, "pyproject.toml"), behind));
+        });
+  }
+
+  private static Optional<PythonFile> file(String target, PythonFiles files) {
+    String path = target.split(":", 2)[0].strip().replace('.', '/');
+    return List.of("", "src/").stream()
+        .flatMap(
+            root -> List.of(path + ".py", path + "/__init__.py").stream().map(end -> root + end))
+        .filter(files::has)
+        .map(files::file)
+        .findFirst();
   }
 }

@@ -57,7 +57,7 @@ public record ExampleFiles(
                     .dotenv(path, notices::add)
                     .forEach((name, value) -> values.putIfAbsent(name, Found.guessed(value, path)));
                 COMMENTED
-                    .matcher(source.files().text(path).orElse(""))
+                    .matcher(source.text(path))
                     .results()
                     .limit(MOST_COMMENTED)
                     .forEach(

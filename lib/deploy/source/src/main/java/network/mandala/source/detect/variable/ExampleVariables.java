@@ -84,7 +84,7 @@ public record ExampleVariables(
   }
 
   public static ExampleVariables read(Source source, ServiceFacts service) {
-    var files = source.files().in(service.directory().value());
+    var files = source.filesOf(service);
     var example = ExampleFiles.of(source, service);
     var ports = ownPorts(example);
     var variables = new LinkedHashMap<String, Found<Expected>>();

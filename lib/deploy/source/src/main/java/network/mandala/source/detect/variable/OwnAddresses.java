@@ -56,12 +56,7 @@ public final class OwnAddresses {
                 .ifPresent(address -> found.put(name, Found.guessed(address, value.from()))));
     // Auth.js trusts no Host header in production.
     if (main.isBuilt()
-        && source
-            .files()
-            .in(main.directory().value())
-            .text("package.json")
-            .filter(AUTH_JS.asPredicate())
-            .isPresent()) {
+        && source.filesOf(main).text("package.json").filter(AUTH_JS.asPredicate()).isPresent()) {
       Map.of("NEXTAUTH_URL", Facts.reference("MANDALA_ORIGIN"), "AUTH_TRUST_HOST", "true")
           .forEach(
               (name, value) -> {
@@ -70,9 +65,7 @@ public final class OwnAddresses {
                 }
               });
     }
-    var result = facts.toBuilder();
-    result.change(main.agent(), edit -> edit.environment.putAll(found));
-    return result.build();
+    return facts.withMain(edit -> edit.environment.putAll(found));
   }
 
   /** Returns the reference for a variable that holds the program's address, and has no real one. */

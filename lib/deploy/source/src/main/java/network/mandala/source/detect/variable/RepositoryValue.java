@@ -161,7 +161,7 @@ public record RepositoryValue(
   /** Whether something that builds or starts the program names the example. */
   private static boolean isLoaded(
       Source source, ServiceFacts service, DockerfileFacts dockerfile, String path) {
-    var files = source.files().in(service.directory().value());
+    var files = source.filesOf(service);
     var start = dockerfile.image().start() + " " + service.commandLine().value();
     var name = path.substring(path.lastIndexOf('/') + 1);
     return Stream.concat(
