@@ -94,10 +94,6 @@ public record Deployed(
     return choice.withService(main).withRules(served || firstRules() == 1 ? null : firstRules());
   }
 
-  public boolean gives(String name) {
-    return variables.containsKey(name) || secrets.contains(name);
-  }
-
   /** The secrets that earlier plans had generated. */
   public List<String> generated() {
     return earlier == null ? List.of() : earlier.generated();

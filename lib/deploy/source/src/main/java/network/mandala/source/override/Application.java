@@ -54,7 +54,7 @@ public record Application(
   }
 
   /** Returns the paths of the files that the person names, and refuses a missing one. */
-  public List<String> namedFiles() {
+  List<String> namedFiles() {
     if (!namesFile() || !readsFiles()) {
       return List.of();
     }

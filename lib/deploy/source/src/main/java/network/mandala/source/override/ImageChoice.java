@@ -196,7 +196,6 @@ public record ImageChoice(Application application, Compatibility compatibility) 
                     edit -> {
                       edit.image = service.publishedImage();
                       edit.user = user(service);
-
                       edit.buildPlan = null;
                     }));
   }

@@ -1,29 +1,5 @@
 package network.mandala.source.override;
 
-import static network.mandala.source.planfile.ServiceKey.ARGS;
-import static network.mandala.source.planfile.ServiceKey.BUILD;
-import static network.mandala.source.planfile.ServiceKey.BUILDER;
-import static network.mandala.source.planfile.ServiceKey.COMMAND;
-import static network.mandala.source.planfile.ServiceKey.DIRECTORY;
-import static network.mandala.source.planfile.ServiceKey.DOCKERFILE;
-import static network.mandala.source.planfile.ServiceKey.ENTRY;
-import static network.mandala.source.planfile.ServiceKey.ENTRYPOINT;
-import static network.mandala.source.planfile.ServiceKey.HEALTH_CHECK;
-import static network.mandala.source.planfile.ServiceKey.IMAGE;
-import static network.mandala.source.planfile.ServiceKey.MEMORY;
-import static network.mandala.source.planfile.ServiceKey.NEEDS;
-import static network.mandala.source.planfile.ServiceKey.PORTS;
-import static network.mandala.source.planfile.ServiceKey.PUBLIC;
-import static network.mandala.source.planfile.ServiceKey.RELEASE;
-import static network.mandala.source.planfile.ServiceKey.RUNTIME;
-import static network.mandala.source.planfile.ServiceKey.RUNTIME_VERSION;
-import static network.mandala.source.planfile.ServiceKey.SCHEDULE;
-import static network.mandala.source.planfile.ServiceKey.TARGET;
-import static network.mandala.source.planfile.ServiceKey.USER;
-import static network.mandala.source.planfile.ServiceKey.VARIABLES;
-import static network.mandala.source.planfile.ServiceKey.VOLUMES;
-import static network.mandala.source.planfile.ServiceKey.VOLUME_SIZE;
-
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -86,14 +62,15 @@ public final class PlanEntries {
                           volume.with(true),
                           "services",
                           name,
-                          VOLUMES.word(),
+                          ServiceKey.VOLUMES.word(),
                           volume.value().folder())));
       service
           .variables()
           .values()
           .forEach(
               (variable, value) ->
-                  entries.add(Entry.of(value, "services", name, VARIABLES.word(), variable)));
+                  entries.add(
+                      Entry.of(value, "services", name, ServiceKey.VARIABLES.word(), variable)));
     }
     return entries;
   }
@@ -102,32 +79,33 @@ public final class PlanEntries {
       ServicePlan service, ApplicationPlan plan, String folder) {
     var values = new EnumMap<ServiceKey, Found<?>>(ServiceKey.class);
     var start = service.start();
-    values.put(COMMAND, start.command());
-    values.put(ENTRYPOINT, start.entrypoint());
-    values.put(ARGS, start.arguments());
-    values.put(RELEASE, start.release());
-    values.put(SCHEDULE, start.schedule());
-    values.put(HEALTH_CHECK, service.network().healthCheck());
+    values.put(ServiceKey.COMMAND, start.command());
+    values.put(ServiceKey.ENTRYPOINT, start.entrypoint());
+    values.put(ServiceKey.ARGS, start.arguments());
+    values.put(ServiceKey.RELEASE, start.release());
+    values.put(ServiceKey.SCHEDULE, start.schedule());
+    values.put(ServiceKey.HEALTH_CHECK, service.network().healthCheck());
     switch (service.source()) {
       case ServicePlan.Image image -> {
-        values.put(IMAGE, image.reference());
-        values.put(USER, image.user());
+        values.put(ServiceKey.IMAGE, image.reference());
+        values.put(ServiceKey.USER, image.user());
       }
       case ServicePlan.Built built -> addBuild(values, built, service, folder);
     }
     values.values().removeIf(found -> List.of("", 0, List.of()).contains(found.value()));
-    values.put(PORTS, PlanLines.ports(service));
+    values.put(ServiceKey.PORTS, PlanLines.ports(service));
     if (!service.network().worker().value()) {
-      values.put(PUBLIC, service.network().internal().map(internal -> !internal));
+      values.put(ServiceKey.PUBLIC, service.network().internal().map(internal -> !internal));
     }
     if (service.memoryMebibytes().value() > 0) {
-      values.put(MEMORY, service.memoryMebibytes().map(amount -> amount + "Mi"));
+      values.put(ServiceKey.MEMORY, service.memoryMebibytes().map(amount -> amount + "Mi"));
     }
     if (service.storage().gibibytes().wasSaid()) {
-      values.put(VOLUME_SIZE, service.storage().gibibytes().map(amount -> amount + "Gi"));
+      values.put(
+          ServiceKey.VOLUME_SIZE, service.storage().gibibytes().map(amount -> amount + "Gi"));
     }
     if (!service.dependsOn().isEmpty()) {
-      values.put(NEEDS, service.dependsOn().getFirst().with(needs(service, plan)));
+      values.put(ServiceKey.NEEDS, service.dependsOn().getFirst().with(needs(service, plan)));
     }
     return values;
   }
@@ -144,19 +122,19 @@ public final class PlanEntries {
       return;
     }
     if (!directory.equals(folder)) {
-      values.put(DIRECTORY, built.directory().with(relative(folder, directory)));
+      values.put(ServiceKey.DIRECTORY, built.directory().with(relative(folder, directory)));
     }
     if (plan.language() == Language.BUILDPACKS) {
-      plan.packageManager().ifPresent(builder -> values.put(BUILDER, builder));
+      plan.packageManager().ifPresent(builder -> values.put(ServiceKey.BUILDER, builder));
     } else if (!built.dockerfile().value().isEmpty()) {
       values.put(
-          DOCKERFILE,
+          ServiceKey.DOCKERFILE,
           built.dockerfile().map(file -> relative(folder, SourcePaths.resolve(directory, file))));
-      values.put(TARGET, built.target());
+      values.put(ServiceKey.TARGET, built.target());
     } else {
-      values.put(RUNTIME, PlanLines.language(plan).with(plan.language().word()));
-      PlanLines.version(plan).ifPresent(version -> values.put(RUNTIME_VERSION, version));
-      values.put(BUILD, built.command());
+      values.put(ServiceKey.RUNTIME, PlanLines.language(plan).with(plan.language().word()));
+      PlanLines.version(plan).ifPresent(version -> values.put(ServiceKey.RUNTIME_VERSION, version));
+      values.put(ServiceKey.BUILD, built.command());
       plan.processes().stream()
           .findFirst()
           .filter(_ -> service.start().command().value().isEmpty() && !built.entry().wasSaid())
@@ -165,7 +143,7 @@ public final class PlanEntries {
           .ifPresent(
               process ->
                   values.put(
-                      COMMAND,
+                      ServiceKey.COMMAND,
                       PlanLines.command(process.command(), process.from(), built.verbatim())));
     }
   }
@@ -197,23 +175,25 @@ public final class PlanEntries {
     var options = new LinkedHashMap<ServiceKey, Found<?>>();
     BiConsumer<ServiceKey, Found<?>> add =
         (key, found) -> options.compute(key, (_, _) -> found.value() == null ? null : found);
-    add.accept(DOCKERFILE, Found.stated(choice.dockerfile(), "{DOCKERFILE}"));
+    add.accept(ServiceKey.DOCKERFILE, Found.stated(choice.dockerfile(), "{DOCKERFILE}"));
     request
         .language()
         .filter(language -> language != Language.BUILDPACKS)
-        .ifPresent(language -> add.accept(RUNTIME, Found.stated(language.word(), "{LANGUAGE}")));
-    request.version().ifPresent(version -> add.accept(RUNTIME_VERSION, version));
-    request.builder().ifPresent(builder -> add.accept(BUILDER, builder));
-    request.buildCommand().ifPresent(command -> add.accept(BUILD, command));
+        .ifPresent(
+            language ->
+                add.accept(ServiceKey.RUNTIME, Found.stated(language.word(), "{LANGUAGE}")));
+    request.version().ifPresent(version -> add.accept(ServiceKey.RUNTIME_VERSION, version));
+    request.builder().ifPresent(builder -> add.accept(ServiceKey.BUILDER, builder));
+    request.buildCommand().ifPresent(command -> add.accept(ServiceKey.BUILD, command));
     request
         .entry()
         .filter(_ -> request.command().isEmpty())
-        .ifPresent(entry -> add.accept(ENTRY, entry));
-    request.command().ifPresent(command -> add.accept(COMMAND, command));
-    add.accept(RELEASE, Found.stated(choice.release(), "{RELEASE}"));
-    application.request().ports().ifPresent(ports -> add.accept(PORTS, ports));
+        .ifPresent(entry -> add.accept(ServiceKey.ENTRY, entry));
+    request.command().ifPresent(command -> add.accept(ServiceKey.COMMAND, command));
+    add.accept(ServiceKey.RELEASE, Found.stated(choice.release(), "{RELEASE}"));
+    application.request().ports().ifPresent(ports -> add.accept(ServiceKey.PORTS, ports));
     add.accept(
-        PUBLIC,
+        ServiceKey.PUBLIC,
         Found.stated(
             choice.published(),
             Objects.equals(choice.published(), false) ? "--no-public" : "{PUBLIC}"));
@@ -235,7 +215,11 @@ public final class PlanEntries {
             folder ->
                 entries.add(
                     Entry.of(
-                        Found.stated(true, "{VOLUME}"), "services", main, VOLUMES.word(), folder)));
+                        Found.stated(true, "{VOLUME}"),
+                        "services",
+                        main,
+                        ServiceKey.VOLUMES.word(),
+                        folder)));
     return entries;
   }
 

@@ -1,14 +1,5 @@
 package network.mandala.source.override;
 
-import static network.mandala.source.planfile.ServiceKey.ARGS;
-import static network.mandala.source.planfile.ServiceKey.BUILD;
-import static network.mandala.source.planfile.ServiceKey.BUILDER;
-import static network.mandala.source.planfile.ServiceKey.COMMAND;
-import static network.mandala.source.planfile.ServiceKey.ENTRY;
-import static network.mandala.source.planfile.ServiceKey.ENTRYPOINT;
-import static network.mandala.source.planfile.ServiceKey.RUNTIME;
-import static network.mandala.source.planfile.ServiceKey.RUNTIME_VERSION;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -19,6 +10,7 @@ import network.mandala.plan.Process;
 import network.mandala.source.detect.ServiceFacts;
 import network.mandala.source.detect.host.HostFiles;
 import network.mandala.source.planfile.PlanFile;
+import network.mandala.source.planfile.ServiceKey;
 
 /** What the plan file asks of the rules that build a service. */
 public final class StatedBuild {
@@ -54,7 +46,7 @@ public final class StatedBuild {
         || service.isBuiltWith(Language.DOCKER)
         || options.command().isPresent()
         || options.entry().isPresent()
-        || Stream.of(COMMAND, ENTRY, ENTRYPOINT, ARGS)
+        || Stream.of(ServiceKey.COMMAND, ServiceKey.ENTRY, ServiceKey.ENTRYPOINT, ServiceKey.ARGS)
             .noneMatch(key -> application.stated().states("", key))) {
       return main.others();
     }
@@ -70,20 +62,20 @@ public final class StatedBuild {
             : read(application.stated(), service.name());
     return application
         .stated()
-        .text(service.name(), ENTRY)
+        .text(service.name(), ServiceKey.ENTRY)
         .filter(entry -> asked.entry().equals(Optional.of(entry)))
         .orElse(Found.byDefault(""));
   }
 
   private static PlanRequest read(PlanFile file, String service) {
     return new PlanRequest(
-        file.text(service, RUNTIME).map(Found::value).flatMap(Language::parse),
-        file.text(service, RUNTIME_VERSION),
-        file.text(service, ENTRY),
-        file.text(service, BUILD)
+        file.text(service, ServiceKey.RUNTIME).map(Found::value).flatMap(Language::parse),
+        file.text(service, ServiceKey.RUNTIME_VERSION),
+        file.text(service, ServiceKey.ENTRY),
+        file.text(service, ServiceKey.BUILD)
             .map(command -> command.value().isBlank() ? command.with("true") : command),
         Optional.empty(),
-        file.text(service, BUILDER));
+        file.text(service, ServiceKey.BUILDER));
   }
 
   /** A builder takes the place of what is said about a language, and the other way around. */

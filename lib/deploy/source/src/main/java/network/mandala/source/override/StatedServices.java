@@ -1,23 +1,5 @@
 package network.mandala.source.override;
 
-import static network.mandala.source.planfile.ServiceKey.ARGS;
-import static network.mandala.source.planfile.ServiceKey.COMMAND;
-import static network.mandala.source.planfile.ServiceKey.DIRECTORY;
-import static network.mandala.source.planfile.ServiceKey.DOCKERFILE;
-import static network.mandala.source.planfile.ServiceKey.ENTRYPOINT;
-import static network.mandala.source.planfile.ServiceKey.HEALTH_CHECK;
-import static network.mandala.source.planfile.ServiceKey.IMAGE;
-import static network.mandala.source.planfile.ServiceKey.MEMORY;
-import static network.mandala.source.planfile.ServiceKey.PORTS;
-import static network.mandala.source.planfile.ServiceKey.PUBLIC;
-import static network.mandala.source.planfile.ServiceKey.RELEASE;
-import static network.mandala.source.planfile.ServiceKey.SCHEDULE;
-import static network.mandala.source.planfile.ServiceKey.TARGET;
-import static network.mandala.source.planfile.ServiceKey.USER;
-import static network.mandala.source.planfile.ServiceKey.VARIABLES;
-import static network.mandala.source.planfile.ServiceKey.VOLUMES;
-import static network.mandala.source.planfile.ServiceKey.VOLUME_SIZE;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +12,7 @@ import network.mandala.source.detect.Engine;
 import network.mandala.source.detect.Facts;
 import network.mandala.source.detect.ServiceFacts;
 import network.mandala.source.planfile.PlanFile;
+import network.mandala.source.planfile.ServiceKey;
 
 /**
  * Adds, changes and removes services as the plan file and the options state, before anything is
@@ -55,7 +38,7 @@ final class StatedServices {
         if (facts.databases().stream().noneMatch(database -> database.hostNames().contains(name))) {
           result.notices.removeIf(notice -> notice.id().startsWith(name + "/"));
         }
-      } else if ((file.states(name, IMAGE) || file.states(name, DIRECTORY))
+      } else if ((file.states(name, ServiceKey.IMAGE) || file.states(name, ServiceKey.DIRECTORY))
           && facts.services().stream()
               .noneMatch(service -> PlanFile.keyOf(service.name()).equals(name))) {
         apply(application, added(name, file)).ifPresent(result.services::add);
@@ -78,7 +61,7 @@ final class StatedServices {
   static ServiceFacts publish(Application application, ServiceFacts service) {
     return application
         .stated()
-        .find(service.name(), PUBLIC)
+        .find(service.name(), ServiceKey.PUBLIC)
         .map(flag -> service.with(edit -> edit.published = flag.map(JsonNode::asBoolean)))
         .orElse(service);
   }
@@ -105,32 +88,34 @@ final class StatedServices {
   private static ServiceFacts read(Application application, String name) {
     var file = application.stated();
     var said = new ServiceFacts.Builder(name);
-    file.text(name, IMAGE).ifPresent(image -> said.image = image);
-    file.find(name, USER).ifPresent(user -> said.user = user.map(JsonNode::asInt));
-    file.text(name, DIRECTORY).ifPresent(path -> said.directory = inSource(application, path));
-    file.text(name, DOCKERFILE).ifPresent(path -> said.dockerfile = inSource(application, path));
-    file.text(name, TARGET).ifPresent(stage -> said.target = stage);
-    file.text(name, COMMAND).ifPresent(command -> said.command = command);
-    file.words(name, ENTRYPOINT).ifPresent(words -> said.entrypoint = words);
-    file.words(name, ARGS).ifPresent(words -> said.arguments = words);
-    file.text(name, RELEASE).ifPresent(command -> said.release = command);
-    file.text(name, SCHEDULE).ifPresent(cron -> said.schedule = cron);
-    file.text(name, HEALTH_CHECK).ifPresent(path -> said.healthCheck = path);
-    file.text(name, MEMORY)
+    file.text(name, ServiceKey.IMAGE).ifPresent(image -> said.image = image);
+    file.find(name, ServiceKey.USER).ifPresent(user -> said.user = user.map(JsonNode::asInt));
+    file.text(name, ServiceKey.DIRECTORY)
+        .ifPresent(path -> said.directory = inSource(application, path));
+    file.text(name, ServiceKey.DOCKERFILE)
+        .ifPresent(path -> said.dockerfile = inSource(application, path));
+    file.text(name, ServiceKey.TARGET).ifPresent(stage -> said.target = stage);
+    file.text(name, ServiceKey.COMMAND).ifPresent(command -> said.command = command);
+    file.words(name, ServiceKey.ENTRYPOINT).ifPresent(words -> said.entrypoint = words);
+    file.words(name, ServiceKey.ARGS).ifPresent(words -> said.arguments = words);
+    file.text(name, ServiceKey.RELEASE).ifPresent(command -> said.release = command);
+    file.text(name, ServiceKey.SCHEDULE).ifPresent(cron -> said.schedule = cron);
+    file.text(name, ServiceKey.HEALTH_CHECK).ifPresent(path -> said.healthCheck = path);
+    file.text(name, ServiceKey.MEMORY)
         .ifPresent(amount -> said.memoryMebibytes = amount.map(StatedServices::mebibytes));
-    file.text(name, VOLUME_SIZE)
+    file.text(name, ServiceKey.VOLUME_SIZE)
         .ifPresent(
             amount -> said.volumeGibibytes = amount.map(text -> (int) (mebibytes(text) / 1024)));
-    file.find(name, PORTS)
+    file.find(name, ServiceKey.PORTS)
         .ifPresent(ports -> ports.value().forEach(port -> said.listen(ports.with(port.asInt()))));
-    file.entries(name, VOLUMES)
+    file.entries(name, ServiceKey.VOLUMES)
         .forEach(
             (folder, kept) -> {
               if (kept.value().asBoolean()) {
                 said.keep(kept.with(new Volume("", folder)));
               }
             });
-    file.entries(name, VARIABLES)
+    file.entries(name, ServiceKey.VARIABLES)
         .forEach((variable, value) -> said.environment.put(variable, value.map(JsonNode::asText)));
     return said.build();
   }

@@ -1,11 +1,5 @@
 package network.mandala.source.override;
 
-import static network.mandala.source.planfile.ServiceKey.BUILD_VARIABLES;
-import static network.mandala.source.planfile.ServiceKey.NEEDS;
-import static network.mandala.source.planfile.ServiceKey.PORTS;
-import static network.mandala.source.planfile.ServiceKey.UNSET;
-import static network.mandala.source.planfile.ServiceKey.VARIABLES;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Locale;
@@ -18,6 +12,7 @@ import network.mandala.plan.Origin;
 import network.mandala.source.detect.Facts;
 import network.mandala.source.detect.ServiceFacts;
 import network.mandala.source.planfile.PlanFile;
+import network.mandala.source.planfile.ServiceKey;
 
 /** Has the plan file's ports, variables and needs win over all that was derived. */
 final class StatedValues {
@@ -44,7 +39,7 @@ final class StatedValues {
                       application.stated(), edit.name, edit, value -> withAgents(value, facts));
                   application
                       .stated()
-                      .words(edit.name, NEEDS)
+                      .words(edit.name, ServiceKey.NEEDS)
                       .ifPresent(names -> needs(edit, names, facts));
                 }));
   }
@@ -52,7 +47,7 @@ final class StatedValues {
   private static void ports(Application application, ServiceFacts.Builder service) {
     var file = application.stated();
     var stated =
-        file.find(service.name, PORTS)
+        file.find(service.name, ServiceKey.PORTS)
             .map(found -> found.map(list -> list.valueStream().map(JsonNode::asInt).toList()))
             .or(
                 () ->
@@ -75,17 +70,17 @@ final class StatedValues {
 
   private static void variables(
       PlanFile file, String key, ServiceFacts.Builder service, UnaryOperator<String> resolve) {
-    for (var name : file.words(key, UNSET).map(Found::value).orElse(List.of())) {
+    for (var name : file.words(key, ServiceKey.UNSET).map(Found::value).orElse(List.of())) {
       service.environment.remove(name);
       service.generated.remove(name);
     }
-    file.entries(key, VARIABLES)
+    file.entries(key, ServiceKey.VARIABLES)
         .forEach(
             (name, value) -> {
               service.environment.put(name, value.map(text -> resolve.apply(text.asText())));
               service.generated.remove(name);
             });
-    file.words(key, BUILD_VARIABLES)
+    file.words(key, ServiceKey.BUILD_VARIABLES)
         .ifPresent(
             names ->
                 names.value().forEach(name -> service.buildVariables.put(name, names.with(name))));

@@ -49,9 +49,7 @@ final class PlanFileReader {
           .map(top -> read(top, PlanFileFormat.TOP, List.of()))
           .orElseGet(Json::object);
     } catch (Invalid invalid) {
-      throw new PlanRefused(
-          PlanRefused.Cause.INVALID,
-          "%s, line %d: %s.".formatted(path, invalid.line, explain(invalid, text)));
+      throw PlanRefused.invalid("%s, line %d: %s.", path, invalid.line, explain(invalid, text));
     }
   }
 

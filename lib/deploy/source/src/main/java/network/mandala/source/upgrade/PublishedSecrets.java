@@ -99,8 +99,7 @@ final class PublishedSecrets {
     facts.services().stream().filter(ServiceFacts::isReachable).forEach(notices::inCommand);
     replaced.forEach(
         (agent, values) -> result.change(agent, service -> service.environment.putAll(values)));
-    result.notices.addAll(notices.all(application.stated()));
-    notices.warnOfEmptyLogins(result);
+    notices.addTo(result, application.stated());
     return result.build();
   }
 

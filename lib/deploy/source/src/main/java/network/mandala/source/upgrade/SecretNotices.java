@@ -1,12 +1,12 @@
 package network.mandala.source.upgrade;
 
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import network.mandala.plan.Notice;
 import network.mandala.source.detect.Facts;
@@ -22,54 +22,86 @@ final class SecretNotices {
       Pattern.compile(
           "(?i)(?:^|[\\s'\"])(--[\\w.-]{0,40}(?:password|passwd|secret|token|api-?key|master-?key|secret-?key))[= ]['\"]*+(?![-$/])[^\\s'\"]");
 
-  private final Set<String> generated = new TreeSet<>();
+  /** What has become of a secret. Each text has a place for the names. */
+  private enum Outcome {
+    GENERATED(
+        Notice.note(
+            "The repository's values of %s are replaced by random ones. If the program needs another form, or has old data, give them with {SECRET}.")),
+    ASKED(
+        Notice.note(
+            "The repository's values of %s would guard a public address, and cannot be generated. Give your own with {SECRET}.")),
+    KEPT(
+        Notice.warning(
+            "Everybody who reads the repository knows %s. They are not replaced, because the application has run with them and its data may depend on them.",
+            "Give new values with {SECRET}.")),
+    OPTIONAL(
+        Notice.warning(
+            "%2$s leaves %1$s unset. A default of the code or the image then guards a public address, and everybody who reads the repository knows it.",
+            "State it as 'generated' under 'secrets' instead, or give a value with {SECRET}.")),
+    HASH_KEPT(
+        Notice.warning(
+            "The repository's password hashes in %s stay, so whoever knows or guesses those passwords can log in.",
+            "Give a hash of your own with {SECRET}.")),
+    UNSURE(
+        Notice.warning(
+            "The files have values for %s, which everybody who reads the repository knows.",
+            "If one lets callers in, give your own with {SECRET}.")),
+    OF_OTHERS(
+        Notice.note(
+            "The repository's values of %s stay, since they seem to be for other systems. Give real ones with {SECRET}.")),
+    EMPTY_LOGIN(
+        Notice.warning(
+            "No value is set for %s. If the program then asks for no login, anybody can use it.",
+            "Give one with {SECRET}."));
+
+    private final Notice template;
+
+    Outcome(Notice template) {
+      this.template = template;
+    }
+  }
+
+  private final Map<Outcome, Set<String>> names = new EnumMap<>(Outcome.class);
   private final Map<String, Set<String>> typed = new TreeMap<>();
-  private final Set<String> asked = new TreeSet<>();
-  private final Set<String> kept = new TreeSet<>();
-  private final Set<String> optional = new TreeSet<>();
-  private final Set<String> hashes = new TreeSet<>();
-  private final Set<String> ofOthers = new TreeSet<>();
-  private final Set<String> unsure = new TreeSet<>();
-  private final Set<String> emptyLogins = new TreeSet<>();
   private final List<Notice> commands = new ArrayList<>();
 
   void generated(RepositoryValue old) {
     if (old.purpose() == SecretPurpose.LOGIN || old.purpose() == SecretPurpose.TOKEN) {
       typed.computeIfAbsent(old.service().agent(), _ -> new TreeSet<>()).add(old.name());
     } else if (!old.value().isBlank() && !SecretNames.canBeGenerated(old.name())) {
-      generated.add(old.name());
+      add(Outcome.GENERATED, old.name());
     }
   }
 
   void asked(RepositoryValue old) {
-    asked.add(old.name());
+    add(Outcome.ASKED, old.name());
   }
 
   void kept(RepositoryValue old) {
     if (!old.value().isBlank()) {
-      kept.add(old.name() + " (" + old.from() + ")");
+      add(Outcome.KEPT, old.name() + " (" + old.from() + ")");
     }
   }
 
   void optional(RepositoryValue guard) {
-    optional.add(guard.name());
+    add(Outcome.OPTIONAL, guard.name());
   }
 
   void hashKept(RepositoryValue hash) {
-    hashes.add(hash.name());
+    add(Outcome.HASH_KEPT, hash.name());
   }
 
   /** A secret that the plan does not change. */
   void left(RepositoryValue value) {
     if (value.value().isBlank()) {
       if (value.purpose() == SecretPurpose.LOGIN && value.place() != RepositoryValue.Place.STATED) {
-        emptyLogins.add(value.name());
+        add(Outcome.EMPTY_LOGIN, value.name());
       }
     } else if (value.place() != RepositoryValue.Place.EXAMPLE && value.purpose().guards()) {
-      unsure.add(value.name() + " (" + value.from() + ")");
+      add(Outcome.UNSURE, value.name() + " (" + value.from() + ")");
     } else if (value.place() == RepositoryValue.Place.SET
         || value.place() == RepositoryValue.Place.IMAGE) {
-      ofOthers.add(value.name());
+      add(Outcome.OF_OTHERS, value.name());
     }
   }
 
@@ -88,83 +120,26 @@ final class SecretNotices {
                         "Let the command take it from a variable, and give that with {SECRET}.")));
   }
 
-  List<Notice> all(PlanFile file) {
-    var all = new ArrayList<>(commands);
+  void addTo(Facts.Builder result, PlanFile file) {
+    result.notices.addAll(commands);
     typed.forEach(
-        (agent, names) ->
-            all.add(
-                Notice.note(
-                    ("The repository's values of %s are replaced by random ones. Read one with 'mandala agent exec %s -- printenv %s',"
-                            + " or choose your own with {SECRET}.")
-                        .formatted(String.join(", ", names), agent, names.iterator().next()))));
-    add(
-        all,
-        generated,
-        names ->
-            Notice.note(
-                "The repository's values of %s are replaced by random ones. If the program needs another form, or has old data, give them with {SECRET}."
-                    .formatted(names)));
-    add(
-        all,
-        asked,
-        names ->
-            Notice.note(
-                "The repository's values of %s would guard a public address, and cannot be generated. Give your own with {SECRET}."
-                    .formatted(names)));
-    add(
-        all,
-        kept,
-        names ->
-            Notice.warning(
-                "Everybody who reads the repository knows %s. They are not replaced, because the application has run with them and its data may depend on them."
-                    .formatted(names),
-                "Give new values with {SECRET}."));
-    add(
-        all,
-        optional,
-        names ->
-            Notice.warning(
-                "%s leaves %s unset. A default of the code or the image then guards a public address, and everybody who reads the repository knows it."
-                    .formatted(file.path(), names),
-                "State it as 'generated' under 'secrets' instead, or give a value with {SECRET}."));
-    add(
-        all,
-        hashes,
-        names ->
-            Notice.warning(
-                "The repository's password hashes in %s stay, so whoever knows or guesses those passwords can log in."
-                    .formatted(names),
-                "Give a hash of your own with {SECRET}."));
-    add(
-        all,
-        unsure,
-        names ->
-            Notice.warning(
-                "The files have values for %s, which everybody who reads the repository knows."
-                    .formatted(names),
-                "If one lets callers in, give your own with {SECRET}."));
-    add(
-        all,
-        ofOthers,
-        names ->
-            Notice.note(
-                "The repository's values of %s stay, since they seem to be for other systems. Give real ones with {SECRET}."
-                    .formatted(names)));
-    return all;
-  }
-
-  void warnOfEmptyLogins(Facts.Builder result) {
-    if (!emptyLogins.isEmpty()) {
-      result.warnOnFirstPush(
-          "No value is set for %s. If the program then asks for no login, anybody can use it."
-              .formatted(Notice.listed(List.copyOf(emptyLogins))),
-          "Give one with {SECRET}.");
+        (agent, own) ->
+            result.note(
+                "The repository's values of %s are replaced by random ones. Read one with 'mandala agent exec %s -- printenv %s', or choose your own with {SECRET}.",
+                String.join(", ", own), agent, own.iterator().next()));
+    for (var outcome : names.keySet()) {
+      var template = outcome.template;
+      var text =
+          template.text().formatted(Notice.listed(List.copyOf(names.get(outcome))), file.path());
+      if (outcome == Outcome.EMPTY_LOGIN) {
+        result.warnOnFirstPush(text, template.remedy());
+      } else {
+        result.notices.add(new Notice(template.kind(), "", text, template.remedy()));
+      }
     }
   }
 
-  private static void add(List<Notice> all, Set<String> names, Function<String, Notice> notice) {
-    if (!names.isEmpty()) {
-      all.add(notice.apply(Notice.listed(List.copyOf(names))));
-    }
+  private void add(Outcome outcome, String name) {
+    names.computeIfAbsent(outcome, _ -> new TreeSet<>()).add(name);
   }
 }

@@ -50,9 +50,7 @@ final class BuildpacksPlan {
   }
 
   private static PlanRefused refused(String setting) {
-    return new PlanRefused(
-        PlanRefused.Cause.INVALID,
-        "With {BUILDER} the buildpacks decide how the program is built: leave out %s."
-            .formatted(setting));
+    return PlanRefused.invalid(
+        "With {BUILDER} the buildpacks decide how the program is built: leave out %s.", setting);
   }
 }

@@ -97,10 +97,9 @@ public final class HugoRules implements LanguageRules {
     for (JsonNode theme : themes.isArray() ? themes : List.of(themes)) {
       String folder = "themes/" + theme.asText("");
       if (theme.isTextual() && !theme.asText().contains("/") && !files.hasFolder(folder)) {
-        throw new PlanRefused(
-            PlanRefused.Cause.INVALID,
-            "%s names the theme %s, but %s is empty. Run `git submodule update --init` and push again."
-                .formatted(name, theme.asText(), folder));
+        throw PlanRefused.invalid(
+            "%s names the theme %s, but %s is empty. Run `git submodule update --init` and push again.",
+            name, theme.asText(), folder);
       }
     }
   }
@@ -110,10 +109,9 @@ public final class HugoRules implements LanguageRules {
     for (JsonNode module : config.path("module").path("imports")) {
       String path = module.path("path").asText("");
       if (path.contains(".") && !files.hasFolder("_vendor")) {
-        throw new PlanRefused(
-            PlanRefused.Cause.INVALID,
-            "%s takes %s from elsewhere. Run `hugo mod vendor` and push the folder _vendor, too."
-                .formatted(name, path));
+        throw PlanRefused.invalid(
+            "%s takes %s from elsewhere. Run `hugo mod vendor` and push the folder _vendor, too.",
+            name, path);
       }
     }
   }

@@ -60,9 +60,7 @@ public final class StaticRules implements LanguageRules {
     if (root.find()) {
       String folder = root.group(1).replaceFirst("^(?:\\./?|/)+", "").replaceFirst("/+$", "");
       if (!folder.isEmpty() && !files.hasFolder(folder)) {
-        throw new PlanRefused(
-            PlanRefused.Cause.INVALID,
-            "Staticfile names the folder %s, which is not there.".formatted(folder));
+        throw PlanRefused.invalid("Staticfile names the folder %s, which is not there.", folder);
       }
       return site(files, folder, STATICFILE);
     }

@@ -16,7 +16,7 @@ import network.mandala.source.detect.Facts;
 import network.mandala.source.detect.compose.model.Rule;
 
 /** Reads a service that a managed database replaces, and checks what it asks of its image. */
-public record ComposeDatabase(ComposeProject project, String name) {
+record ComposeDatabase(ComposeProject project, String name) {
   private static final Pattern SERVER =
       Pattern.compile(
           "(?<![\\w.-])(postgres|mysqld|mariadbd|mongod|(redis|valkey)(-stack)?-server)(?![\\w.:@-])");
@@ -31,7 +31,7 @@ public record ComposeDatabase(ComposeProject project, String name) {
   private static final Pattern SCRIPT = Pattern.compile(".*initdb\\.d/.*\\.(sh|js|sql(\\.\\w+)?)");
 
   /** What the official images read, and what becomes of each in a managed database. */
-  public static final List<Rule> RULES = Rule.load(ComposeDatabase.class, "database-images.txt");
+  static final List<Rule> RULES = Rule.load(ComposeDatabase.class, "database-images.txt");
 
   static boolean runsServer(JsonNode service) {
     var text = ComposeProject.commandText(service);

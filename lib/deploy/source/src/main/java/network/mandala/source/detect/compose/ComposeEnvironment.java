@@ -57,7 +57,6 @@ final class ComposeEnvironment {
           "Name those that it needs in its environment.");
     }
     project
-        .input()
         .given()
         .names()
         .filter(name -> meant.map(names -> names.contains(name)).orElse(isOwn))
@@ -71,7 +70,7 @@ final class ComposeEnvironment {
             : name.matches("(DJANGO_|FLASK_|APP_)?DEBUG")
                 ? Map.of("1", "0", "true", "false", "True", "False").getOrDefault(value, value)
                 : value;
-    if (!changed.equals(value) && !project.input().given().gives(name)) {
+    if (!changed.equals(value) && !project.given().gives(name)) {
       project.note("%s is %s here, not %s.", name, changed, value);
     }
     return changed;

@@ -53,7 +53,7 @@ public final class ComposeMounts {
     files = new MountedFiles(project, roles, service);
   }
 
-  public PodSettings.Files read() {
+  PodSettings.Files read() {
     definition.path("volumes").forEach(this::mount);
     definition.path("configs").forEach(files::addConfig);
     definition.path("secrets").forEach(files::addSecret);

@@ -15,6 +15,7 @@ import network.mandala.plan.PlanRefused;
 import network.mandala.source.SourceFiles;
 import network.mandala.source.detect.Addresses;
 import network.mandala.source.detect.Facts;
+import network.mandala.source.detect.GivenVariables;
 import network.mandala.source.detect.ReaderInput;
 import network.mandala.source.detect.compose.model.ComposeFile;
 import network.mandala.source.detect.compose.model.ComposeModel;
@@ -115,6 +116,10 @@ public record ComposeProject(
     return asksForPresentRules(model) || (input.pinned().followsCompose() && !hasEarlierRules());
   }
 
+  GivenVariables given() {
+    return input.given();
+  }
+
   SourceFiles files() {
     return input.files();
   }
@@ -135,8 +140,8 @@ public record ComposeProject(
   }
 
   /** The person's, or that of the .env. */
-  public String variable(String name) {
-    return input.given().variables().getOrDefault(name, model.variables().getOrDefault(name, ""));
+  String variable(String name) {
+    return given().variables().getOrDefault(name, model.variables().getOrDefault(name, ""));
   }
 
   <T> Found<T> said(T value) {

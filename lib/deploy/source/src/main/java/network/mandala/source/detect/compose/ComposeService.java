@@ -26,7 +26,7 @@ public record ComposeService(
   /** The user of most images that have one. */
   public static final int USUAL_USER = 1000;
 
-  public ServiceFacts read() {
+  ServiceFacts read() {
     ComposeKeys.obstaclesIn("services", definition, service.name).forEach(project::report);
     service.entrypoint = words("entrypoint");
     service.arguments = words("command");
@@ -218,7 +218,7 @@ public record ComposeService(
   }
 
   private void requireNoHost(String host) {
-    var given = project.input().given();
+    var given = project.given();
     definition
         .path("environment")
         .forEachEntry(

@@ -169,7 +169,7 @@ final class MountedFiles {
                   service.environment.putIfAbsent(
                       name, project.said(ComposeEnvironment.production(project, name, text))));
           if (service.variable(name).equals(value)
-              && !project.input().given().secrets().contains(name)
+              && !project.given().secrets().contains(name)
               && !SecretNames.isSecret(name, value)
               && !value.matches("(?s).*['\n].*")) {
             open.append(
@@ -214,7 +214,7 @@ final class MountedFiles {
 
   private void ask(String target, String variable, String folder) {
     hold(target, variable, project.found().require(variable), folder);
-    if (!project.input().given().gives(variable)) {
+    if (!project.given().gives(variable)) {
       project.note(
           "The file %s of %s is secret, so the variable %s gives its text.",
           target, service.name, variable);

@@ -28,7 +28,7 @@ public record PublishedImage(ComposeProject project, List<String> programs) {
   }
 
   /** Those with the name of the source's package, or else the only one that can be it. */
-  public List<String> guessed() {
+  List<String> guessed() {
     var input = project.input();
     if (dockerfile().isEmpty() && !input.hasProgram()) {
       return List.of();
@@ -53,7 +53,7 @@ public record PublishedImage(ComposeProject project, List<String> programs) {
   }
 
   /** Its key {@code build}. */
-  public ObjectNode build(String name) {
+  ObjectNode build(String name) {
     var folder = project.input().folder();
     var dockerfile = dockerfile();
     project.note(

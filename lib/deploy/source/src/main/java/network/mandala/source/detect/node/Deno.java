@@ -90,13 +90,9 @@ record Deno(Project project, PlanRequest request) {
     try {
       return JSON.readTree(file.flatMap(project.files()::text).orElse("{}")).path("tasks");
     } catch (JsonProcessingException broken) {
-      throw new PlanRefused(
-          PlanRefused.Cause.INVALID,
-          "%s is not valid JSON, at line %d, column %d."
-              .formatted(
-                  file.orElse(""),
-                  broken.getLocation().getLineNr(),
-                  broken.getLocation().getColumnNr()));
+      throw PlanRefused.invalid(
+          "%s is not valid JSON, at line %d, column %d.",
+          file.orElse(""), broken.getLocation().getLineNr(), broken.getLocation().getColumnNr());
     }
   }
 

@@ -16,10 +16,9 @@ public final class OutsidePackages {
     var json = PackageJson.read(source);
     for (String name : json.dependencies()) {
       if (json.version(name).matches("(file:|link:)?\\.\\.(/.*)?")) {
-        throw new PlanRefused(
-            PlanRefused.Cause.INVALID,
-            "package.json takes %s from %s, which is not pushed. Push the folder that has both and choose this one with {DIRECTORY}, or take the package from a registry."
-                .formatted(name, json.version(name)));
+        throw PlanRefused.invalid(
+            "package.json takes %s from %s, which is not pushed. Push the folder that has both and choose this one with {DIRECTORY}, or take the package from a registry.",
+            name, json.version(name));
       }
     }
   }

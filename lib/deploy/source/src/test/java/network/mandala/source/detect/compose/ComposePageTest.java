@@ -1,4 +1,4 @@
-package network.mandala.source.application;
+package network.mandala.source.detect.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.plan.Setting;
-import network.mandala.source.detect.compose.ComposeDatabase;
 import network.mandala.source.detect.compose.model.ComposeKeys;
 import network.mandala.source.detect.compose.model.Rule;
 import org.junit.jupiter.api.Test;
