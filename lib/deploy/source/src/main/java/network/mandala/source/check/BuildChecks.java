@@ -120,7 +120,7 @@ record BuildChecks(Application application, Facts facts, Report report) {
         Stream.concat(
                 ComposeSearch.dockerfiles(application, application.folder()).stream(),
                 Stream.concat(
-                        application.find(ComposeSearch.USUAL).stream(),
+                        ComposeSearch.usual(application).stream(),
                         ComposeSearch.otherFiles(application).stream())
                     .filter(path -> application.text(path).contains("build:")))
             .limit(MOST_NAMED)

@@ -2,6 +2,7 @@ package network.mandala.source.detect;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.mandala.source.SourceFiles;
@@ -11,7 +12,7 @@ import network.mandala.source.detect.compose.model.ComposePaths;
 /** Finds Compose files and Dockerfiles by their names. */
 public final class ComposeSearch {
   /** In the order in which Compose looks for them, at the top and then in docker/. */
-  public static final String[] USUAL = {
+  private static final String[] USUAL = {
     "compose.yaml",
     "compose.yml",
     "docker-compose.yaml",
@@ -43,6 +44,10 @@ public final class ComposeSearch {
           "(?i)(^|[/._-])(dev|devcontainer|develop(ment)?|local|tests?|testing|e2e|ci|playwright|benchmarks?|fixtures|gitpod|github|base|vendor|third_party)([/._-]|$)|(^|/)\\.?(examples?|samples?|templates?)/");
 
   private ComposeSearch() {}
+
+  public static Optional<String> usual(Source source) {
+    return source.find(USUAL);
+  }
 
   /** Those that are not among the usual ones, the nearest to the top first. */
   public static List<String> otherFiles(Source source) {

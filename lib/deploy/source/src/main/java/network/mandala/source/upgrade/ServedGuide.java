@@ -92,7 +92,6 @@ public record ServedGuide(Application application, Deployed deployed) {
    * plan tells, since other files give variables too.
    */
   public void requireVariables(Facts read, ApplicationPlan plan) {
-    var given = application.given();
     for (var service : read.services()) {
       if (!deployed.served()
           || !service.name().equals(deployed.choice().service())

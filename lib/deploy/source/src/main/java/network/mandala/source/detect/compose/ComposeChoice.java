@@ -28,7 +28,7 @@ public record ComposeChoice(ReaderInput input) {
     if (!input.hasThirdRules() || !input.pinned().followsCompose()) {
       return List.of(byName());
     }
-    var usual = input.find(ComposeSearch.USUAL);
+    var usual = ComposeSearch.usual(input);
     var forDevelopers =
         usual
             .flatMap(this::readable)
@@ -130,7 +130,7 @@ public record ComposeChoice(ReaderInput input) {
 
   private Facts byName() {
     var found = new Facts.Builder();
-    var usual = input.find(ComposeSearch.USUAL);
+    var usual = ComposeSearch.usual(input);
     usual.ifPresent(path -> found.addAll(ComposeReader.read(input, List.of(path))));
     if (!found.services.isEmpty()) {
       return found.build();
@@ -162,8 +162,7 @@ public record ComposeChoice(ReaderInput input) {
   /** For the usual Compose file, while another file describes the application. */
   public Optional<Notice> passedOverFor(String chosen) {
     var reason = chosen + " describes the application";
-    return input
-        .find(ComposeSearch.USUAL)
+    return ComposeSearch.usual(input)
         .filter(path -> !path.equals(chosen))
         .map(
             path ->

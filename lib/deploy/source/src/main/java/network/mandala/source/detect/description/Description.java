@@ -71,8 +71,7 @@ public record Description(List<Facts> ways, List<Notice> leftOut) {
   private static Facts.Builder programOnly(ReaderInput input) {
     var found = new Facts.Builder();
     found.services.add(program(input).build());
-    input
-        .find(ComposeSearch.USUAL)
+    ComposeSearch.usual(input)
         .or(() -> input.find("render.yaml", "fly.toml", "app.json"))
         .ifPresent(
             file ->
