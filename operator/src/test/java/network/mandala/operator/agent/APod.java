@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.Map;
 import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.metadata.ObjectAnnotations;
-import network.mandala.operator.agent.release.Target;
+import network.mandala.operator.agent.decide.release.Target;
 import network.mandala.operator.reconcile.Labels;
 
 /** A pod of an agent, as a kubelet describes it. */

@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import java.util.Map;
 import network.mandala.crds.metadata.LabelKeys;
-import network.mandala.operator.agent.release.Target;
+import network.mandala.operator.agent.decide.release.Target;
 import network.mandala.operator.reconcile.Labels;
 
 /** A run of an agent with a schedule, as the cluster describes it. */

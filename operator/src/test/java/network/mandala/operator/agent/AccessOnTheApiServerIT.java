@@ -17,6 +17,7 @@ import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.crds.testing.ApiServer;
+import network.mandala.operator.agent.observe.ActivatorAddress;
 import network.mandala.operator.testing.TestOperator;
 import network.mandala.operator.testing.Writes;
 import org.junit.jupiter.api.AfterAll;

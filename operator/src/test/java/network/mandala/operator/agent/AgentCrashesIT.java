@@ -12,7 +12,7 @@ import network.mandala.crds.agent.Release;
 import network.mandala.crds.agent.ReleaseState;
 import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.testing.ApiServer;
-import network.mandala.operator.agent.release.Releases;
+import network.mandala.operator.agent.decide.release.Releases;
 import network.mandala.operator.reconcile.Conditions;
 import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.testing.TestOperator;

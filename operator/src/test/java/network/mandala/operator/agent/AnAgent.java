@@ -39,21 +39,22 @@ import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.PodSecurity;
 import network.mandala.crds.project.ProjectSpec;
 import network.mandala.http.Json;
-import network.mandala.operator.agent.domain.DomainClaim;
-import network.mandala.operator.agent.observed.AgentSettings;
-import network.mandala.operator.agent.observed.DomainDecision;
-import network.mandala.operator.agent.observed.Observed;
-import network.mandala.operator.agent.observed.ObservedAccess;
-import network.mandala.operator.agent.observed.ObservedFrontend;
-import network.mandala.operator.agent.observed.ObservedGateway;
-import network.mandala.operator.agent.observed.ObservedQuota;
-import network.mandala.operator.agent.observed.Siblings;
-import network.mandala.operator.agent.observed.Symptoms;
-import network.mandala.operator.agent.plan.AgentRoutes;
-import network.mandala.operator.agent.release.AgentRevision;
-import network.mandala.operator.agent.release.DesiredRelease;
-import network.mandala.operator.agent.release.Target;
-import network.mandala.operator.agent.workload.AgentCronJob;
+import network.mandala.operator.agent.decide.AgentChildren;
+import network.mandala.operator.agent.decide.domain.DomainClaim;
+import network.mandala.operator.agent.decide.observed.AgentSettings;
+import network.mandala.operator.agent.decide.observed.DomainDecision;
+import network.mandala.operator.agent.decide.observed.Observed;
+import network.mandala.operator.agent.decide.observed.ObservedAccess;
+import network.mandala.operator.agent.decide.observed.ObservedFrontend;
+import network.mandala.operator.agent.decide.observed.ObservedGateway;
+import network.mandala.operator.agent.decide.observed.ObservedQuota;
+import network.mandala.operator.agent.decide.observed.Siblings;
+import network.mandala.operator.agent.decide.observed.Symptoms;
+import network.mandala.operator.agent.decide.release.AgentRevision;
+import network.mandala.operator.agent.decide.release.DesiredRelease;
+import network.mandala.operator.agent.decide.release.Target;
+import network.mandala.operator.agent.decide.traffic.AgentRoutes;
+import network.mandala.operator.agent.decide.workload.AgentCronJob;
 import network.mandala.operator.build.BuildLimits;
 import network.mandala.operator.certificate.ProvidedNames;
 import network.mandala.operator.config.FundingSettings;
@@ -140,7 +141,7 @@ public final class AnAgent {
     return new AnAgent(YAML.unmarshal("---\n" + yaml, AgentSpec.class));
   }
 
-  static AnAgent of(Agent agent) {
+  public static AnAgent of(Agent agent) {
     return new AnAgent(agent.getSpec());
   }
 
@@ -299,7 +300,7 @@ public final class AnAgent {
     return this;
   }
 
-  AnAgent annotated(String name, String value) {
+  public AnAgent annotated(String name, String value) {
     agent.getMetadata().getAnnotations().put(name, value);
     return this;
   }
@@ -345,7 +346,7 @@ public final class AnAgent {
     return this;
   }
 
-  AnAgent withAnUnknownField() {
+  public AnAgent withAnUnknownField() {
     misread = new Problem(AgentReason.INVALID_SPEC, "spec.future is unknown.");
     return this;
   }
@@ -387,7 +388,7 @@ public final class AnAgent {
         null);
   }
 
-  AnAgent taken(String... domains) {
+  public AnAgent taken(String... domains) {
     taken = Set.of(domains);
     return this;
   }

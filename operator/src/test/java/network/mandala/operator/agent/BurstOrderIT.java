@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.testing.ApiServer;
-import network.mandala.operator.agent.observed.LiveDeployment;
+import network.mandala.operator.agent.decide.observed.LiveDeployment;
 import network.mandala.operator.testing.TestOperator;
 import network.mandala.operator.testing.Writes;
 import org.junit.jupiter.api.Test;

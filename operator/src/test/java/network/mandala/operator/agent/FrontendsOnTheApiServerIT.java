@@ -11,7 +11,7 @@ import network.mandala.crds.agent.AgentCondition;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.testing.ApiServer;
-import network.mandala.operator.agent.observed.LiveDeployment;
+import network.mandala.operator.agent.decide.observed.LiveDeployment;
 import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.testing.AgentControllers;
 import org.junit.jupiter.api.AfterAll;

@@ -7,10 +7,10 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.agent.Release;
-import network.mandala.operator.agent.plan.AgentPlan;
-import network.mandala.operator.agent.release.ImageResolution;
-import network.mandala.operator.agent.release.Target;
-import network.mandala.operator.agent.status.AgentStatuses;
+import network.mandala.operator.agent.decide.plan.AgentPlan;
+import network.mandala.operator.agent.decide.release.ImageResolution;
+import network.mandala.operator.agent.decide.release.Target;
+import network.mandala.operator.agent.decide.status.AgentStatuses;
 import org.junit.jupiter.api.Test;
 
 /**

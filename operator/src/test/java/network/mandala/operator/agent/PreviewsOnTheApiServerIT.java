@@ -22,7 +22,7 @@ import network.mandala.crds.testing.ApiServer;
 import network.mandala.http.Json;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.kubernetes.tenant.OneOff;
-import network.mandala.operator.agent.observed.AgentNames;
+import network.mandala.operator.agent.decide.observed.AgentNames;
 import network.mandala.operator.testing.AgentControllers;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;

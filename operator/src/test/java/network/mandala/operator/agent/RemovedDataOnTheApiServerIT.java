@@ -29,6 +29,7 @@ import network.mandala.crds.testing.ApiServer;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.kubernetes.OptimisticUpdate;
 import network.mandala.kubernetes.tenant.ProjectBlock;
+import network.mandala.operator.agent.act.ClaimSweep;
 import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.testing.AgentControllers;
 import network.mandala.tenant.api.view.RemovedVolume;

@@ -11,7 +11,7 @@ import network.mandala.agent.volume.DataPart;
 import network.mandala.crds.agent.SecretLabels;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.kubernetes.FieldManager;
-import network.mandala.operator.agent.release.AgentSecrets;
+import network.mandala.operator.agent.decide.release.AgentSecrets;
 import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.testing.AgentControllers;
 import org.junit.jupiter.api.AfterAll;

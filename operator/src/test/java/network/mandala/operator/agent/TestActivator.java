@@ -2,6 +2,7 @@ package network.mandala.operator.agent;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import network.mandala.operator.agent.observe.ActivatorAddress;
 
 /** Builds the activator's Service, which the chart would install. */
 final class TestActivator {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.Agent;
-import network.mandala.operator.agent.release.Releases;
+import network.mandala.operator.agent.decide.release.Releases;
 import network.mandala.operator.simulation.Invariants.Rule;
 
 /** Checks each version of an Agent against all numbers that it has shown. */

@@ -1,0 +1,134 @@
+package network.mandala.operator.agent.decide;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import network.mandala.agent.volume.AgentClaim;
+import network.mandala.crds.metadata.ObjectAnnotations;
+import network.mandala.operator.agent.decide.database.AgentDatabases;
+import network.mandala.operator.agent.decide.diagnosis.QuotaDiagnosis;
+import network.mandala.operator.agent.decide.git.FetchHold;
+import network.mandala.operator.agent.decide.git.GitFetch;
+import network.mandala.operator.agent.decide.observed.Observed;
+import network.mandala.operator.agent.decide.plan.AgentPlan;
+import network.mandala.operator.agent.decide.plan.AgentReplicas;
+import network.mandala.operator.agent.decide.plan.AgentSleep;
+import network.mandala.operator.agent.decide.plan.PlannedCommands;
+import network.mandala.operator.agent.decide.release.AgentSecrets;
+import network.mandala.operator.agent.decide.release.GeneratedSecrets;
+import network.mandala.operator.agent.decide.status.AgentStatuses;
+import network.mandala.operator.reconcile.Labels;
+
+/** Decides the writes that give an agent the children and the status of its plan. */
+record ChildActions(Observed observed, AgentPlan plan, Instant now, RandomGenerator random) {
+
+  List<AgentAction> all() {
+    var status =
+        new AgentAction.WriteStatus(rejection -> AgentStatuses.of(observed, plan, rejection, now));
+    try {
+      return around(status);
+    } catch (RuntimeException e) {
+      // A spec that yields no children must not keep open routes from being closed before.
+      return List.of(new AgentAction.Fail(e), status);
+    }
+  }
+
+  private List<AgentAction> around(AgentAction.WriteStatus writeStatus) {
+    var children = new AgentChildren(observed, now, random);
+    var objects = children.desired(plan);
+    var claims = new ClaimActions(observed, claimsIn(objects.desired()));
+    var actions = new ArrayList<AgentAction>();
+    new BuildActions(observed.builds(), plan.build()).issueGrant().ifPresent(actions::add);
+    actions.addAll(claims.markRemoved(plan, now));
+    actions.addAll(claims.fitSizes());
+    if ((plan instanceof AgentPlan.Run run && !run.releases().equals(observed.status().releases()))
+        || !PlannedCommands.after(observed, plan).equals(observed.status().releaseCommands())) {
+      actions.add(
+          new AgentAction.RecordRelease(children.records(plan), writeStatus.status().apply(null)));
+    }
+
+    var desired = new ArrayList<HasMetadata>();
+    if (!(plan instanceof AgentPlan.Leave)) {
+      ModelKeyActions.of(observed, objects.desired()).ifPresent(actions::add);
+      var key = ModelKeyActions.desired(observed);
+      key.ifPresent(secret -> ModelKeyActions.markPods(secret, objects.desired()));
+      key.ifPresent(desired::add);
+      desired.addAll(GeneratedSecrets.desired(observed, random));
+    }
+    if (!(plan instanceof AgentPlan.Leave) || FetchHold.applies(observed.git())) {
+      var fetch = GitFetch.due(observed.git(), now);
+      fetch.map(AgentAction.FetchFromGit::new).ifPresent(actions::add);
+      fetch.map(GitActions::placeholders).ifPresent(desired::addAll);
+    }
+    desired.addAll(objects.desired());
+    var newBackups = DatabaseActions.createBackupClaims(observed.databases(), claims.desired());
+    newBackups.forEach(create -> desired.remove(create.backups().claim()));
+
+    actions.addAll(rollOut(new AgentChildren.DesiredObjects(desired, objects.kinds())));
+    // Last, so that they take no quota from the volumes that the agent needs.
+    actions.addAll(newBackups);
+    actions.add(writeStatus);
+    actions.addAll(claims.markInUse());
+    return actions;
+  }
+
+  private List<AgentAction> rollOut(AgentChildren.DesiredObjects objects) {
+    var actions = new ArrayList<>(objects.apply(observed.settings()));
+    if (objects.kinds().contains(Secret.class)) {
+      AgentSecrets.replacedFiles(observed, objects.desired())
+          .forEach(secret -> actions.add(new AgentAction.DeleteSecret(secret)));
+    }
+    // A pause comes before the template may change, so that no pod of the new one starts.
+    boolean isPaused = plan instanceof AgentPlan.Run && plan.runsNoPods();
+    scale().ifPresent(isPaused ? actions::addFirst : actions::add);
+    lackingPods()
+        .filter(this::mayRetry)
+        .map(AgentAction.RetryPodCreation::new)
+        .forEach(actions::add);
+    return actions;
+  }
+
+  /** The replica count is written separately: see {@link AgentReplicas}. */
+  private Optional<AgentAction> scale() {
+    var toZero = Optional.<AgentAction>of(new AgentAction.Scale(AgentReplicas.Count.ZERO));
+    return switch (plan) {
+      // Its Deployment is being deleted.
+      case AgentPlan.Run run when run.target().content().isScheduled() -> Optional.empty();
+      case AgentPlan.Run run when run.pause() != null -> toZero;
+      case AgentPlan.Run run when AgentSleep.isAsleep(observed.traffic(), run, now) ->
+          Optional.of(new AgentAction.Sleep(observed.activity()));
+      case AgentPlan.Run run ->
+          Optional.of(
+              new AgentAction.Scale(AgentReplicas.desired(observed, run.target().content())));
+      case AgentPlan.Suspend _ -> toZero;
+      case AgentPlan.Leave _, AgentPlan.Await _ -> Optional.empty();
+    };
+  }
+
+  private Stream<HasMetadata> lackingPods() {
+    return Stream.concat(
+        Stream.of(observed.deployment(), observed.frontend().deployment(), observed.egressProxy())
+            .filter(deployment -> deployment != null && plan instanceof AgentPlan.Run)
+            .filter(deployment -> QuotaDiagnosis.fitsAgain(observed, deployment)),
+        AgentDatabases.lackingPods(observed.databases(), plan.databases(observed)).stream());
+  }
+
+  private boolean mayRetry(HasMetadata workload) {
+    var touched = Labels.annotation(workload, ObjectAnnotations.TOUCHED);
+    var last = touched.isEmpty() ? workload.getMetadata().getCreationTimestamp() : touched;
+    return now.isAfter(Instant.parse(last).plus(RequeueDelay.AFTER_REFUSAL));
+  }
+
+  private static List<AgentClaim> claimsIn(List<HasMetadata> objects) {
+    return objects.stream()
+        .filter(PersistentVolumeClaim.class::isInstance)
+        .map(claim -> new AgentClaim((PersistentVolumeClaim) claim))
+        .toList();
+  }
+}

@@ -1,0 +1,139 @@
+package network.mandala.operator.agent.decide;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
+import network.mandala.operator.agent.decide.observed.Observed;
+import network.mandala.operator.agent.decide.release.AgentSecrets;
+import network.mandala.operator.agent.decide.release.ModelAccess;
+import network.mandala.operator.reconcile.Labels;
+
+/**
+ * Decides about the API key with which an agent calls models. The ledger stores only hashes, so a
+ * lost Secret means a new key, which revokes the old one.
+ */
+public final class ModelKeyActions {
+  private ModelKeyActions() {}
+
+  public static boolean isMissing(Observed observed) {
+    return isWanted(observed) && findStored(observed).isEmpty();
+  }
+
+  /** The key's Secret, or its placeholder. Empty if the agent needs none, or can get none yet. */
+  static Optional<Secret> desired(Observed observed) {
+    if (isMissing(observed) && !observed.account().isEmpty()) {
+      return Optional.of(secret(observed, "").build());
+    }
+    return findStored(observed)
+        .filter(_ -> isWanted(observed) || isInUse(observed))
+        .map(stored -> kept(observed, stored));
+  }
+
+  static Optional<AgentAction> of(Observed observed, List<HasMetadata> children) {
+    var account = observed.account();
+    var models = observed.spec().models();
+    if (account.isEmpty()) {
+      return Optional.empty();
+    }
+    if (isMissing(observed)) {
+      var placeholder = secret(observed, "").build();
+      return Optional.of(
+          new AgentAction.IssueModelKey(
+              account, models, placeholder, readers(placeholder, children)));
+    }
+    return isWanted(observed)
+        ? Optional.<AgentAction>of(new AgentAction.LimitModelKey(account, models))
+            .filter(_ -> observed.specChanged())
+        : findStored(observed)
+            .filter(_ -> !isInUse(observed))
+            .map(_ -> new AgentAction.RevokeModelKey(account));
+  }
+
+  /** The objects that a new key changes: its Secret, and the Deployments that read it. */
+  public static List<HasMetadata> withKey(AgentAction.IssueModelKey action, long id, String key) {
+    var value = Base64.getEncoder().encodeToString(key.getBytes(StandardCharsets.US_ASCII));
+    var secret = action.placeholder().edit().addToData(ModelAccess.KEY, value).build();
+    secret.getMetadata().getAnnotations().put(ObjectAnnotations.MODEL_KEY, Long.toString(id));
+    var objects = new ArrayList<HasMetadata>(List.of(secret));
+    action.readers().forEach(reader -> objects.add(reader.edit().build()));
+    markPods(secret, objects);
+    return objects;
+  }
+
+  /**
+   * Notes the key's ID in the template of the Deployment that uses it, so that a new key replaces
+   * the pods: the kubelet does not update variables. Each run of a Job reads the Secret anew. A
+   * Secret of an earlier release has no ID, and restarts nothing.
+   */
+  static void markPods(Secret key, List<HasMetadata> desired) {
+    var id = Labels.annotation(key, ObjectAnnotations.MODEL_KEY);
+    for (var deployment : readers(key, desired)) {
+      if (!id.isEmpty()) {
+        var pod = deployment.getSpec().getTemplate();
+        pod.setMetadata(
+            pod.getMetadata().edit().addToAnnotations(ObjectAnnotations.MODEL_KEY, id).build());
+      }
+    }
+  }
+
+  private static List<Deployment> readers(Secret key, List<HasMetadata> children) {
+    return children.stream()
+        .filter(Deployment.class::isInstance)
+        .map(Deployment.class::cast)
+        .filter(deployment -> reads(deployment, key))
+        .toList();
+  }
+
+  private static boolean isWanted(Observed observed) {
+    return observed.spec().models() != null && !observed.settings().modelsUrl().isEmpty();
+  }
+
+  private static boolean reads(Deployment deployment, Secret key) {
+    return deployment.getSpec().getTemplate().getSpec().getContainers().stream()
+        .flatMap(container -> container.getEnv().stream())
+        .filter(AgentSecrets::isReference)
+        .anyMatch(
+            variable ->
+                variable
+                    .getValueFrom()
+                    .getSecretKeyRef()
+                    .getName()
+                    .equals(key.getMetadata().getName()));
+  }
+
+  private static Secret kept(Observed observed, Secret stored) {
+    var secret = secret(observed, Labels.annotation(stored, ObjectAnnotations.MODEL_KEY)).build();
+    // Without the UID, applying would recreate a just-deleted Secret, empty.
+    secret.getMetadata().setUid(stored.getMetadata().getUid());
+    return secret;
+  }
+
+  private static SecretBuilder secret(Observed observed, String keyId) {
+    return new SecretBuilder()
+        .withNewMetadataLike(observed.names().metadata(ModelAccess.secretName(observed.name())))
+        .addToAnnotations(ObjectAnnotations.CREATE_ONCE, "true")
+        .addToAnnotations(ObjectAnnotations.MODEL_KEY, keyId)
+        .endMetadata();
+  }
+
+  /** By pods of a release that is being replaced. */
+  private static boolean isInUse(Observed observed) {
+    return observed.podsOf(Labels.COMPONENT_AGENT).stream()
+        .anyMatch(pod -> pod.getMetadata().getLabels().containsKey(LabelKeys.MODELS));
+  }
+
+  private static Optional<Secret> findStored(Observed observed) {
+    var name = ModelAccess.secretName(observed.name());
+    return observed.secrets().stream()
+        .filter(secret -> name.equals(secret.getMetadata().getName()))
+        .findFirst();
+  }
+}

@@ -1,0 +1,185 @@
+package network.mandala.operator.agent.decide.data;
+
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import network.mandala.agent.volume.AgentClaim;
+import network.mandala.crds.agent.AgentReason;
+import network.mandala.crds.agent.ReleaseCommandRun;
+import network.mandala.crds.agent.ReleaseCommandState;
+import network.mandala.operator.agent.decide.diagnosis.Redaction;
+import network.mandala.operator.agent.decide.observed.Observed;
+import network.mandala.operator.agent.decide.observed.ObservedAgent;
+import network.mandala.operator.agent.decide.observed.ObservedJobs;
+import network.mandala.operator.agent.decide.release.AgentRevision;
+import network.mandala.operator.agent.decide.release.ReleaseContent;
+import network.mandala.operator.agent.decide.release.Releases;
+import network.mandala.operator.agent.decide.release.Target;
+import network.mandala.operator.agent.decide.workload.ReleaseJob;
+import network.mandala.operator.reconcile.Hashes;
+import network.mandala.operator.reconcile.Jobs;
+import network.mandala.operator.reconcile.LastLines;
+import network.mandala.operator.reconcile.PodProblem;
+import network.mandala.operator.reconcile.Problem;
+
+/**
+ * Reads {@code status.releaseCommands}, newest first. It outlives the Jobs, so that a command runs
+ * once for a release and its data. Pure.
+ */
+public final class ReleaseCommands {
+  /** Stands for a volume that does not exist yet. */
+  public static final String NO_VOLUME = "";
+
+  private static final int LONGEST_MESSAGE = 4000;
+  private static final String STOPPED =
+      "The release command was stopped, or ran for more than 30 minutes. Run longer work with 'mandala agent run'. ";
+
+  private ReleaseCommands() {}
+
+  /** That of a Job that an earlier release of the operator has left, or else one for this data. */
+  public static String jobName(Observed observed, Target target) {
+    var restartedAt = observed.spec().restartedAt();
+    var earlier = ReleaseJob.name(observed.name(), target, restartedAt, List.of());
+    return job(observed, earlier).isPresent()
+            && observed.status().releaseCommands().stream()
+                .noneMatch(run -> earlier.equals(run.job()))
+        ? earlier
+        : ReleaseJob.name(observed.name(), target, restartedAt, data(observed, target.content()));
+  }
+
+  /** The recorded runs, as far as their Jobs have come. */
+  public static List<ReleaseCommandRun> known(Observed observed) {
+    var recorded = observed.status().releaseCommands();
+    return recorded.isEmpty()
+        ? ofEarlierOperator(observed)
+        : recorded.stream().map(run -> advance(observed, run)).toList();
+  }
+
+  /** Whether one has begun, or may at any moment. */
+  public static boolean isRunning(ObservedJobs observed) {
+    return DataJobs.endingPods(observed).anyMatch(DataJobs::isReleaseCommand)
+        || observed.status().releaseCommands().stream()
+            .anyMatch(run -> advance(observed, run).state() == ReleaseCommandState.RUNNING)
+        || jobs(observed).anyMatch(job -> DataJobs.hasBegun(observed, job));
+  }
+
+  /** The IDs of the volumes that a release uses. */
+  public static List<String> data(Observed observed, ReleaseContent content) {
+    return Stream.concat(
+            content.hasVolume() ? Stream.of(observed.names().volume()) : Stream.empty(),
+            content.databases().stream().map(use -> use.name(observed.name())))
+        .map(
+            name ->
+                observed
+                    .volumes()
+                    .find(name)
+                    .filter(claim -> !claim.claim().isMarkedForDeletion())
+                    .map(AgentClaim::dataId)
+                    .orElse(NO_VOLUME))
+        .toList();
+  }
+
+  public static boolean hasCommand(ReleaseContent content) {
+    return content.releaseCommand() != null && !content.releaseCommand().equals("true");
+  }
+
+  public static String attempt(ObservedAgent observed) {
+    return Hashes.hex(String.valueOf(observed.spec().restartedAt()), 8);
+  }
+
+  public static Optional<Job> job(ObservedJobs observed, String name) {
+    return jobs(observed)
+        .filter(job -> job.getMetadata().getName().equals(name) && !job.isMarkedForDeletion())
+        .findFirst();
+  }
+
+  /** Earlier releases of the operator recorded no runs, and listed a release after its command. */
+  private static List<ReleaseCommandRun> ofEarlierOperator(Observed observed) {
+    var data =
+        observed.volumes().all().stream()
+            .filter(claim -> !claim.holdsBackups() && !claim.isRemoved())
+            .map(AgentClaim::dataId)
+            .limit(10)
+            .toList();
+    return observed.revisions().stream()
+        .map(AgentRevision::read)
+        .filter(
+            target ->
+                hasCommand(target.content())
+                    && Releases.find(observed.status().releases(), target.id()).isPresent())
+        .limit(1)
+        .map(
+            target ->
+                new ReleaseCommandRun(
+                    target.id(), null, data, null, ReleaseCommandState.SUCCEEDED, null))
+        .toList();
+  }
+
+  /** A restart during a run does not ask for another, because nobody has seen this one fail. */
+  public static ReleaseCommandRun advance(ObservedJobs observed, ReleaseCommandRun run) {
+    if (run.state() != ReleaseCommandState.RUNNING) {
+      return run;
+    }
+    var job = job(observed, run.job());
+    var failure =
+        job.map(found -> failure(observed, found))
+            .orElse(
+                Optional.of(
+                    "The release command was stopped before it ended, so its work may be half done. "))
+            .map(
+                text ->
+                    Redaction.of(observed)
+                        .apply(new Problem(AgentReason.RELEASE_COMMAND_FAILED, text))
+                        .message())
+            .map(text -> text.substring(0, Math.min(text.length(), LONGEST_MESSAGE)));
+    var state =
+        failure.isPresent()
+            ? ReleaseCommandState.FAILED
+            : Jobs.hasCondition(job.orElseThrow(), "Complete")
+                ? ReleaseCommandState.SUCCEEDED
+                : ReleaseCommandState.RUNNING;
+    return new ReleaseCommandRun(
+        run.release(),
+        run.job(),
+        run.data(),
+        state == ReleaseCommandState.RUNNING ? attempt(observed) : run.attempt(),
+        state,
+        failure.orElse(null));
+  }
+
+  private static Optional<String> failure(ObservedJobs observed, Job job) {
+    // The deadline kills the pod, whose exit code then explains nothing.
+    boolean isLate =
+        Stream.of("FailureTarget", "Failed")
+            .flatMap(type -> Jobs.condition(job, type).stream())
+            .anyMatch(condition -> "DeadlineExceeded".equals(condition.getReason()));
+    if (isLate) {
+      return Optional.of(STOPPED);
+    }
+    var unstarted =
+        DataJobs.pods(observed, job)
+            .filter(Jobs::hasFailed)
+            .flatMap(pod -> PodProblem.findNetworkError(pod).stream())
+            .findFirst();
+    if (unstarted.isPresent()) {
+      return Optional.of(
+          "The release command did not run, through a fault of the provider: %s\n"
+              .formatted(unstarted.get().message()));
+    }
+    return DataJobs.pods(observed, job)
+        .flatMap(Jobs::containers)
+        .flatMap(container -> Jobs.terminated(container).stream())
+        .filter(end -> end.getExitCode() != 0)
+        .findFirst()
+        .map(
+            end ->
+                "The release command ended with exit code %d (%s).%s\n"
+                    .formatted(end.getExitCode(), end.getReason(), LastLines.of(end.getMessage())))
+        .or(() -> Jobs.condition(job, "Failed").map(_ -> STOPPED));
+  }
+
+  public static Stream<Job> jobs(ObservedJobs observed) {
+    return observed.jobs().stream().filter(DataJobs::isReleaseCommand);
+  }
+}

@@ -1,0 +1,2 @@
+/** Decides the objects, the tasks and the status of databases from {@code ObservedDatabases}. */
+package network.mandala.operator.agent.decide.database;

@@ -1,0 +1,55 @@
+package network.mandala.operator.agent.decide.plan;
+
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.Optional;
+import network.mandala.crds.agent.AgentReason;
+import network.mandala.crds.agent.Schedule;
+import network.mandala.operator.reconcile.Problem;
+
+/** Validates {@code spec.schedule} and finds its next run. */
+public final class Schedules {
+
+  private Schedules() {}
+
+  /** Null when no run will ever be due. */
+  public static Instant next(Schedule schedule, Instant now) {
+    return CronExpression.parse(schedule.cron())
+        .next(now, ZoneId.of(schedule.timeZone()))
+        .orElse(null);
+  }
+
+  /**
+   * Finds errors that the CRD's validation cannot.
+   *
+   * @param schedule null when the agent has none
+   */
+  static Optional<Problem> refusal(Schedule schedule, Instant now) {
+    if (schedule == null) {
+      return Optional.empty();
+    }
+    if (!ZoneId.getAvailableZoneIds().contains(schedule.timeZone())) {
+      return Optional.of(
+          invalid(
+              "spec.schedule.timeZone is %s, which is not a known time zone. Use a name such as Europe/Lisbon or Etc/UTC."
+                  .formatted(schedule.timeZone())));
+    }
+    try {
+      return next(schedule, now) == null
+          ? Optional.of(cron(schedule, "there is no such day"))
+          : Optional.empty();
+    } catch (IllegalArgumentException e) {
+      return Optional.of(cron(schedule, e.getMessage()));
+    }
+  }
+
+  private static Problem cron(Schedule schedule, String why) {
+    return invalid(
+        "spec.schedule.cron is \"%s\": %s. Write minute, hour, day, month and weekday, such as 0 7 * * * for each day at 7:00."
+            .formatted(schedule.cron(), why));
+  }
+
+  private static Problem invalid(String message) {
+    return new Problem(AgentReason.INVALID_SPEC, message);
+  }
+}

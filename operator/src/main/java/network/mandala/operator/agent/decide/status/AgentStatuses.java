@@ -1,0 +1,158 @@
+package network.mandala.operator.agent.decide.status;
+
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import network.mandala.crds.agent.AgentStatus;
+import network.mandala.crds.agent.DatabaseStatus;
+import network.mandala.crds.agent.Release;
+import network.mandala.operator.agent.decide.build.BuildStatuses;
+import network.mandala.operator.agent.decide.database.AgentDatabases;
+import network.mandala.operator.agent.decide.domain.FrontendHosts;
+import network.mandala.operator.agent.decide.git.ReplacedAgent;
+import network.mandala.operator.agent.decide.observed.DomainDecision;
+import network.mandala.operator.agent.decide.observed.LiveDeployment;
+import network.mandala.operator.agent.decide.observed.Observed;
+import network.mandala.operator.agent.decide.plan.AgentEarnings;
+import network.mandala.operator.agent.decide.plan.AgentPlan;
+import network.mandala.operator.agent.decide.plan.ApplicationGate;
+import network.mandala.operator.agent.decide.plan.CostEstimate;
+import network.mandala.operator.agent.decide.plan.PlannedCommands;
+import network.mandala.operator.agent.decide.release.DesiredRelease;
+import network.mandala.operator.agent.decide.release.Releases;
+import network.mandala.operator.agent.decide.release.Target;
+import network.mandala.operator.agent.decide.release.WaitingTags;
+import network.mandala.operator.project.ProjectGate;
+import network.mandala.operator.reconcile.Conditions;
+import network.mandala.operator.reconcile.Labels;
+import network.mandala.operator.reconcile.Problem;
+
+/** The status of an agent: a pure function of the observation and the plan. */
+public final class AgentStatuses {
+
+  private AgentStatuses() {}
+
+  /**
+   * @param fault the cluster's rejection in this reconciliation, or null
+   */
+  public static AgentStatus of(Observed observed, AgentPlan plan, Problem fault, Instant now) {
+    var conditions =
+        Conditions.merge(
+            observed.status().conditions(),
+            AgentConditions.of(observed, plan, fault, now),
+            observed.agent().getMetadata().getGeneration(),
+            now);
+    var before = observed.status();
+    var pods = observed.deployment() == null ? null : observed.deployment().getStatus();
+    var target = plan.target();
+    return new AgentStatus(
+        observed.agent().getMetadata().getGeneration(),
+        plan instanceof AgentPlan.Leave ? before.url() : url(observed, target),
+        plan instanceof AgentPlan.Leave ? before.frontendUrl() : frontendUrl(observed, target),
+        target == null ? before.image() : image(observed, target),
+        target == null ? before.source() : emptyToNull(target.source()),
+        plan instanceof AgentPlan.Leave
+            ? before.build()
+            : BuildStatuses.of(observed.builds(), plan.build(), now),
+        target == null ? before.release() : serving(plan, target),
+        releases(observed, plan),
+        pods == null ? 0 : LiveDeployment.orZero(pods.getReplicas()),
+        pods == null ? 0 : LiveDeployment.readyPods(observed.deployment()),
+        selector(observed),
+        CostEstimate.of(observed),
+        databases(observed, plan),
+        plan instanceof AgentPlan.Leave
+            ? before.domains()
+            : observed.domains().stream().map(DomainDecision::status).toList(),
+        ScheduledRuns.status(observed, plan, target, now),
+        conditions,
+        ReplacedAgent.status(observed.agent()),
+        AgentEarnings.of(observed, now),
+        WaitingTags.of(observed).filter(_ -> !isDesiredListed(observed)).orElse(null),
+        PlannedCommands.after(observed, plan),
+        ServedVersions.after(observed, plan, now),
+        ServedVersions.starting(observed, plan, now),
+        ApplicationGate.arrivedVersion(observed),
+        ServedVersions.stoppedVersion(observed, plan),
+        plan instanceof AgentPlan.Leave
+            ? before.alternateUrl()
+            : observed.names().alternateOf(url(observed, target)),
+        plan instanceof AgentPlan.Leave
+            ? before.alternateFrontendUrl()
+            : observed.names().alternateOf(frontendUrl(observed, target)));
+  }
+
+  /** A listed release has the digests of its tags. */
+  private static boolean isDesiredListed(Observed observed) {
+    return observed.project() instanceof ProjectGate.Open
+        && DesiredRelease.of(observed) instanceof DesiredRelease.Runnable(var target)
+        && Releases.find(observed.status().releases(), target.id()).isPresent();
+  }
+
+  /** Null when it has no port. */
+  private static String url(Observed observed, Target target) {
+    boolean answers = target == null ? observed.wantsPort() : target.content().hasPort();
+    return answers && observed.isPublic() ? observed.names().url() : null;
+  }
+
+  /** Null when there is no frontend. */
+  private static String frontendUrl(Observed observed, Target target) {
+    boolean has =
+        target == null ? observed.spec().frontend() != null : target.content().hasFrontend();
+    return has ? FrontendHosts.url(observed.traffic()) : null;
+  }
+
+  private static List<Release> releases(Observed observed, AgentPlan plan) {
+    return plan instanceof AgentPlan.Run run
+        ? run.releases()
+        : Releases.numbered(observed.status().releases());
+  }
+
+  private static List<DatabaseStatus> databases(Observed observed, AgentPlan plan) {
+    return plan instanceof AgentPlan.Leave
+        ? observed.status().databases()
+        : AgentDatabases.statuses(observed.databases(), plan.databases(observed));
+  }
+
+  /** The active release, or the target if none is active yet. */
+  private static String serving(AgentPlan plan, Target target) {
+    return plan instanceof AgentPlan.Run run
+        ? Releases.active(run.releases()).map(Release::id).orElse(target.id())
+        : target.id();
+  }
+
+  /** With the digest that a node has pulled, where the release names a tag only. */
+  private static String image(Observed observed, Target target) {
+    var given = target.content().image();
+    if (given.contains("@")) {
+      return given;
+    }
+    return observed
+        .podsOfRelease(target.podsId())
+        .filter(pod -> pod.getStatus() != null)
+        .flatMap(pod -> pod.getStatus().getContainerStatuses().stream())
+        .map(ContainerStatus::getImageID)
+        .filter(id -> id != null && id.contains("@sha256:"))
+        .map(id -> id.substring(id.indexOf("://") < 0 ? 0 : id.indexOf("://") + 3))
+        .findFirst()
+        .orElseGet(() -> known(observed, target, given));
+  }
+
+  /** The image recorded when the release last had pods. */
+  private static String known(Observed observed, Target target, String given) {
+    var before = observed.status();
+    return target.id().equals(before.release()) && before.image() != null ? before.image() : given;
+  }
+
+  private static String selector(Observed observed) {
+    return observed.names().selector(Labels.COMPONENT_AGENT).entrySet().stream()
+        .map((Map.Entry<String, String> label) -> label.getKey() + "=" + label.getValue())
+        .collect(Collectors.joining(","));
+  }
+
+  private static String emptyToNull(String text) {
+    return text.isEmpty() ? null : text;
+  }
+}

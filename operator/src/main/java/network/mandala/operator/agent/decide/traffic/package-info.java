@@ -1,0 +1,2 @@
+/** Decides the routes, the access and their conditions from {@code ObservedTraffic}. */
+package network.mandala.operator.agent.decide.traffic;

@@ -1,0 +1,43 @@
+package network.mandala.operator.agent.decide.workload;
+
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import java.util.List;
+import network.mandala.crds.agent.AgentSpec;
+import network.mandala.crds.agent.PodLabels;
+import network.mandala.crds.agent.Runtime;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.operator.agent.decide.release.Target;
+import network.mandala.operator.reconcile.Hashes;
+import network.mandala.operator.reconcile.Labels;
+
+/** The Job of a release command. It is not retried: half a migration needs a person. */
+public final class ReleaseJob {
+  private static final long LONGEST_SECONDS = 30 * 60;
+
+  private ReleaseJob() {}
+
+  /** A restart gives a failed command another attempt. */
+  public static String name(String agent, Target target, String restartedAt, List<String> data) {
+    return agent + "-release-" + Hashes.hex(target.id() + restartedAt + String.join(",", data), 8);
+  }
+
+  /** It is suspended until the status has recorded it. */
+  public static Job desired(String name, AgentPod release, AgentSpec spec) {
+    var agent = release.agent();
+    var labels = Labels.ofAgent(agent.project(), agent.name());
+    labels.putAll(release.accessLabels());
+    labels.put(LabelKeys.COMPONENT, PodLabels.COMPONENT_RELEASE);
+    var command = release.target().content().releaseCommand().replace("$", "$$");
+    var job =
+        OneOffJob.job(
+            agent.metadata(name),
+            labels,
+            OneOffJob.beside(release),
+            spec.runtime() == Runtime.BUILDPACKS
+                ? List.of("/cnb/lifecycle/launcher", command)
+                : List.of("/bin/sh", "-c", command),
+            LONGEST_SECONDS);
+    job.getSpec().setSuspend(true);
+    return job;
+  }
+}

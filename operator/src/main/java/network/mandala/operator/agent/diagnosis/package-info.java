@@ -1,2 +1,0 @@
-/** Explains why a release does not run, from pod status, quotas, probe failures and logs. */
-package network.mandala.operator.agent.diagnosis;

@@ -1,4 +1,0 @@
-/**
- * Host names: which ones an agent claims, which are verified and routed, and their certificates.
- */
-package network.mandala.operator.agent.domain;

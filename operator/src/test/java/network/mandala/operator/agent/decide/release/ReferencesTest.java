@@ -1,0 +1,63 @@
+package network.mandala.operator.agent.decide.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.reference.SecretKey;
+import network.mandala.operator.agent.AnAgent;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ReferencesTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    ${{MANDALA_ORIGIN}}/in            | https://hello.demo.example.org/in
+    ${{ api.MANDALA_HOST }}           | api.demo.example.org
+    ${{REDIS_HOST}}:${{REDIS_PORT}}   | hello-redis:6379
+    $(HOME) ${{REDIS_URL}} ${{OTHER}} | $$(HOME) $(SECRET) $${{OTHER}}
+    """)
+  void fillsInKnownNamesAndKeepsTheRestAsText(String value, String expected) {
+    assertThat(
+            new References(with(value).observed())
+                .connections()
+                .values()
+                .get("A")
+                .replaceAll("MANDALA_REFERENCE_\\w+", "SECRET"))
+        .isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"${REDIS_URL}", "$(MANDALA_URL)", "${{price}}", "${{ secrets.DATABASE_URL }}"})
+  void otherValuesChangeNoRelease(String value) {
+    var references = new References(with(value).observed());
+    assertThat(references.connections()).isNull();
+    assertThat(references.obstacle()).isEmpty();
+  }
+
+  @Test
+  void aPreviewCannotUseAnotherAgentsDatabase() {
+    var shop = with("").observed().agent();
+    shop.getMetadata().setName("shop");
+    var observed = with("${{shop.REDIS_URL}}").beside(shop).observed();
+    assertThat(new References(observed).connections().secrets())
+        .containsValue(new SecretKey("shop-redis", "url"));
+
+    observed.agent().getMetadata().setLabels(Map.of(LabelKeys.PREVIEW, "hello"));
+
+    assertThat(new References(observed).connections()).isNull();
+    assertThat(new References(observed).obstacle().orElseThrow().message())
+        .contains("no agent shop with such a database");
+  }
+
+  private static AnAgent with(String value) {
+    return AnAgent.asking(
+        "{source: {image: a}, databases: {redis: {}}, env: {A: '%s'}}".formatted(value));
+  }
+}
