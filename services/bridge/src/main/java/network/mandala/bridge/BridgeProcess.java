@@ -32,7 +32,6 @@ import network.mandala.bridge.route.RequestPipeline;
 import network.mandala.bridge.route.Routes;
 import network.mandala.bridge.session.Sessions;
 import network.mandala.bridge.v2.DepositResource;
-import network.mandala.bridge.v2.V2Access;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.ledger.change.JdbiChanges;
 import network.mandala.ledger.database.GroupCommit;
@@ -217,8 +216,8 @@ public final class BridgeProcess implements Running {
         new CliDownloads(
             config.url(), config.offer().cliFolder(), new DownloadLimit(System::nanoTime));
     routes.open("GET", CliDownloads.ROUTE, cli);
-    new DepositResource(ledger, deposits.check(verifiers, config.wallet()))
-        .addTo(routes, new V2Access(services.projects, services.providerKeys));
+    ApiV2Routes.of(routes, services)
+        .add(new DepositResource(ledger, deposits.check(verifiers, config.wallet())));
     return ApiV2Routes.add(routes, services, config.http().mostBodyBytes());
   }
 

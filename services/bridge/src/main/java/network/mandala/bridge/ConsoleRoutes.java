@@ -19,7 +19,6 @@ import network.mandala.bridge.v2.PasskeyResource;
 import network.mandala.bridge.v2.Problem;
 import network.mandala.bridge.v2.RecentSignIn;
 import network.mandala.bridge.v2.SessionResource;
-import network.mandala.bridge.v2.V2Access;
 import network.mandala.ledger.database.LedgerDatabase;
 import network.mandala.ledger.replay.JdbiReplayCache;
 
@@ -64,35 +63,13 @@ final class ConsoleRoutes {
     var passkeys =
         new PasskeyResource(
             address, new Passkeys(database, services.tokens, address, services.clock), session);
-    var access = new V2Access(services.projects, services.providerKeys);
     var agents = new AgentSignInResource(services.projects, agentSignIns);
     var allowances =
         new AllowanceResource(
             services.projects, services.tenants, agentSignIns, services.tokens, services.clock);
+    ApiV2Routes.of(routes, services).add(session, passkeys, agents, allowances);
     return routes
         .sessions(sessions::verify, new RecentSignIn(services.clock))
-        .signed("POST", "/v2/sign-in/links", session::createLink)
-        .open("POST", "/v2/sign-in/link-identity", session::inspectLink)
-        .open("POST", "/v2/sign-in/link", session::redeemLink)
-        .open("POST", "/v2/sign-in/challenges", passkeys::challengeToSignIn)
-        .open("POST", "/v2/sign-in/passkey", passkeys::authenticate)
-        .open("POST", "/v2/sign-out", session::signOutByToken)
-        .signed(
-            "POST",
-            "/v2/projects/:id/agents/:agent/sign-in",
-            access.like("agent.get", agents::create))
-        .signed(
-            "POST", "/v2/projects/:id/allowances", access.like("key.create", allowances::create))
-        .signed("GET", "/v2/session", session::get)
-        .signed("DELETE", "/v2/session", session::signOut)
-        .signed("POST", "/v2/sessions", session::create)
-        .signed("GET", "/v2/sessions", session::list)
-        .signed("DELETE", "/v2/sessions/:session", session::delete)
-        .signed("POST", "/v2/passkeys/challenges", passkeys::challengeToAdd)
-        .reading("/v2/passkeys/challenges")
-        .signed("POST", "/v2/passkeys", passkeys::add)
-        .signed("GET", "/v2/passkeys", passkeys::list)
-        .signed("DELETE", "/v2/passkeys/:passkey", passkeys::delete)
         .forAnyActor(
             "DELETE /v2/session",
             "GET /v2/sessions",

@@ -14,10 +14,8 @@ import network.mandala.bridge.oauth.TokenEndpoint;
 import network.mandala.bridge.route.OpenHandler;
 import network.mandala.bridge.route.Routes;
 import network.mandala.bridge.v2.GrantResource;
-import network.mandala.bridge.v2.V2Access;
 import network.mandala.runtime.http.IncomingRequest;
 import network.mandala.runtime.http.Reply;
-import network.mandala.tenant.api.request.TenantRole;
 
 /** Wires the authorization server at which MCP clients sign in. It is off without the console. */
 record OAuthRoutes(Services services, Resources resources, ConsoleAddress console) {
@@ -27,7 +25,7 @@ record OAuthRoutes(Services services, Resources resources, ConsoleAddress consol
     var tokens = new TokenEndpoint(services.grants, resources, services.clock);
     var consent =
         new GrantResource(services.projects, services.tenants, authorizations, services.grants);
-    var access = new V2Access(services.projects, services.providerKeys);
+    ApiV2Routes.of(routes, services).add(consent);
     proxy.add(AccessApi.ISSUER, AccessApi.Target.class, _ -> discovery.issuer());
     routes
         .open(
@@ -39,10 +37,7 @@ record OAuthRoutes(Services services, Resources resources, ConsoleAddress consol
         .open("POST", "/oauth/register", open(Clients::register))
         .open("GET", "/oauth/authorize", open(authorizations::begin))
         .open("POST", "/oauth/token", open(tokens::exchange))
-        .open("POST", "/oauth/revoke", open(tokens::revoke))
-        .signed("POST", "/v2/grants/preview", consent::preview)
-        .reading("/v2/grants/preview")
-        .signed("POST", "/v2/projects/:id/grants", access.from(TenantRole.VIEWER, consent::create));
+        .open("POST", "/oauth/revoke", open(tokens::revoke));
   }
 
   private OpenHandler open(Function<IncomingRequest, Reply> handler) {

@@ -1,6 +1,6 @@
 /**
  * The bridge: a signed REST API that turns calls, payments and uploads into custom resources. This
- * package holds the wiring and the two route tables.
+ * package holds the wiring and the route table of /api/v1.
  *
  * <p>To follow a signed call that creates a Project, read:
  *
@@ -16,7 +16,7 @@
  * </ol>
  *
  * <p>These call on the HTTP server, path matching, rate limits, the audit log and the project
- * quota, each of which can be read alone. For /v2, steps 4 to 6 are {@code ApiV2Routes} and {@code
+ * quota, each of which can be read alone. For /v2, steps 4 to 6 are {@code v2.V2Routes} and {@code
  * v2.ProjectResource}.
  */
 package network.mandala.bridge;

@@ -9,10 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import network.mandala.bridge.v2.RootResource;
+import network.mandala.bridge.v2.OpenApi;
 import org.junit.jupiter.api.Test;
 
 /** The reference page is made of the OpenAPI document; {@code -Ddocs.write} rewrites it. */
@@ -22,7 +21,7 @@ class ApiPageTest {
 
   @Test
   void thePageSaysWhatTheDocumentSays() throws IOException {
-    var page = page(new ObjectMapper().readTree(RootResource.document(null, Map.of()).body()));
+    var page = page(new ObjectMapper().readTree(OpenApi.document()));
 
     if (System.getProperty("docs.write") != null) {
       Files.writeString(PAGE, page);
@@ -34,7 +33,7 @@ class ApiPageTest {
   /** The console's types are generated from it. */
   @Test
   void thePublishedDocumentIsTheServedOne() throws IOException {
-    var document = new ObjectMapper().readTree(RootResource.document(null, Map.of()).body());
+    var document = new ObjectMapper().readTree(OpenApi.document());
     var text = lines(document, "") + "\n";
 
     if (System.getProperty("docs.write") != null) {

@@ -1,13 +1,12 @@
 package network.mandala.bridge.info;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import network.mandala.accounting.price.PriceList;
 import network.mandala.accounting.price.PriceListJson;
 import network.mandala.bridge.model.GatewayModels;
@@ -15,17 +14,14 @@ import network.mandala.bridge.project.SignUpSettings;
 import network.mandala.http.Json;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.price.NoPriceList;
-import network.mandala.runtime.http.IncomingRequest;
 import network.mandala.runtime.http.JsonBody;
-import network.mandala.runtime.http.Reply;
-import network.mandala.tenant.api.view.ModelView;
 import network.mandala.tenant.service.folder.Template;
 
 /** Answers {@code GET /v2/offer}. Thread-safe. */
 public final class Offers {
   private static final Duration KEPT = Duration.ofSeconds(5);
 
-  private final Memoized<ObjectNode> offer;
+  private final Memoized<Offer> offer;
 
   /** The ways to get a balance, besides vouchers. */
   public record Funding(
@@ -41,76 +37,50 @@ public final class Offers {
       Ledger ledger,
       GatewayModels models,
       Clock clock) {
-    offer =
-        new Memoized<>(
-            () ->
-                offer(settings, funding, facts, signUp, prices(ledger, clock), models.shared())
-                    .put("bridgeUrl", bridgeUrl.toString())
-                    .put(
-                        "cliUrl",
-                        CliDownloads.findUrl(bridgeUrl, settings.cliFolder()).orElse(null))
-                    .put("callShareBasisPoints", callShareBasisPoints)
-                    .removeNulls(),
-            KEPT,
-            clock);
+    Supplier<Offer> current =
+        () -> {
+          var prices = prices(ledger, clock);
+          return new Offer(
+              settings.name().isEmpty() ? facts.domain() : settings.name(),
+              facts.domain(),
+              settings.topUpUrl().isEmpty() ? null : settings.topUpUrl(),
+              signUp.mode().name().toLowerCase(Locale.ROOT),
+              settings.inferenceUrl().isEmpty() ? null : settings.inferenceUrl(),
+              settings.contact().isEmpty() ? null : settings.contact(),
+              new Offer.OfferedPayments(
+                  "BSV", funding.address(), funding.playMoney(), funding.lightning()),
+              funding.welcomeSatoshis() > 0
+                  ? new Offer.OfferedWelcome(funding.welcomeSatoshis(), !signUp.welcomesEveryone())
+                  : null,
+              new Offer.OfferedHardware(
+                  facts.hasGpus() || settings.gpusByDefault(), settings.confidential()),
+              prices == null ? null : offered(prices),
+              models.shared(),
+              Stream.of(Template.values()).map(template -> offered(template, prices)).toList(),
+              bridgeUrl.toString(),
+              CliDownloads.findUrl(bridgeUrl, settings.cliFolder()).orElse(null),
+              callShareBasisPoints);
+        };
+    offer = new Memoized<>(current, KEPT, clock);
   }
 
-  public Reply get(IncomingRequest request, Map<String, String> variables) {
-    return Reply.ok(offer.get());
+  public Offer get() {
+    return offer.get();
   }
 
-  private static ObjectNode offer(
-      OfferSettings settings,
-      Funding funding,
-      PublicFacts facts,
-      SignUpSettings signUp,
-      PriceList prices,
-      List<ModelView> models) {
-    var offer =
-        Json.object()
-            .put("name", settings.name().isEmpty() ? facts.domain() : settings.name())
-            .put("domain", facts.domain())
-            .put("topUpUrl", settings.topUpUrl().isEmpty() ? null : settings.topUpUrl())
-            .put("signUp", signUp.mode().name().toLowerCase(Locale.ROOT));
-    offer.put("inferenceUrl", settings.inferenceUrl().isEmpty() ? null : settings.inferenceUrl());
-    offer.put("contact", settings.contact().isEmpty() ? null : settings.contact());
-    offer
-        .putObject("payments")
-        .put("coin", "BSV")
-        .put("address", funding.address())
-        .put("playMoney", funding.playMoney())
-        .put("lightning", funding.lightning());
-    if (funding.welcomeSatoshis() > 0) {
-      offer
-          .putObject("welcome")
-          .put("satoshis", funding.welcomeSatoshis())
-          .put("needsInvitation", !signUp.welcomesEveryone());
-    }
-    offer
-        .putObject("hardware")
-        .put("gpu", facts.hasGpus() || settings.gpusByDefault())
-        .put("confidential", settings.confidential());
-    if (prices != null) {
-      offer.set(
-          "priceList",
-          JsonBody.parseObject(PriceListJson.write(prices).getBytes(StandardCharsets.UTF_8)));
-    }
-    var shared = offer.putArray("models");
-    models.forEach(model -> shared.add(Json.PLAIN.<ObjectNode>valueToTree(model).removeNulls()));
-    for (var template : Template.values()) {
-      offer
-          .withArrayProperty("templates")
-          .addObject()
-          .put("name", template.word())
-          .put("description", template.description())
-          .put("models", template.callsModels())
-          .putPOJO("needs", template.needs())
-          .putPOJO("variables", template.variables())
-          .<ObjectNode>set(
-              "estimate", prices == null ? null : Json.PLAIN.valueToTree(template.estimate(prices)))
-          .removeNulls();
-    }
-    return offer.removeNulls();
+  private static Offer.OfferedPrices offered(PriceList prices) {
+    var json = JsonBody.parseObject(PriceListJson.write(prices).getBytes(StandardCharsets.UTF_8));
+    return Json.PLAIN.convertValue(json, Offer.OfferedPrices.class);
+  }
+
+  private static Offer.OfferedTemplate offered(Template template, PriceList prices) {
+    return new Offer.OfferedTemplate(
+        template.word(),
+        template.description(),
+        template.callsModels(),
+        template.needs(),
+        template.variables(),
+        prices == null ? null : template.estimate(prices));
   }
 
   /** Null until billing has published a list. */

@@ -22,7 +22,7 @@ import network.mandala.tenant.api.request.TenantRole;
 public record Authorization(
     AuthorizationRequest request, String clientName, String resource, Issuer issuer) {
   /** The roles of a grant for the bridge's MCP server, from the lowest. */
-  public static final List<TenantRole> ROLES =
+  private static final List<TenantRole> ROLES =
       List.of(TenantRole.VIEWER, TenantRole.DEPLOYER, TenantRole.ADMIN);
 
   /** The host that publishes the client's metadata document, if it has one. */

@@ -1,24 +1,23 @@
 package network.mandala.bridge.provider;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.util.List;
+import network.mandala.tenant.api.schema.Omittable;
 
-/**
- * The installation at a glance.
- *
- * @param backup null without a schedule
- */
-@JsonInclude(JsonInclude.Include.NON_NULL)
+/** The installation at a glance. */
 public record Overview(
     List<NodeCapacity> nodes,
-    long earnedTodaySatoshis,
+    @JsonPropertyDescription("Charged since midnight, UTC.") long earnedTodaySatoshis,
     long earnedThisMonthSatoshis,
-    long balancesSatoshis,
-    long debtsSatoshis,
+    @JsonPropertyDescription("What open projects have left.") long balancesSatoshis,
+    @JsonPropertyDescription("What open projects owe.") long debtsSatoshis,
     int projects,
-    Backup backup,
-    Backup ledgerBackup) {
+    @Omittable Backup backup,
+    @Omittable Backup ledgerBackup) {
   /** A CronJob of backups. Times are null until there was such a run. */
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  public record Backup(String schedule, String lastStartedAt, String lastSucceededAt) {}
+  public record Backup(
+      @JsonPropertyDescription("A cron expression. Without one, the whole object is absent.")
+          String schedule,
+      @Omittable String lastStartedAt,
+      @Omittable String lastSucceededAt) {}
 }

@@ -1,24 +1,19 @@
 package network.mandala.bridge.provider;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.util.List;
 import network.mandala.crds.project.Admin;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.Quota;
 import network.mandala.ledger.account.Funds;
+import network.mandala.tenant.api.schema.Omittable;
 
-/**
- * One project as the provider sees it.
- *
- * @param namespace null until it has one
- * @param emails where its balance alerts go
- */
-@JsonInclude(JsonInclude.Include.NON_NULL)
+/** One project as the provider sees it. */
 public record ProjectDetails(
     ProjectSummary summary,
-    String namespace,
+    @Omittable("Unset until it has one.") String namespace,
     List<Admin> members,
-    List<String> emails,
+    @JsonPropertyDescription("Where its balance alerts go.") List<String> emails,
     Quota quota) {
 
   static ProjectDetails of(Project project, Funds funds) {

@@ -1,6 +1,5 @@
 package network.mandala.bridge.provider;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 import java.util.Objects;
@@ -16,20 +15,20 @@ import network.mandala.crds.project.ProjectStatus;
 import network.mandala.http.Json;
 import network.mandala.kubernetes.tenant.ProjectAddress;
 import network.mandala.ledger.account.Funds;
+import network.mandala.tenant.api.schema.Omittable;
 
 /** A project as the provider sees it. What is unknown or does not apply is null. */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record ProjectSummary(
     String id,
     String name,
     State state,
     int agents,
-    Long balanceSatoshis,
-    Long burnSatoshisPerHour,
-    String trouble,
-    String blockReason,
+    @Omittable Long balanceSatoshis,
+    @Omittable Long burnSatoshisPerHour,
+    @Omittable("What is wrong, for people.") String trouble,
+    @Omittable String blockReason,
     String createdAt,
-    List<String> hostLabels) {
+    @Omittable("What stands for the project in host names.") List<String> hostLabels) {
   /** The last that applies. */
   public enum State {
     PREPARING,

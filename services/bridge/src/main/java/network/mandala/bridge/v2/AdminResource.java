@@ -1,6 +1,6 @@
 package network.mandala.bridge.v2;
 
-import java.util.Map;
+import io.fabric8.generator.annotation.Default;
 import network.mandala.bridge.route.Call;
 import network.mandala.bridge.tenant.Tenants;
 import network.mandala.crds.project.Admin;
@@ -8,46 +8,47 @@ import network.mandala.crds.project.Project;
 import network.mandala.crds.project.Role;
 import network.mandala.identity.InvalidKey;
 import network.mandala.identity.PublicKey;
-import network.mandala.runtime.http.Reply;
 import network.mandala.tenant.api.ProjectApi;
 import network.mandala.tenant.api.Projects;
+import network.mandala.tenant.api.schema.Omittable;
 
 /** The members of a project and their roles. */
-public final class AdminResource {
-  private static final Map<String, Role> ROLES =
-      Map.of("owner", Role.OWNER, "admin", Role.ADMIN, "viewer", Role.VIEWER);
+public record AdminResource(Tenants tenants) {
 
-  private final Tenants tenants;
+  record RoleChoice(
+      @Omittable(
+              "owner: everything; admin: all but deleting the project and changing owners; viewer: read. Default admin.")
+          @Default("admin")
+          Role role) {}
 
-  public AdminResource(Tenants tenants) {
-    this.tenants = tenants;
-  }
-
-  public Reply list(Call call, Project project) {
-    new Parameters(call.search()).failIfAnythingIsWrong();
-    return Reply.ok(new Page<>(project.getSpec().admins(), null));
+  @Route(value = "GET /v2/projects/:id/admins", like = "member.list")
+  @Route.Doc("List a project's keys and roles.")
+  Page<Admin> listAdmins(Project project, Parameters.None query) {
+    return new Page<>(project.getSpec().admins(), null);
   }
 
   /** Adds one, or changes the role. */
-  public Reply put(Call call, Project project) {
-    var fields = new Fields(call.body());
-    var role = fields.choice("role", ROLES).orElse(Role.ADMIN);
-    fields.failIfAnythingIsWrong();
+  @Route(value = "PUT /v2/projects/:id/admins/:key", like = "member.put")
+  @Route.Doc("Give a key a role.")
+  @Route.Refuses(409)
+  Admin putAdmin(Call call, Project project, RoleChoice body) {
     var key = key(call);
     var operations = operations(call, project);
-    var wanted = new Admin(key, role);
+    var wanted = new Admin(key, body.role());
     operations.putMember(wanted);
-    return Reply.ok(
-        operations.members().stream()
-            .filter(member -> member.identityKey().equals(key))
-            .findFirst()
-            .orElse(wanted));
+    return operations.members().stream()
+        .filter(member -> member.identityKey().equals(key))
+        .findFirst()
+        .orElse(wanted);
   }
 
-  public Reply delete(Call call, Project project) {
+  @Route(value = "DELETE /v2/projects/:id/admins/:key", like = "member.remove")
+  @Route.Doc("Remove a key's role. The last owner cannot be removed.")
+  @Route.Refuses(409)
+  Removed removeAdmin(Call call, Project project) {
     var key = key(call);
     operations(call, project).removeMember(key);
-    return Reply.ok(Map.of("removed", key));
+    return new Removed(key);
   }
 
   /** Refuses a token. */

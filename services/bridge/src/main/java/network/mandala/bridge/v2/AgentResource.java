@@ -1,5 +1,7 @@
 package network.mandala.bridge.v2;
 
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Size;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -13,36 +15,43 @@ import network.mandala.bridge.tenant.Tenants;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.format.Formats;
 import network.mandala.crds.project.Project;
+import network.mandala.crds.reference.SecretKey;
 import network.mandala.manifest.SecretVariable;
-import network.mandala.runtime.http.Reply;
 import network.mandala.tenant.api.error.TenantError;
 
 /** The agents of a project. */
-public final class AgentResource {
-  private final ProjectStore projects;
+public record AgentResource(
+    ProjectStore projects, Tenants tenants, AgentSecrets secrets, SignedTokens signedTokens) {
 
   /** In place of an id: what was deployed last. */
   private static final String NEWEST = "newest";
 
-  private static final int MAX_RELEASE = 63;
   private static final int MAX_NAME = 40;
   private static final int MAX_SECRETS = 200;
 
-  private final Tenants tenants;
-  private final AgentSecrets secrets;
-  private final SignedTokens signedTokens;
+  record Restarted(@JsonPropertyDescription("The restarted agent.") String restarted) {}
 
-  public AgentResource(
-      ProjectStore projects, Tenants tenants, AgentSecrets secrets, SignedTokens signedTokens) {
-    this.projects = projects;
-    this.tenants = tenants;
-    this.secrets = secrets;
-    this.signedTokens = signedTokens;
-  }
+  record Rollback(
+      @Size(max = 63) @JsonPropertyDescription("A release's number or ID, or `newest`.")
+          String release) {}
 
-  /** By name. */
-  public Reply list(Call call, Project project) {
-    var in = new Parameters(call.search());
+  record RolledBack(
+      @JsonPropertyDescription("The agent.") String agent,
+      @JsonPropertyDescription("The requested release ID, or newest.") String release) {}
+
+  record SecretValues(
+      @JsonPropertyDescription("Values by variable name, at most 128 KiB each.")
+          Map<String, String> values) {}
+
+  record SecretEnv(
+      @JsonPropertyDescription("Secret references by variable name.")
+          Map<String, SecretKey> secretEnv) {}
+
+  record BuildLog(@JsonPropertyDescription("Last lines of each step.") String text) {}
+
+  @Route(value = "GET /v2/projects/:id/agents", like = "agent.list")
+  @Route.Doc("List agents by name.")
+  Page<AgentView> listAgents(Call call, Project project, Parameters<Parameters.None> in) {
     var wanted = Page.Wanted.read(in, signedTokens, "agents " + call.variable("id"));
     in.failIfAnythingIsWrong();
     var found =
@@ -51,37 +60,42 @@ public final class AgentResource {
             .sorted(Comparator.comparing(AgentResource::name))
             .limit(wanted.limit() + 1L)
             .toList();
-    return Reply.ok(wanted.of(found, AgentResource::name, AgentView::of));
+    return wanted.of(found, AgentResource::name, AgentView::of);
   }
 
-  public Reply get(Call call, Project project) {
-    new Parameters(call.search()).failIfAnythingIsWrong();
-    return Reply.ok(AgentView.of(agent(call, project)));
+  @Route(value = "GET /v2/projects/:id/agents/:agent", like = "agent.get")
+  @Route.Doc("Get an agent.")
+  AgentView getAgent(Call call, Project project, Parameters.None query) {
+    return AgentView.of(agent(call, project));
   }
 
   /** Nothing is built; the pods are replaced one after the other. */
-  public Reply restart(Call call, Project project) {
-    new Fields(call.body()).failIfAnythingIsWrong();
+  @Route(value = "POST /v2/projects/:id/agents/:agent/restart", like = "agent.restart")
+  @Route.Doc("Restart an agent's pods.")
+  @Route.Success(status = 202, text = "The restart has begun.")
+  @Route.Refuses(409)
+  Restarted restartAgent(Call call, Project project, Empty body) {
     var agent = agent(call, project);
     if (agent.getSpec().suspend()) {
       throw Problem.of(ProblemType.CONFLICT, "The agent is suspended and has no pods");
     }
     tenants.of(call, project).agents().restart(name(agent));
-    return Reply.json(202, Map.of("restarted", name(agent)));
+    return new Restarted(name(agent));
   }
 
-  /** An earlier release with its own image and variables, until something is deployed. */
-  public Reply rollback(Call call, Project project) {
-    var in = new Fields(call.body());
-    in.require("release");
-    var release = in.text("release", MAX_RELEASE).orElse("");
-    in.failIfAnythingIsWrong();
+  @Route(value = "POST /v2/projects/:id/agents/:agent/rollback", like = "agent.rollback")
+  @Route.Doc(
+      "Roll back to an earlier release. Uses that release's image and variables, until the next deployment.")
+  @Route.Success(status = 202, text = "The rollout has begun.")
+  @Route.Refuses(409)
+  RolledBack rollbackAgent(Call call, Project project, Rollback body) {
+    var release = body.release();
     var agent = agent(call, project);
     if (!release.equals(NEWEST)) {
       requireKnown(agent, release);
     }
     tenants.of(call, project).agents().rollback(name(agent), release);
-    return Reply.json(202, Map.of("agent", name(agent), "release", release));
+    return new RolledBack(name(agent), release);
   }
 
   private static void requireKnown(Agent agent, String release) {
@@ -100,31 +114,26 @@ public final class AgentResource {
     }
   }
 
-  /** There need not be such an agent yet: what is deployed next names them. */
-  public Reply keepSecrets(Call call, Project project) {
+  @Route(value = "POST /v2/projects/:id/agents/:agent/secrets", like = "variable.set")
+  @Route.Doc(
+      "Store secret variables. Values cannot be read back. The agent need not exist yet. They take effect when a deployed manifest refers to them in `env`: `\"TOKEN\": {\"secret\": {\"name\": ..., \"key\": ...}}`.")
+  @Route.Success(status = 201, text = "Stored.")
+  @Route.Refuses(409)
+  SecretEnv keepSecrets(Call call, Project project, Fields<SecretValues> in) {
     var name = call.variable("agent");
-    var in = new Fields(call.body());
-    in.require("values");
     var variables = variables(in, name);
     if (!name.matches(Formats.NAME) || name.length() > MAX_NAME) {
       in.wrong("agent", "is not a valid agent name");
     }
     in.failIfAnythingIsWrong();
-    return Reply.json(201, Map.of("secretEnv", secrets.keep(project, variables)));
+    return new SecretEnv(secrets.keep(project, variables));
   }
 
-  private static List<SecretVariable> variables(Fields in, String agent) {
+  private static List<SecretVariable> variables(Fields<SecretValues> in, String agent) {
     var variables = new ArrayList<SecretVariable>();
-    if (!in.value("values").isObject()) {
-      in.wrong("values", "must be an object");
-    }
-    for (var value : in.value("values").properties()) {
-      if (!value.getValue().isTextual()) {
-        in.wrong("values/" + Fields.shortened(value.getKey()), "must be a string");
-        continue;
-      }
+    for (var value : in.collect().values().entrySet()) {
       try {
-        variables.add(new SecretVariable(agent, value.getKey(), value.getValue().textValue()));
+        variables.add(new SecretVariable(agent, value.getKey(), value.getValue()));
       } catch (IllegalArgumentException e) {
         in.wrong("values/" + Fields.shortened(value.getKey()), "is invalid: " + e.getMessage());
       }
@@ -136,27 +145,29 @@ public final class AgentResource {
   }
 
   /** Of the running build, or else the last one. */
-  public Reply buildLog(Call call, Project project) {
-    new Parameters(call.search()).failIfAnythingIsWrong();
+  @Route(value = "GET /v2/projects/:id/agents/:agent/build-log", like = "log.build")
+  @Route.Doc("Get the last build log.")
+  @Route.Success(text = "The log, with credentials redacted.")
+  BuildLog getBuildLog(Call call, Project project, Parameters.None query) {
     var agent = agent(call, project);
-    return Reply.ok(
-        Map.of(
-            "text",
-            TenantError.ifFound(() -> tenants.of(call, project).logs().build(name(agent)))
-                .orElseThrow(
-                    () ->
-                        Problem.of(
-                            ProblemType.NOT_FOUND,
-                            ("Agent %s has no finished build: it uses a prebuilt image, or is still being "
-                                    + "built")
-                                .formatted(name(agent))))));
+    return new BuildLog(
+        TenantError.ifFound(() -> tenants.of(call, project).logs().build(name(agent)))
+            .orElseThrow(
+                () ->
+                    Problem.of(
+                        ProblemType.NOT_FOUND,
+                        ("Agent %s has no finished build: it uses a prebuilt image, or is still being "
+                                + "built")
+                            .formatted(name(agent)))));
   }
 
-  /** Starts deleting the agent and its data. */
-  public Reply delete(Call call, Project project) {
+  @Route(value = "DELETE /v2/projects/:id/agents/:agent", like = "agent.delete")
+  @Route.Doc("Delete an agent with its pods and its address, and keep its data for a while.")
+  @Route.Success(status = 202, text = "Deletion has started.")
+  Removed deleteAgent(Call call, Project project) {
     var agent = agent(call, project);
     tenants.of(call, project).agents().delete(name(agent));
-    return Reply.json(202, Map.of("removed", name(agent)));
+    return new Removed(name(agent));
   }
 
   private Agent agent(Call call, Project project) {

@@ -1,6 +1,7 @@
 package network.mandala.bridge.v2;
 
-import java.util.Map;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Size;
 import network.mandala.access.AccessApi;
 import network.mandala.bridge.access.AgentSignIns;
 import network.mandala.bridge.access.SignInHosts;
@@ -9,20 +10,28 @@ import network.mandala.bridge.project.ProjectStore;
 import network.mandala.bridge.route.Call;
 import network.mandala.crds.agent.Access;
 import network.mandala.crds.project.Project;
-import network.mandala.runtime.http.Reply;
 
 /** Sends a member's signed-in browser on to an agent. */
 public record AgentSignInResource(ProjectStore projects, AgentSignIns signIns) {
-  private static final int LONGEST_HOST = 253;
-  private static final int LONGEST_STATE = 512;
 
-  public Reply create(Call call, Project project) {
-    var fields = new Fields(call.body());
-    fields.require("host");
-    fields.require("state");
-    var givenHost = fields.text("host", LONGEST_HOST);
-    var state = fields.text("state", LONGEST_STATE);
-    fields.failIfAnythingIsWrong();
+  record NewAgentSignIn(
+      @Size(max = 253)
+          @JsonPropertyDescription("The agent's own host or a verified domain, without a port.")
+          String host,
+      @Size(max = 512) @JsonPropertyDescription("From the redirect to the console.")
+          String state) {}
+
+  record AgentSignIn(
+      @JsonPropertyDescription("Where the browser goes next. Valid once, for 60 seconds.")
+          String url) {}
+
+  @Route(value = "POST /v2/projects/:id/agents/:agent/sign-in", like = "agent.get")
+  @Route.Doc("Sign a browser in to an agent. Needs a member's session.")
+  @Route.Success(status = 201)
+  @Route.Refuses(
+      value = 409,
+      when = "The agent has no sign-in, or the host is not verifiably the agent's.")
+  WithHeader<AgentSignIn> signInToAgent(Call call, Project project, NewAgentSignIn body) {
     if (call.session() == null) {
       throw Problem.of(
           ProblemType.FORBIDDEN,
@@ -38,7 +47,7 @@ public record AgentSignInResource(ProjectStore projects, AgentSignIns signIns) {
           ProblemType.CONFLICT,
           "The agent %s has no sign-in, because its access is not members".formatted(name));
     }
-    var host = givenHost.orElseThrow();
+    var host = body.host();
     var origin =
         SignInHosts.originOf(agent, host)
             .orElseThrow(
@@ -49,8 +58,7 @@ public record AgentSignInResource(ProjectStore projects, AgentSignIns signIns) {
                                 + " from its page, or check the domain's TXT record")
                             .formatted(Fields.shortened(host), name)));
     var target = new AccessApi.Target(project.getMetadata().getName(), name, host);
-    var code = signIns.createCode(call.session(), target, state.orElseThrow());
-    return Reply.json(201, Map.of("url", origin + AccessApi.SIGN_IN_PATH + "?code=" + code))
-        .with("cache-control", "no-store");
+    var code = signIns.createCode(call.session(), target, body.state());
+    return WithHeader.noStore(new AgentSignIn(origin + AccessApi.SIGN_IN_PATH + "?code=" + code));
   }
 }

@@ -1,6 +1,6 @@
 package network.mandala.bridge.v2;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 import java.util.Map;
@@ -11,34 +11,34 @@ import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.agent.Release;
 import network.mandala.crds.condition.StatusConditions;
 import network.mandala.crds.reference.SecretKey;
+import network.mandala.tenant.api.schema.Omittable;
+import network.mandala.tenant.api.schema.OneOf;
 
-/**
- * An agent, as it is shown. Nothing of its environment is in it.
- *
- * @param ready serving, with no rollout in progress
- * @param release the one that serves; null: none yet
- * @param pinned the release that it is held at; null: none
- * @param secretEnv where its secrets are, by the names of their variables
- */
-@JsonInclude(JsonInclude.Include.NON_NULL)
+/** An agent, as it is shown. Nothing of its environment is in it. */
 record AgentView(
-    String name,
-    boolean ready,
-    boolean suspended,
-    String url,
-    String frontendUrl,
-    String image,
-    String release,
-    String pinned,
-    Map<String, SecretKey> secretEnv,
-    int replicas,
-    int readyReplicas,
-    List<Release> releases,
-    List<ConditionView> conditions,
-    String createdAt) {
+    @JsonPropertyDescription("Unique in its project.") String name,
+    @JsonPropertyDescription("Serving, with no rollout in progress.") boolean ready,
+    @JsonPropertyDescription("No pods or routes; data is kept.") boolean suspended,
+    @Omittable("Agent URL.") String url,
+    @Omittable("Frontend URL.") String frontendUrl,
+    @Omittable("Image, by digest.") String image,
+    @Omittable("Current release.") String release,
+    @Omittable("Pinned release.") String pinned,
+    @JsonPropertyDescription("Secret references by variable name.")
+        Map<String, SecretKey> secretEnv,
+    @JsonPropertyDescription("Pods.") int replicas,
+    @JsonPropertyDescription("Ready pods.") int readyReplicas,
+    @JsonPropertyDescription("Newest first.") List<Release> releases,
+    @JsonPropertyDescription("Status conditions.") List<ConditionView> conditions,
+    @Omittable("Creation time.") String createdAt) {
 
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  record ConditionView(String type, String status, String reason, String message, String since) {
+  record ConditionView(
+      @JsonPropertyDescription("Condition type; Ready summarizes the others.") String type,
+      @JsonPropertyDescription("Condition status.") @OneOf({"True", "False", "Unknown"})
+          String status,
+      @Omittable("Machine-readable cause.") String reason,
+      @Omittable("Cause and remedy.") String message,
+      @Omittable("Last transition time.") String since) {
     static ConditionView of(Condition condition) {
       return new ConditionView(
           condition.getType(),

@@ -1,10 +1,13 @@
 package network.mandala.bridge.v2;
 
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
+import io.fabric8.generator.annotation.Size;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import network.mandala.access.AccessApi;
@@ -20,7 +23,6 @@ import network.mandala.crds.agent.CallPrice;
 import network.mandala.crds.project.Project;
 import network.mandala.http.Json;
 import network.mandala.identity.Sha256;
-import network.mandala.runtime.http.Reply;
 import network.mandala.tenant.api.ProjectApi;
 
 /**
@@ -32,22 +34,32 @@ public record AllowanceResource(
     AgentSignIns signIns,
     SignedTokens tokens,
     Clock clock) {
-  private static final int LONGEST_NAME = 63;
-  private static final int LONGEST_HOST = 253;
-  private static final int LONGEST_STATE = 512;
   private static final int ID_BYTES = 16;
 
-  public Reply create(Call call, Project payer) {
-    var fields = new Fields(call.body());
-    var target =
-        new Target(
-            text(fields, "project", LONGEST_NAME),
-            text(fields, "agent", LONGEST_NAME),
-            text(fields, "host", LONGEST_HOST));
-    var state = text(fields, "state", LONGEST_STATE);
-    long maxPriceSatoshis = satoshis(fields, "maxPriceSatoshis");
-    long budgetSatoshis = satoshis(fields, "budgetSatoshis");
-    fields.failIfAnythingIsWrong();
+  record NewAllowance(
+      @Size(max = 63) @JsonPropertyDescription("The agent's project.") String project,
+      @Size(max = 63) @JsonPropertyDescription("Its name.") String agent,
+      @Size(max = 253) @JsonPropertyDescription("Where the browser calls it.") String host,
+      @Size(max = 512) @JsonPropertyDescription("As the agent's host sent it.") String state,
+      @Min(1) @Max(CallPrice.MAX_SATOSHIS) @JsonPropertyDescription("For one call.")
+          long maxPriceSatoshis,
+      @Min(1) @Max(CallPrice.MAX_SATOSHIS) @JsonPropertyDescription("For all calls.")
+          long budgetSatoshis) {}
+
+  record AllowanceView(
+      @JsonPropertyDescription("Where the browser goes next. Valid once, for 60 seconds.")
+          String url,
+      @JsonPropertyDescription("`key.revoke` ends the allowance.") long keyId,
+      String expiresAt) {}
+
+  @Route(value = "POST /v2/projects/:id/allowances", like = "key.create")
+  @Route.Doc(
+      "Let a browser pay an agent. Needs a recent session of an admin of the project that pays.")
+  @Route.Header(text = IdempotencyKey.SAME_RESULT)
+  @Route.Success(status = 201)
+  @Route.Refuses(value = 409, when = "The agent is on another network, or the month is ending.")
+  WithHeader<AllowanceView> createAllowance(Call call, Project payer, NewAllowance body) {
+    var target = new Target(body.project(), body.agent(), body.host());
     if (call.session() == null) {
       throw Problem.of(
           ProblemType.FORBIDDEN,
@@ -61,15 +73,14 @@ public record AllowanceResource(
             .credentials()
             .createKey(
                 "browser at " + target.agent(),
-                budgetSatoshis,
+                body.budgetSatoshis(),
                 0,
                 lifetimeSeconds(),
-                maxPriceSatoshis,
+                body.maxPriceSatoshis(),
                 List.of(target.project() + "/" + target.agent()));
-    var code = signIns.createCode(call.session(), target, state, allowance);
+    var code = signIns.createCode(call.session(), target, body.state(), allowance);
     var url = origin + AccessApi.SIGN_IN_PATH + "?code=" + code;
-    return Reply.json(201, Map.of("url", url, "keyId", key.id(), "expiresAt", key.expiresAt()))
-        .with("cache-control", "no-store");
+    return WithHeader.noStore(new AllowanceView(url, key.id(), key.expiresAt()));
   }
 
   /** A stranger gets one answer for all that is not for sale, and so learns of no other agent. */
@@ -115,19 +126,5 @@ public record AllowanceResource(
           "An allowance ends with its month, and this month is ending. Try again in a minute");
     }
     return seconds;
-  }
-
-  private static String text(Fields fields, String name, int longest) {
-    fields.require(name);
-    return fields.text(name, longest).orElse("");
-  }
-
-  private static long satoshis(Fields fields, String name) {
-    var value = fields.value(name);
-    long satoshis = value.isIntegralNumber() && value.canConvertToLong() ? value.longValue() : 0;
-    if (satoshis < 1 || satoshis > CallPrice.MAX_SATOSHIS) {
-      fields.wrong(name, "must be a whole number from 1 to " + CallPrice.MAX_SATOSHIS);
-    }
-    return satoshis;
   }
 }

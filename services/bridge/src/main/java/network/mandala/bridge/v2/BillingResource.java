@@ -1,13 +1,10 @@
 package network.mandala.bridge.v2;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.Locale;
-import java.util.Map;
+import java.time.Instant;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import network.mandala.accounting.money.EntryKind;
 import network.mandala.accounting.money.Satoshis;
 import network.mandala.bridge.route.Call;
@@ -18,33 +15,18 @@ import network.mandala.ledger.account.Funds;
 import network.mandala.ledger.journal.Entry;
 import network.mandala.ledger.journal.EntryQuery;
 import network.mandala.ledger.project.UnknownProject;
-import network.mandala.runtime.http.Reply;
+import network.mandala.tenant.api.schema.Omittable;
+import network.mandala.tenant.api.schema.OneOf;
 
 /** A project's balance and ledger entries. */
-public final class BillingResource {
-  private static final Map<String, EntryKind> KINDS =
-      Arrays.stream(EntryKind.values())
-          .collect(Collectors.toMap(BillingResource::word, Function.identity()));
+public record BillingResource(Ledger ledger, SignedTokens signedTokens) {
 
-  private final Ledger ledger;
-  private final SignedTokens signedTokens;
-
-  public BillingResource(Ledger ledger, SignedTokens signedTokens) {
-    this.ledger = ledger;
-    this.signedTokens = signedTokens;
-  }
-
-  /**
-   * A balance.
-   *
-   * @param satoshis can be spent; negative: is owed
-   * @param held is reserved
-   * @param satoshisPerHour null: nothing was used in the last hour
-   * @param runwaySeconds how long it lasts; null without a rate
-   */
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  private record FundsView(
-      long satoshis, long held, Long satoshisPerHour, Long runwaySeconds, String changedAt) {
+  record FundsView(
+      @JsonPropertyDescription("Available satoshis; negative is debt.") long satoshis,
+      @JsonPropertyDescription("Reserved satoshis.") long held,
+      @Omittable("Usage in the last hour, if any.") Long satoshisPerHour,
+      @Omittable("Time left at this rate.") Long runwaySeconds,
+      @Omittable("Last change, if any.") String changedAt) {
     static FundsView of(Funds funds) {
       return new FundsView(
           funds.balance().value(),
@@ -56,20 +38,20 @@ public final class BillingResource {
   }
 
   /** One posting. */
-  private record EntryView(
-      long id,
-      String at,
-      String kind,
-      long satoshis,
-      long balanceAfter,
-      String reason,
-      String actor,
-      String key) {
+  record EntryView(
+      @JsonPropertyDescription("Increases with every entry.") long id,
+      @JsonPropertyDescription("Time.") @JsonProperty("at") String postedAt,
+      @JsonPropertyDescription("Kind of entry.") @OneOf(namesOf = EntryKind.class) String kind,
+      @JsonPropertyDescription("Change of the balance; negative for debits.") long satoshis,
+      @JsonPropertyDescription("Resulting balance.") long balanceAfter,
+      @JsonPropertyDescription("Description.") String reason,
+      @JsonPropertyDescription("Who posted it.") String actor,
+      @JsonPropertyDescription("Idempotency key.") String key) {
     static EntryView of(Entry entry) {
       return new EntryView(
           entry.id(),
           entry.at().toString(),
-          word(entry.kind()),
+          Member.word(entry.kind()),
           entry.amount().value(),
           entry.balanceAfter().value(),
           entry.reason(),
@@ -78,41 +60,43 @@ public final class BillingResource {
     }
   }
 
-  public Reply balance(Call call, Project project) {
-    new Parameters(call.search()).failIfAnythingIsWrong();
+  record EntryFilter(
+      @Omittable("Filter by this value.") @OneOf(namesOf = EntryKind.class) EntryKind kind,
+      @Omittable("At this time or later.") Instant from,
+      @Omittable("Before this time.") Instant to) {}
+
+  @Route(value = "GET /v2/projects/:id/balance", like = "billing.balance")
+  @Route.Doc("Get the balance.")
+  FundsView getBalance(Project project, Parameters.None query) {
     try {
-      return Reply.ok(FundsView.of(ledger.accounts().funds(account(project))));
+      return FundsView.of(ledger.accounts().funds(account(project)));
     } catch (UnknownProject notYet) {
-      return Reply.ok(new FundsView(0, 0, null, null, null));
+      return new FundsView(0, 0, null, null, null);
     }
   }
 
-  /** The newest first. */
-  public Reply entries(Call call, Project project) {
-    var in = new Parameters(call.search());
+  @Route(value = "GET /v2/projects/:id/billing", like = "billing.entries")
+  @Route.Doc("List ledger entries, newest first.")
+  Page<EntryView> listEntries(Call call, Project project, Parameters<EntryFilter> in) {
     var wanted = Page.Wanted.read(in, signedTokens, "billing " + call.variable("id"));
-    var kind = in.choice("kind", KINDS);
-    var from = in.time("from");
-    var to = in.time("to");
-    in.failIfAnythingIsWrong();
+    var filter = in.read();
     var query = EntryQuery.latest(wanted.limit() + 1);
-    if (kind.isPresent()) {
-      query = query.kinds(Set.of(kind.get()));
+    if (filter.kind() != null) {
+      query = query.kinds(Set.of(filter.kind()));
     }
-    if (from.isPresent()) {
-      query = query.from(from.get());
+    if (filter.from() != null) {
+      query = query.from(filter.from());
     }
-    if (to.isPresent()) {
-      query = query.to(to.get());
+    if (filter.to() != null) {
+      query = query.to(filter.to());
     }
     if (wanted.after().isPresent()) {
       query = query.before(Long.parseLong(wanted.after().get()));
     }
-    return Reply.ok(
-        wanted.of(
-            ledger.journal().entries(account(project), query),
-            entry -> String.valueOf(entry.id()),
-            EntryView::of));
+    return wanted.of(
+        ledger.journal().entries(account(project), query),
+        entry -> String.valueOf(entry.id()),
+        EntryView::of);
   }
 
   /** The ledger uses the project's original ID. */
@@ -121,9 +105,5 @@ public final class BillingResource {
     return status == null || status.projectId() == null
         ? project.getMetadata().getName()
         : status.projectId();
-  }
-
-  private static String word(EntryKind kind) {
-    return kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

@@ -1,9 +1,11 @@
 package network.mandala.bridge.v2;
 
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import network.mandala.bridge.deploy.JdbiDeployments;
@@ -48,10 +50,19 @@ public final class DeploymentEvents {
     this.clock = clock;
   }
 
-  public Reply stream(IncomingRequest request, Map<String, String> variables) {
-    var in = new Parameters(request.search());
-    var token = in.text("token").orElse("");
-    in.failIfAnythingIsWrong();
+  record Permission(@JsonPropertyDescription("From `eventsUrl`.") String token) {}
+
+  @Route(value = "GET /v2/projects/:id/deployments/:deployment/events", open = true)
+  @Route.Doc("Stream a deployment's progress.")
+  @Route.Header(name = "Last-Event-ID", text = "Last event received.")
+  @Route.Success(
+      text =
+          "Events `log` (data: at, message; with an id) and `state` (data: state, message, url). The stream ends with the deployment or after some seconds; resume with Last-Event-ID.",
+      media = "text/event-stream")
+  @Route.Refuses({400, 403})
+  Reply streamDeployment(
+      IncomingRequest request, Map<String, String> variables, Parameters<Permission> query) {
+    var token = Objects.toString(query.read().token(), "");
     var project = variables.get("id");
     var id = variables.get("deployment");
     if (!addresses.isOurs(project, id, token)) {

@@ -1,6 +1,6 @@
 package network.mandala.bridge.v2;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.time.Clock;
 import java.util.Comparator;
 import java.util.Optional;
@@ -12,67 +12,55 @@ import network.mandala.bridge.route.Call;
 import network.mandala.bridge.session.SignedTokens;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.project.Project;
-import network.mandala.runtime.http.Reply;
+import network.mandala.tenant.api.schema.Omittable;
 
 /** The deployments of a project. */
-public final class DeploymentResource {
-  private final Deployments deployments;
-  private final JdbiDeployments store;
-  private final ProjectStore projects;
-  private final EventAddress addresses;
-  private final SignedTokens signedTokens;
-  private final Clock clock;
+public record DeploymentResource(
+    Deployments deployments,
+    JdbiDeployments store,
+    ProjectStore projects,
+    SignedTokens signedTokens,
+    Clock clock) {
 
-  public DeploymentResource(
-      Deployments deployments,
-      JdbiDeployments store,
-      ProjectStore projects,
-      SignedTokens signedTokens,
-      Clock clock) {
-    this.deployments = deployments;
-    this.store = store;
-    this.projects = projects;
-    this.addresses = new EventAddress(signedTokens, clock);
-    this.signedTokens = signedTokens;
-    this.clock = clock;
-  }
+  record DeploymentView(
+      @JsonPropertyDescription("ID used in paths.") String id,
+      @JsonPropertyDescription(
+              "OPEN: awaiting the upload; EXPIRED: no upload in time; ACCEPTED: uploaded; ROLLING_OUT: building or rolling out; READY: serving; FAILED: the owner must act; SUPERSEDED: replaced by a later one.")
+          DeploymentProgress.State state,
+      @JsonPropertyDescription("Progress, or what to do.") String message,
+      @Omittable("Agent URL.") String url,
+      @Omittable("Target agent. Unset before the upload.") String agent,
+      @JsonPropertyDescription("Who created it.") String createdBy,
+      @JsonPropertyDescription("Creation time.") String createdAt,
+      @JsonPropertyDescription("Upload deadline.") String expiresAt,
+      @Omittable(
+              "POST a gzipped tar with an agent-manifest.json here, as application/octet-stream. The URL grants access. Returned only on creation. With `?deleteData=false`, an upload that would drop a volume or database gets 409; `true` drops it on purpose.")
+          String uploadUrl,
+      @JsonPropertyDescription("Relative URL of the progress stream. Grants access for one hour.")
+          String eventsUrl) {}
 
-  /**
-   * A deployment, as it is shown.
-   *
-   * @param agent null: nothing was uploaded
-   * @param uploadUrl null except to the one who opened it, once
-   * @param eventsUrl tells what happens, to whoever has it, for an hour
-   */
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  private record View(
-      String id,
-      DeploymentProgress.State state,
-      String message,
-      String url,
-      String agent,
-      String createdBy,
-      String createdAt,
-      String expiresAt,
-      String uploadUrl,
-      String eventsUrl) {}
-
-  public Reply create(Call call, Project project) {
-    new Fields(call.body()).failIfAnythingIsWrong();
+  @Route(value = "POST /v2/projects/:id/deployments", like = "push.apply", onceStarted = true)
+  @Route.Doc("Create a deployment and its upload URL.")
+  @Route.Header(text = IdempotencyKey.SAME_RESULT)
+  @Route.Success(status = 201, text = "Ready for the upload.")
+  @Route.Refuses({409, 429})
+  WithHeader<DeploymentView> createDeployment(Call call, Project project, Fields<Empty> body) {
+    V2Access.requireCreatedHere(project);
+    body.read();
     var opened =
         IdempotencyKey.of(call)
             .map(key -> deployments.openOnce(project, call.actor(), key))
             .orElseGet(() -> deployments.open(project, call.actor()));
     var deployment = opened.deployment();
-    return Reply.json(201, view(deployment, project, opened.url()))
-        .with(
-            "location",
-            "/v2/projects/%s/deployments/%s".formatted(deployment.project(), deployment.id()));
+    return new WithHeader<>(
+        view(deployment, project, opened.url()),
+        "location",
+        "/v2/projects/%s/deployments/%s".formatted(deployment.project(), deployment.id()));
   }
 
-  /** The newest first. */
-  public Reply list(Call call, Project project) {
-    var in = new Parameters(call.search());
+  @Route(value = "GET /v2/projects/:id/deployments", like = "agent.list")
+  @Route.Doc("List deployments, newest first.")
+  Page<DeploymentView> listDeployments(Call call, Project project, Parameters<Parameters.None> in) {
     var wanted = Page.Wanted.read(in, signedTokens, "deployments " + call.variable("id"));
     in.failIfAnythingIsWrong();
     var after = wanted.after().orElse("");
@@ -82,12 +70,13 @@ public final class DeploymentResource {
             .sorted(Comparator.comparing(DeploymentResource::place).reversed())
             .limit(wanted.limit() + 1L)
             .toList();
-    return Reply.ok(
-        wanted.of(found, DeploymentResource::place, deployment -> view(deployment, project, null)));
+    return wanted.of(
+        found, DeploymentResource::place, deployment -> view(deployment, project, null));
   }
 
-  public Reply get(Call call, Project project) {
-    new Parameters(call.search()).failIfAnythingIsWrong();
+  @Route(value = "GET /v2/projects/:id/deployments/:deployment", like = "agent.get")
+  @Route.Doc("Get a deployment.")
+  DeploymentView getDeployment(Call call, Project project, Parameters.None query) {
     var id = call.variable("deployment");
     var deployment =
         store
@@ -99,12 +88,12 @@ public final class DeploymentResource {
                         ProblemType.NOT_FOUND,
                         "There is no deployment %s in this project"
                             .formatted(Fields.shortened(id))));
-    return Reply.ok(view(deployment, project, null));
+    return view(deployment, project, null);
   }
 
-  private View view(ReleaseRequest deployment, Project project, String uploadUrl) {
+  private DeploymentView view(ReleaseRequest deployment, Project project, String uploadUrl) {
     var progress = DeploymentProgress.of(deployment, agent(deployment, project), clock.instant());
-    return new View(
+    return new DeploymentView(
         deployment.id(),
         progress.state(),
         progress.message(),
@@ -114,7 +103,7 @@ public final class DeploymentResource {
         deployment.createdAt().toString(),
         deployment.expiresAt().toString(),
         uploadUrl,
-        addresses.of(deployment));
+        new EventAddress(signedTokens, clock).of(deployment));
   }
 
   private Optional<Agent> agent(ReleaseRequest deployment, Project project) {

@@ -1,27 +1,37 @@
 package network.mandala.bridge.v2;
 
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import network.mandala.bridge.route.Routes;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.deposit.JdbiDeposits;
-import network.mandala.runtime.http.Reply;
+import network.mandala.ledger.deposit.PaymentFinding;
+import network.mandala.tenant.api.view.DepositView;
 import network.mandala.tenant.service.DepositViews;
 import network.mandala.wallet.deposit.PaymentCheck;
 
 /** A project's address for anyone who wants to pay, and the provider's payment check. */
 public record DepositResource(Ledger ledger, PaymentCheck check) {
-  private static final String CHECK = "/v2/provider/payments/check";
 
-  public void addTo(Routes routes, V2Access access) {
-    routes
-        .open("GET", "/v2/projects/:id/deposit", (_, variables) -> get(variables.get("id")))
-        .signed("POST", CHECK, access.provider(_ -> Reply.ok(Map.of("findings", check.run()))))
-        .reading(CHECK);
+  record PaymentCheckView(
+      @JsonPropertyDescription("A finding's `remedy` is empty if all is well.")
+          List<PaymentFinding> findings) {}
+
+  @Route(value = "POST /v2/provider/payments/check", reads = true)
+  @Route.Doc("Ask each payment service whether it works.")
+  @Route.Refuses({429, 503})
+  PaymentCheckView checkPayments() {
+    return new PaymentCheckView(check.run());
   }
 
   /** It does not mark the address as awaited, or strangers could crowd out those who wait. */
-  private Reply get(String nameOrId) {
+  @Route(value = "GET /v2/projects/:id/deposit", open = true)
+  @Route.Doc("Get the address that tops up a project. The path may have its name or its ID.")
+  @Route.Refuses(value = 404, when = "No such project has an address.")
+  @Route.Refuses({429, 503})
+  DepositView getDeposit(Map<String, String> variables) {
+    var nameOrId = variables.get("id");
     var deposits = new JdbiDeposits(ledger.database());
     // The ID first, so that no name can stand in for another project's ID.
     return Optional.of(nameOrId)
@@ -31,7 +41,7 @@ public record DepositResource(Ledger ledger, PaymentCheck check) {
             project ->
                 deposits
                     .findAddress(project.projectId())
-                    .map(address -> Reply.ok(DepositViews.load(deposits, project, address))))
+                    .map(address -> DepositViews.load(deposits, project, address)))
         .orElseThrow(
             () ->
                 Problem.of(

@@ -1,49 +1,57 @@
 package network.mandala.bridge.v2;
 
-import java.util.Locale;
-import java.util.Map;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Default;
 import network.mandala.bridge.domain.DomainClaims;
 import network.mandala.bridge.domain.ProjectDomain;
 import network.mandala.bridge.route.Call;
 import network.mandala.crds.agent.DomainTarget;
 import network.mandala.crds.project.Project;
-import network.mandala.runtime.http.Reply;
+import network.mandala.tenant.api.schema.Omittable;
+import network.mandala.tenant.api.schema.OneOf;
 
 /** The custom domains of a project. */
-public final class DomainResource {
-  private static final Map<String, DomainTarget> TARGETS =
-      Map.of("agent", DomainTarget.AGENT, "frontend", DomainTarget.FRONTEND);
+public record DomainResource(DomainClaims claims) {
 
-  private final DomainClaims claims;
+  record DomainChoice(
+      @Omittable("Target component. Default agent.")
+          @OneOf(namesOf = DomainTarget.class)
+          @Default("agent")
+          DomainTarget leadsTo) {}
 
-  public DomainResource(DomainClaims claims) {
-    this.claims = claims;
-  }
-
-  private record View(String host, String leadsTo) {
-    static View of(ProjectDomain domain) {
-      return new View(domain.host(), domain.target().name().toLowerCase(Locale.ROOT));
+  record DomainView(
+      @JsonPropertyDescription("The host name.") String host,
+      @JsonPropertyDescription("Target component.") @OneOf(namesOf = DomainTarget.class)
+          String leadsTo) {
+    static DomainView of(ProjectDomain domain) {
+      return new DomainView(domain.host(), Member.word(domain.target()));
     }
   }
 
-  public Reply list(Call call, Project project) {
-    new Parameters(call.search()).failIfAnythingIsWrong();
-    return Reply.ok(new Page<>(claims.of(project).stream().map(View::of).toList(), null));
+  @Route(value = "GET /v2/projects/:id/domains", like = "domain.list")
+  @Route.Doc("List custom domains.")
+  Page<DomainView> listDomains(Project project, Parameters.None query) {
+    return new Page<>(claims.of(project).stream().map(DomainView::of).toList(), null);
   }
 
   /** Looks for the proof, for some seconds at most. */
-  public Reply put(Call call, Project project) {
-    var fields = new Fields(call.body());
-    var target = fields.choice("leadsTo", TARGETS).orElse(DomainTarget.AGENT);
-    fields.failIfAnythingIsWrong();
-    return Reply.ok(
-        View.of(new ProjectDomain(claims.require(project, call.variable("host"), target), target)));
+  @Route(value = "PUT /v2/projects/:id/domains/:host", like = "domain.add")
+  @Route.Doc(
+      "Add a custom domain, verified by a TXT record. If the record is missing, the error says which one to create.")
+  @Route.Refuses({409, 503})
+  DomainView putDomain(Call call, Project project, Fields<DomainChoice> body) {
+    V2Access.requireCreatedHere(project);
+    var target = body.read().leadsTo();
+    return DomainView.of(
+        new ProjectDomain(claims.require(project, call.variable("host"), target), target));
   }
 
-  public Reply delete(Call call, Project project) {
+  @Route(value = "DELETE /v2/projects/:id/domains/:host", like = "domain.remove")
+  @Route.Doc("Remove a custom domain.")
+  Removed removeDomain(Call call, Project project) {
     if (!claims.release(project, call.variable("host"))) {
       throw Problem.of(ProblemType.NOT_FOUND, "The project does not have this domain");
     }
-    return Reply.ok(Map.of("removed", call.variable("host")));
+    return new Removed(call.variable("host"));
   }
 }

@@ -1,5 +1,6 @@
 package network.mandala.bridge.v2;
 
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.security.SecureRandom;
@@ -59,32 +60,35 @@ public final class ExecResource {
     this.mostBytes = mostBytes;
   }
 
-  /** Starts one; what it writes is at the address of the reply. */
-  public Reply start(Call call, Project project) {
-    var wanted = ExecFields.wanted(call.body());
+  record Command(
+      @JsonPropertyDescription("Command ID. Keep it secret: it grants access to the output.")
+          String id,
+      @JsonPropertyDescription("The pod it runs in.") String pod,
+      @JsonPropertyDescription("Relative URL of the output stream.") String eventsUrl) {}
+
+  record InputTaken(@JsonPropertyDescription("If false, send the input again.") boolean taken) {}
+
+  @Route(value = "POST /v2/projects/:id/agents/:agent/exec", like = "one-off.hold")
+  @Route.Doc(
+      "Run a command in a pod of an agent. Owners and admins only. Uses the agent's files, variables and working directory. Read output and exit code at `eventsUrl`. The command ends when the reader disconnects or the provider's timeout passes.")
+  @Route.Success(status = 201, text = "Started.")
+  @Route.Refuses(409)
+  @Route.Refuses(value = 429, when = "Too many running commands.")
+  Command startCommand(Call call, Project project, Fields<ExecFields.NewCommand> body) {
+    var wanted = ExecFields.wanted(body);
     var agent = NamedAgent.get(projects, call, project);
     var pod =
         tenants
             .service(call.actor(), project)
-            .findPod(
-                project.getMetadata().getName(),
-                agent.getMetadata().getName(),
-                wanted.pod().orElse(null));
+            .findPod(project.getMetadata().getName(), agent.getMetadata().getName(), wanted.pod());
     var owner =
         new ExecOwner(project.getMetadata().getName(), agent.getMetadata().getName(), call.actor());
     var id = CommandId.make(signedTokens, random, replicas.own(), owner);
-    var command = new PodCommand(pod, wanted.words(), wanted.input().terminal().isPresent());
+    var command = new PodCommand(pod, wanted.command(), wanted.terminal() != null);
     var role = Catalog.get("one-off.hold").operation().role();
-    start(id, owner, command, wanted.input(), actors.stillAllows(call, project, role));
-    return Reply.json(
-        201,
-        Map.of(
-            "id",
-            id.text(),
-            "pod",
-            pod.getMetadata().getName(),
-            "eventsUrl",
-            target(owner.project(), owner.agent(), id.text(), "events")));
+    start(id, owner, command, wanted.firstInput(), actors.stillAllows(call, project, role));
+    var events = target(owner.project(), owner.agent(), id.text(), "events");
+    return new Command(id.text(), pod.getMetadata().getName(), events);
   }
 
   private void start(
@@ -102,9 +106,15 @@ public final class ExecResource {
     }
   }
 
-  /** Gives one more input, or another size of its terminal. */
-  public Reply input(Call call, Project project) {
-    var input = ExecFields.input(call.body());
+  /** Starting a command is audited; its input is not. */
+  @Route(
+      value = "POST /v2/projects/:id/agents/:agent/exec/:command/input",
+      like = "one-off.hold",
+      reads = true)
+  @Route.Doc(
+      "Send input to a command. Only for the user who started it. Wait for each reply before sending more.")
+  @Route.Success(body = InputTaken.class)
+  Reply giveInput(Call call, ExecFields.CommandInput input) {
     var id =
         id(call.variables())
             .filter(known -> known.identity().equals(call.actor()))
@@ -117,8 +127,13 @@ public final class ExecResource {
             Json.bytes(call.body()));
   }
 
-  /** What another replica has verified. */
-  public Reply passedInput(IncomingRequest request, Map<String, String> variables) {
+  @Route(value = "POST /v2/projects/:id/agents/:agent/exec/:command/passed-input", open = true)
+  @Route.Doc(
+      "Forward input between replicas. Internal: requires a token that only bridge replicas can sign.")
+  @Route.RawBody(ExecFields.CommandInput.class)
+  @Route.Success(body = InputTaken.class)
+  @Route.Refuses({400, 403})
+  Reply passInput(IncomingRequest request, Map<String, String> variables) {
     var body = request.body().bytes(mostBytes);
     var id = id(variables).orElseThrow(ExecResource::gone);
     if (!replicas.isVerified(id.text(), request.header(ReplicaForwarder.MAC).orElse(""), body)) {
@@ -126,21 +141,28 @@ public final class ExecResource {
           ProblemType.FORBIDDEN,
           "This route is only for bridge replicas; send signed input to /input");
     }
-    return given(id, ExecFields.input(JsonBody.parseObject(body)));
+    return given(
+        id, new Fields<>(ExecFields.CommandInput.class, () -> JsonBody.parseObject(body)).read());
   }
 
-  private Reply given(CommandId id, ExecInput input) {
+  private Reply given(CommandId id, ExecFields.CommandInput input) {
     var command = commands.find(id.text()).orElseThrow(ExecResource::gone);
     try {
-      return Reply.ok(Map.of("taken", command.give(input)));
+      return Reply.ok(new InputTaken(command.give(input.toInput())));
     } catch (InterruptedException e) {
       throw ending();
     }
   }
 
-  /** What it writes and how it ends. Its id is the permission, for one listener. */
-  public Reply events(IncomingRequest request, Map<String, String> variables) {
-    new Parameters(request.search()).failIfAnythingIsWrong();
+  @Route(value = "GET /v2/projects/:id/agents/:agent/exec/:command/events", open = true)
+  @Route.Doc("Stream a command's output. One reader only. The command's ID grants access.")
+  @Route.Success(
+      text =
+          "Events `output` and `errors` (data: data, in Base64), then `end` (data: exitCode, and message if it was aborted).",
+      media = "text/event-stream")
+  @Route.Refuses({400, 409})
+  Reply streamCommand(
+      IncomingRequest request, Map<String, String> variables, Parameters.None query) {
     var id = id(variables).orElseThrow(ExecResource::gone);
     if (!id.replica().equals(replicas.own())) {
       return Reply.events(out -> copy(id.replica(), request.path(), out));

@@ -15,7 +15,6 @@ import network.mandala.bridge.project.ProjectStore;
 import network.mandala.http.Json;
 import network.mandala.runtime.http.IncomingRequest;
 import network.mandala.runtime.http.Refusal;
-import network.mandala.runtime.http.Reply;
 import network.mandala.tenant.service.GitWebhooks;
 
 /** Checks who sent a delivery of a Git server. */
@@ -23,7 +22,12 @@ public record GitWebhookResource(GitWebhooks webhooks, ProjectStore projects) {
   private static final int MOST_BYTES = 2 << 20;
   private static final String FORM = "payload=";
 
-  public Reply deliver(IncomingRequest request, Map<String, String> path) {
+  record Delivery(boolean accepted) {}
+
+  @Route(value = "POST /v2/projects/:id/agents/:agent/git-webhook", open = true)
+  @Route.Doc("Take a delivery of GitHub, GitLab or Gitea.")
+  @Route.RawBody(media = {"application/json", "application/x-www-form-urlencoded"})
+  Delivery deliverGitWebhook(IncomingRequest request, Map<String, String> path) {
     var project = path.get("id");
     var secret =
         projects
@@ -34,10 +38,8 @@ public record GitWebhookResource(GitWebhooks webhooks, ProjectStore projects) {
     if (!isSigned(request.headers(), body, secret)) {
       throw unsigned();
     }
-    return Reply.ok(
-        Map.of(
-            "accepted",
-            webhooks.deliver(project, path.get("agent"), parse(new String(body, UTF_8)), secret)));
+    return new Delivery(
+        webhooks.deliver(project, path.get("agent"), parse(new String(body, UTF_8)), secret));
   }
 
   /** GitHub and Gitea sign the body. GitLab sends the secret itself. */

@@ -1,8 +1,8 @@
 package network.mandala.bridge.v2;
 
-import java.util.Map;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Size;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import network.mandala.bridge.oauth.Authorization;
 import network.mandala.bridge.oauth.Authorizations;
 import network.mandala.bridge.oauth.Grants;
@@ -12,48 +12,89 @@ import network.mandala.bridge.project.ProjectStore;
 import network.mandala.bridge.route.Call;
 import network.mandala.bridge.tenant.Tenants;
 import network.mandala.crds.project.Project;
-import network.mandala.http.Json;
 import network.mandala.runtime.http.Refusal;
-import network.mandala.runtime.http.Reply;
 import network.mandala.tenant.api.request.TenantRole;
+import network.mandala.tenant.api.schema.Omittable;
+import network.mandala.tenant.api.schema.OneOf;
 
 /** What the console's consent page calls: it shows an OAuth request, and allows it. */
 public record GrantResource(
     ProjectStore projects, Tenants tenants, Authorizations authorizations, Grants grants) {
   private static final int MAX_ACTIVE = 100;
-  private static final Map<String, TenantRole> ROLES =
-      Authorization.ROLES.stream().collect(Collectors.toMap(TenantRole::toString, role -> role));
+
+  record GrantRequest(
+      @Size(max = Authorizations.MAX_ENCODED)
+          @JsonPropertyDescription("What `/oauth/authorize` has given to the console.")
+          String request) {}
+
+  record GrantPreview(
+      @JsonPropertyDescription("The name that the client gives itself.") String client,
+      @JsonPropertyDescription("The host that gets the code.") String redirectHost,
+      @JsonPropertyDescription("Whether that is the person's own computer.") boolean loopback,
+      @JsonPropertyDescription("What the grant would open.") String resource,
+      @JsonPropertyDescription("Where the browser goes to refuse.") String denyUrl,
+      @Omittable("The host of the client's metadata document.") String clientHost,
+      @Omittable("The suggested role, only for the bridge's `/mcp`.")
+          @OneOf({"viewer", "deployer", "admin"})
+          TenantRole role,
+      @Omittable("Only for an agent in one of the caller's projects.") String project,
+      @Omittable("The name of that agent.") String agent) {
+    static GrantPreview of(Authorization wanted, TenantRole role, String project, String agent) {
+      return new GrantPreview(
+          wanted.clientName(),
+          wanted.redirectHost(),
+          wanted.isLoopback(),
+          wanted.resource(),
+          wanted.denial().toASCIIString(),
+          wanted.clientHost().orElse(null),
+          role,
+          project,
+          agent);
+    }
+  }
+
+  record NewGrant(
+      @Omittable("Needed for the bridge's `/mcp`, and not allowed for an agent.")
+          @OneOf({"viewer", "deployer", "admin"})
+          TenantRole role,
+      @Size(max = Authorizations.MAX_ENCODED)
+          @JsonPropertyDescription("What `/oauth/authorize` has given to the console.")
+          String request) {}
+
+  record GrantView(
+      @JsonPropertyDescription(
+              "The client's address, with a code that works once and for 60 seconds.")
+          String url) {}
 
   /** It looks for the agent only in the caller's projects, and so tells nothing about others. */
-  public Reply preview(Call call) {
+  @Route(value = "POST /v2/grants/preview", reads = true)
+  @Route.Doc("Show what an OAuth client asks for. Needs a key or a session.")
+  GrantPreview previewGrant(Call call, Fields<GrantRequest> body) {
     var identity = call.identity();
-    var wanted = load(call, new Fields(call.body()));
-    var view =
-        Json.object()
-            .put("client", wanted.clientName())
-            .put("redirectHost", wanted.redirectHost())
-            .put("loopback", wanted.isLoopback())
-            .put("resource", wanted.resource())
-            .put("denyUrl", wanted.denial().toASCIIString());
-    wanted.clientHost().ifPresent(host -> view.put("clientHost", host));
+    var wanted = authorizations.load(body.read().request(), call.remoteAddress());
     if (isForBridge(wanted)) {
-      return Reply.ok(view.put("role", wanted.suggestedRole().toString()));
+      return GrantPreview.of(wanted, wanted.suggestedRole(), null, null);
     }
     for (var project : projects.allOf(identity)) {
       var agent = findAgent(project, wanted);
       if (agent.isPresent()) {
-        return Reply.ok(
-            view.put("project", project.getMetadata().getName()).put("agent", agent.get()));
+        return GrantPreview.of(wanted, null, project.getMetadata().getName(), agent.get());
       }
     }
-    return Reply.ok(view);
+    return GrantPreview.of(wanted, null, null, null);
   }
 
-  public Reply create(Call call, Project project) {
+  @Route(value = "POST /v2/projects/:id/grants", role = TenantRole.VIEWER)
+  @Route.Doc("Allow what an OAuth client asks for. Needs a member's key or recent session.")
+  @Route.Success(status = 201)
+  @Route.Refuses(
+      value = 409,
+      when = "The project has no such agent, or the member has too many grants.")
+  WithHeader<GrantView> createGrant(Call call, Project project, Fields<NewGrant> in) {
     var member = call.identity().hex();
-    var fields = new Fields(call.body());
-    var chosen = fields.choice("role", ROLES);
-    var wanted = load(call, fields);
+    var body = in.read();
+    var chosen = Optional.ofNullable(body.role());
+    var wanted = authorizations.load(body.request(), call.remoteAddress());
     ProjectAccess.requireNotBlocked(project);
     if (chosen.isPresent() != isForBridge(wanted)) {
       throw Problem.of(
@@ -70,14 +111,7 @@ public record GrantResource(
         isForBridge(wanted) ? null : findAgent(project, wanted).orElseThrow(() -> noAgent(wanted));
     requireRoom(call, project);
     var url = grants.create(wanted, project, agent, member, role);
-    return Reply.json(201, Map.of("url", url.toASCIIString())).with("cache-control", "no-store");
-  }
-
-  private Authorization load(Call call, Fields fields) {
-    fields.require("request");
-    var encoded = fields.text("request", Authorizations.MAX_ENCODED);
-    fields.failIfAnythingIsWrong();
-    return authorizations.load(encoded.orElseThrow(), call.remoteAddress());
+    return WithHeader.noStore(new GrantView(url.toASCIIString()));
   }
 
   private boolean isForBridge(Authorization wanted) {

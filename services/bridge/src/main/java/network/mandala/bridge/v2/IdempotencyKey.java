@@ -13,6 +13,13 @@ import network.mandala.tenant.service.SecretSource;
 
 /** The header by which a client says that a request is the same as one before. */
 final class IdempotencyKey {
+  /** The header's descriptions in the document. */
+  static final String SAME_RESULT =
+      "Repeating a request with the same key returns the first result. 1 to 200 visible ASCII characters. `x-bsv-idempotency-key` is the signed equivalent.";
+
+  static final String SAME_SECRET =
+      "A repeat with the same key and body returns the first result, with its secret. Use a random value of 1 to 200 visible ASCII characters.";
+
   private static final String HEADER = "x-bsv-idempotency-key";
   private static final String USUAL = "idempotency-key";
   private static final Pattern FORM = Pattern.compile("[\\x21-\\x7e]{1,200}");

@@ -1,10 +1,11 @@
 package network.mandala.bridge.v2;
 
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Size;
 import network.mandala.bridge.project.ProjectStore;
 import network.mandala.bridge.project.RefusedKeys;
 import network.mandala.bridge.route.Call;
 import network.mandala.bridge.tenant.Tenants;
-import network.mandala.runtime.http.Reply;
 import network.mandala.tenant.api.InvitationCode;
 import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.view.Membership;
@@ -13,18 +14,29 @@ import network.mandala.tenant.service.TenantService;
 /** Takes invitation links, from keys that have no role yet. */
 public record JoinResource(ProjectStore projects, Tenants tenants, RefusedKeys refusedKeys) {
 
-  private static final int MAX_LINK = 500;
+  record JoinCode(
+      @Size(max = 500) @JsonPropertyDescription("`mj_PROJECT_SECRET`, or the whole link.")
+          String code) {}
 
-  public Reply preview(Call call) {
-    var code = code(call);
-    return Reply.ok(offered(service(call, code), code));
+  @Route(value = "POST /v2/projects/:id/join/preview", reads = true)
+  @Route.Doc("Show what an invitation link gives. It changes nothing.")
+  @Route.Refuses(value = 403, when = "The caller is a token, or the project is blocked.")
+  @Route.Refuses(value = 404, when = "The link has ended, or never existed.")
+  Membership previewJoin(Call call, JoinCode body) {
+    var code = code(call, body);
+    return offered(service(call, code), code);
   }
 
-  public Reply join(Call call) {
-    var code = code(call);
+  @Route("POST /v2/projects/:id/join")
+  @Route.Doc(
+      "Join with an invitation link. Any key may. A member uses the link up only if it gives a higher role.")
+  @Route.Refuses(value = 403, when = "The caller is a token, or the project is blocked.")
+  @Route.Refuses(value = 404, when = "The link has ended, or never existed.")
+  Membership joinProject(Call call, JoinCode body) {
+    var code = code(call, body);
     var service = service(call, code);
     offered(service, code);
-    return Reply.ok(service.join(code));
+    return service.join(code);
   }
 
   /** A key that the provider refuses invites nobody. */
@@ -42,12 +54,8 @@ public record JoinResource(ProjectStore projects, Tenants tenants, RefusedKeys r
         projects.findNamed(code.project()).orElseThrow(InvitationCode::ended));
   }
 
-  private static InvitationCode code(Call call) {
-    var fields = new Fields(call.body());
-    fields.require("code");
-    var text = fields.text("code", MAX_LINK).orElse("");
-    fields.failIfAnythingIsWrong();
-    var code = InvitationCode.parse(text);
+  private static InvitationCode code(Call call, JoinCode body) {
+    var code = InvitationCode.parse(body.code());
     TenantError.require(
         code.project().equals(call.variable("id")),
         "the path must have the project that the code names: " + code.project());

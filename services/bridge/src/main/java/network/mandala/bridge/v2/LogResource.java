@@ -1,48 +1,43 @@
 package network.mandala.bridge.v2;
 
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Default;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.Locale;
-import java.util.Map;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import network.mandala.bridge.pods.LogLevel;
 import network.mandala.bridge.pods.LogQuery;
 import network.mandala.bridge.pods.LogSource;
 import network.mandala.bridge.pods.ResourceLogs;
-import network.mandala.bridge.route.Call;
 import network.mandala.crds.project.Project;
-import network.mandala.runtime.http.Reply;
+import network.mandala.tenant.api.schema.Omittable;
+import network.mandala.tenant.api.schema.OneOf;
 
 /** The pod logs of a project. */
-public final class LogResource {
-  private static final Map<String, LogSource> SOURCES =
-      Arrays.stream(LogSource.values())
-          .collect(
-              Collectors.toMap(
-                  source -> source.name().toLowerCase(Locale.ROOT), Function.identity()));
-  private static final Map<String, LogLevel> LEVELS =
-      Arrays.stream(LogLevel.values())
-          .collect(Collectors.toMap(LogLevel::word, Function.identity()));
-  private static final int USUAL_LINES = 200;
-  private static final int MAX_HOURS = 168;
+public record LogResource(ResourceLogs logs) {
 
-  private final ResourceLogs logs;
+  record LogFilter(
+      @Omittable("Component. Default agent.") @OneOf(namesOf = LogSource.class) @Default("agent")
+          LogSource source,
+      @Omittable("Only lines with this word. Default all.")
+          @OneOf(namesOf = LogLevel.class)
+          @Default("all")
+          LogLevel level,
+      @Omittable("Maximum lines per pod.") @Min(1) @Max(LogQuery.MOST_LINES) @Default("200")
+          int tail,
+      @Omittable("Maximum age of lines.") @Min(1) @Max(168) @Default("1") int hours) {}
 
-  public LogResource(ResourceLogs logs) {
-    this.logs = logs;
-  }
+  record Log(
+      @JsonPropertyDescription("Source of the log.") String source,
+      @JsonPropertyDescription("The lines.") String text) {}
 
-  public Reply get(Call call, Project project) {
-    var in = new Parameters(call.search());
-    var source = in.choice("source", SOURCES).orElse(LogSource.AGENT);
-    var level = in.choice("level", LEVELS).orElse(LogLevel.ALL);
-    int tail = in.number("tail", 1, LogQuery.MOST_LINES, USUAL_LINES);
-    int hours = in.number("hours", 1, MAX_HOURS, 1);
-    in.failIfAnythingIsWrong();
-    var query = new LogQuery(Duration.ofHours(hours), tail, level);
+  @Route(value = "GET /v2/projects/:id/logs", like = "log.read")
+  @Route.Doc("Get recent pod logs.")
+  Log getLogs(Project project, Parameters<LogFilter> in) {
+    var filter = in.read();
+    var query = new LogQuery(Duration.ofHours(filter.hours()), filter.tail(), filter.level());
     var text =
-        switch (logs.read(project, source, query)) {
+        switch (logs.read(project, filter.source(), query)) {
           case ResourceLogs.Found.Lines lines -> lines.text();
           case ResourceLogs.Found.NoPods none ->
               throw Problem.of(ProblemType.NOT_FOUND, "The project has no pods of this kind");
@@ -52,6 +47,6 @@ public final class LogResource {
               throw Problem.of(
                   ProblemType.NOT_FOUND, "The pod " + waiting.pod() + " has not started yet");
         };
-    return Reply.ok(Map.of("source", source.name().toLowerCase(Locale.ROOT), "text", text));
+    return new Log(Member.word(filter.source()), text);
   }
 }

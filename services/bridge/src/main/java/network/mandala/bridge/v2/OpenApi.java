@@ -1,111 +1,275 @@
 package network.mandala.bridge.v2;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.mandala.http.Json;
+import network.mandala.runtime.http.Reply;
 import network.mandala.tenant.api.Catalog;
 import network.mandala.tenant.api.Endpoint;
 import network.mandala.tenant.api.Schemas;
 
 /**
- * The document that describes {@code /v2}: openapi.json, and the catalog's operations. Tests hold
- * it and the routes together.
+ * The document that describes {@code /v2}, made of the resources' {@link Route}s and the catalog's
+ * operations. A test checks that it lists the routes that are served.
  */
-final class OpenApi {
-  private static final byte[] DOCUMENT = build();
+public final class OpenApi {
+  private static final String JSON = "application/json";
+  private static final String FAILED = "It was refused, or failed.";
+
+  private static final List<Tag> TAGS =
+      List.of(
+          new Tag("Node", RootResource.class),
+          new Tag(
+              "Console",
+              SessionResource.class,
+              PasskeyResource.class,
+              AgentSignInResource.class,
+              AllowanceResource.class,
+              GrantResource.class),
+          new Tag("Projects", ProjectResource.class),
+          new Tag("Admins", AdminResource.class, JoinResource.class),
+          new Tag(
+              "Agents",
+              AgentResource.class,
+              ExecResource.class,
+              LogResource.class,
+              RemovedDataResource.class,
+              GitWebhookResource.class),
+          new Tag("Deployments", DeploymentResource.class, DeploymentEvents.class),
+          new Tag("Domains", DomainResource.class),
+          new Tag("Transfers", TransferResource.class),
+          new Tag("Money", BillingResource.class, DepositResource.class),
+          new Tag(
+              "Provider",
+              ProviderResource.class,
+              CodeResource.class,
+              BlockResource.class,
+              StatementResource.class));
+
+  private static final byte[] DOCUMENT = new OpenApi().build();
+
+  private final Schemas schemas = new Schemas();
+  private final RecordSchemas records = new RecordSchemas(schemas);
+
+  private record Tag(String name, Class<?>... resources) {}
 
   private OpenApi() {}
 
-  static byte[] document() {
+  public static byte[] document() {
     return DOCUMENT.clone();
   }
 
-  private static byte[] build() {
-    try (var in = OpenApi.class.getResourceAsStream("openapi.json")) {
-      var document = Json.PLAIN.readTree(in);
-      inlineParameters(document);
-      var schemas = new Schemas();
-      var idempotencyKey = document.at("/paths/~1v2~1provider~1vouchers/post/parameters/0");
-      Catalog.endpoints()
-          .forEach(
-              endpoint ->
-                  document
-                      .withObjectProperty("paths")
-                      .putObject(endpoint.path("{id}"))
-                      .set("post", operation(endpoint, schemas, idempotencyKey)));
-      document
-          .withObject("/components/schemas/NewUpload/properties")
-          .set("blob", schemas.request(Catalog.get("artifact.register")).at("/properties/blob"));
-      document.withObject("/components/schemas").setAll(schemas.resources());
-      operations(document).forEach(OpenApi::describeProblems);
-      return Json.bytes(document);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private static Stream<JsonNode> operations(JsonNode document) {
-    return document.get("paths").valueStream().flatMap(JsonNode::valueStream);
-  }
-
-  /** The file states a common parameter once. Clients find it in each operation. */
-  private static void inlineParameters(JsonNode document) {
-    for (var operation : operations(document).toList()) {
-      for (var parameter : operation.path("parameters")) {
-        if (parameter instanceof ObjectNode reference && reference.has("$ref")) {
-          var pointer = reference.remove("$ref").asText().substring(1);
-          reference.setAll((ObjectNode) document.requiredAt(pointer));
+  private byte[] build() {
+    var document = Json.object().put("openapi", "3.1.0");
+    document
+        .putObject("info")
+        .put("title", "Mandala for Kubernetes: bridge API")
+        .put("version", "2")
+        .put(
+            "description",
+            "The API for new clients; the older API is at /api/v1. Requests and replies are signed according to BRC-103 and BRC-104, after a handshake at /.well-known/auth. A project's token works instead, as `Authorization: Bearer`. Errors are problem details (RFC 9457). Lists are paginated: pass `nextCursor` as `cursor`. Unknown members and parameters are rejected; replies may gain members.")
+        .putObject("license")
+        .put("name", "Apache-2.0")
+        .put("identifier", "Apache-2.0");
+    var paths = document.putObject("paths");
+    for (var tag : TAGS) {
+      for (var resource : tag.resources()) {
+        for (var method : RouteMethod.allOf(resource)) {
+          paths
+              .withObjectProperty(method.path().replaceAll(":([a-z]+)", "{$1}"))
+              .set(method.verb().toLowerCase(Locale.ROOT), operation(method, tag.name()));
         }
       }
     }
-    document.withObjectProperty("components").remove("parameters");
+    Catalog.endpoints()
+        .forEach(one -> paths.putObject(one.path("{id}")).set("post", operation(one)));
+    scheme(
+            document,
+            "brc104",
+            "BRC-104: the x-bsv-auth-* headers of a session. Replies carry the same headers.")
+        .put("type", "apiKey")
+        .put("in", "header")
+        .put("name", "x-bsv-auth-signature");
+    scheme(
+            document,
+            "token",
+            "From 'mandala token create', or a console session's. Replies are not signed.")
+        .put("type", "http")
+        .put("scheme", "bearer");
+    var named = document.withObject("/components/schemas");
+    named.setAll(records.named());
+    named.setAll(schemas.resources());
+    return Json.bytes(document);
   }
 
-  /** An error that names no content is a problem document. */
-  private static void describeProblems(JsonNode operation) {
-    for (var response : operation.get("responses").properties()) {
-      if (response.getKey().matches("[45]..|default") && !response.getValue().has("content")) {
-        response
-            .getValue()
-            .withObject("/content/application~1problem+json/schema")
-            .put("$ref", "#/components/schemas/Problem");
+  private static ObjectNode scheme(ObjectNode document, String name, String description) {
+    document.withArrayProperty("security").addObject().putArray(name);
+    return document
+        .withObject("/components/securitySchemes/" + name)
+        .put("description", description);
+  }
+
+  private ObjectNode operation(RouteMethod method, String tag) {
+    var sentences = method.find(Route.Doc.class).orElseThrow().value().split("\\.( |$)", 2);
+    var operation =
+        Json.object().put("operationId", method.method().getName()).put("summary", sentences[0]);
+    if (!sentences[1].isEmpty()) {
+      operation.put("description", sentences[1]);
+    }
+    operation.putArray("tags").add(method.isForProvider() ? "Provider" : tag);
+    if (method.route().open()) {
+      operation.putArray("security");
+    }
+    describeParameters(method, operation);
+    describeBody(method, operation);
+    describeSuccess(method, operation);
+    errors(method).forEach((status, when) -> problem(operation, status.toString(), when));
+    problem(operation, "default", FAILED);
+    return operation;
+  }
+
+  private void describeParameters(RouteMethod method, ObjectNode operation) {
+    var segments = method.path().split("/");
+    for (int i = 1; i < segments.length; i++) {
+      if (segments[i].startsWith(":")) {
+        parameter(operation, "path", segments[i].substring(1), variable(segments[i - 1]))
+            .put("required", true)
+            .set(
+                "schema",
+                schemas.of(
+                    segments[i - 1].matches("invitations|vouchers") ? long.class : String.class));
       }
     }
+    var query = new ArrayList<Member>();
+    if (method.query().isPresent() && method.method().getReturnType() == Page.class) {
+      query.addAll(Member.allOf(Page.Query.class));
+    }
+    method.query().map(Member::allOf).ifPresent(query::addAll);
+    for (var member : query) {
+      parameter(operation, "query", member.name(), member.description())
+          .put("required", member.isRequired())
+          .set("schema", records.of(member));
+    }
+    method
+        .find(Route.Header.class)
+        .ifPresent(
+            header ->
+                parameter(operation, "header", header.name(), header.text())
+                    .put("required", header.required()));
   }
 
-  private static ObjectNode operation(Endpoint endpoint, Schemas schemas, JsonNode idempotencyKey) {
+  /** Describes a path's variable by the segment before it. */
+  private static String variable(String collection) {
+    return switch (collection) {
+      case "projects" -> "The project.";
+      case "agents" -> "The agent's name.";
+      case "admins" -> "An identity key.";
+      case "domains" -> "A host name.";
+      case "problems" -> "Last segment of a problem's type.";
+      case "uploads", "downloads" -> "From the transfer's URL.";
+      default -> "Its ID.";
+    };
+  }
+
+  private ObjectNode parameter(
+      ObjectNode operation, String place, String name, String description) {
+    var parameter = operation.withArrayProperty("parameters").addObject();
+    parameter.put("name", name).put("in", place).put("description", description);
+    return parameter.set("schema", schemas.of(String.class));
+  }
+
+  private void describeBody(RouteMethod method, ObjectNode operation) {
+    method
+        .body()
+        .ifPresent(
+            record -> {
+              var body = operation.putObject("requestBody");
+              body.put("required", Member.allOf(record).stream().anyMatch(Member::isRequired));
+              content(body, JSON).set("schema", records.request(record));
+            });
+    method
+        .find(Route.RawBody.class)
+        .ifPresent(
+            raw -> {
+              var body = operation.putObject("requestBody").put("required", true);
+              Stream.of(raw.media()).forEach(media -> content(body, media));
+              if (raw.value().isRecord()) {
+                content(body, JSON).set("schema", records.request(raw.value()));
+              }
+            });
+  }
+
+  private void describeSuccess(RouteMethod method, ObjectNode operation) {
+    var success = method.find(Route.Success.class);
+    var response =
+        response(
+            operation,
+            Integer.toString(method.status()),
+            success.map(Route.Success::text).orElse("Done."));
+    var body = method.result() == Reply.class ? success.orElseThrow().body() : method.result();
+    content(response, success.map(Route.Success::media).orElse(JSON))
+        .set("schema", records.of(body));
+  }
+
+  /** Those that follow from the route's access, path and input, and those that it names. */
+  private static Map<Integer, String> errors(RouteMethod method) {
+    var errors = new TreeMap<Integer, String>();
+    IntConsumer add = status -> errors.put(status, ProblemType.of(status).title() + ".");
+    if (!method.route().open()) {
+      IntStream.of(400, 401, 403).forEach(add);
+    }
+    if (method.body().isPresent()) {
+      add.accept(method.route().open() ? 400 : 415);
+    }
+    if (method.path().contains(":")) {
+      add.accept(404);
+    }
+    for (var refusal : method.method().getAnnotationsByType(Route.Refuses.class)) {
+      IntStream.of(refusal.value())
+          .forEach(refusal.when().isEmpty() ? add : status -> errors.put(status, refusal.when()));
+    }
+    return errors;
+  }
+
+  private ObjectNode operation(Endpoint endpoint) {
     var operation =
         Json.object()
             .put("operationId", endpoint.name())
             .put("summary", endpoint.operation().summary())
             .put("x-role", endpoint.operation().role().toString())
-            .put("x-effect", endpoint.operation().effect().name().toLowerCase(Locale.ROOT));
+            .put("x-effect", Member.word(endpoint.operation().effect()));
     operation.putArray("tags").add(endpoint.method().getDeclaringClass().getSimpleName());
-    operation
-        .putArray("parameters")
-        .addObject()
-        .put("name", "id")
-        .put("in", "path")
-        .put("required", true)
-        .putObject("schema")
-        .put("type", "string");
+    parameter(operation, "path", "id", variable("projects")).put("required", true);
     if (OperationResource.CREATE_SECRETS.contains(endpoint.name())) {
-      operation.withArrayProperty("parameters").add(idempotencyKey);
+      parameter(operation, "header", "Idempotency-Key", IdempotencyKey.SAME_SECRET);
     }
-    operation
-        .withObject("/requestBody/content/application~1json")
-        .set("schema", schemas.request(endpoint));
-    var responses = operation.putObject("responses");
-    responses
-        .putObject("200")
-        .put("description", "The result.")
-        .withObject("/content/application~1json")
+    content(operation.putObject("requestBody"), JSON).set("schema", schemas.request(endpoint));
+    content(response(operation, "200", "The result."), JSON)
         .set("schema", schemas.result(endpoint));
-    responses.putObject("default").put("description", "It was refused, or failed.");
+    problem(operation, "default", FAILED);
     return operation;
+  }
+
+  private void problem(ObjectNode operation, String status, String description) {
+    content(response(operation, status, description), Problem.MEDIA_TYPE)
+        .set("schema", records.of(Problem.class));
+  }
+
+  private static ObjectNode response(ObjectNode operation, String status, String description) {
+    return operation
+        .withObjectProperty("responses")
+        .putObject(status)
+        .put("description", description);
+  }
+
+  private static ObjectNode content(ObjectNode message, String mediaType) {
+    return message.withObjectProperty("content").withObjectProperty(mediaType);
   }
 }

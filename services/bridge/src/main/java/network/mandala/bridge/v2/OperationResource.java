@@ -20,7 +20,7 @@ public record OperationResource(Tenants tenants, Endpoint endpoint, SignedTokens
 
   @Override
   public Reply answer(Call call, Project project) {
-    new Parameters(call.search()).failIfAnythingIsWrong();
+    new Parameters<>(Parameters.None.class, call.search()).read();
     if (!endpoint.operation().forTokens() && call.token() != null && call.token().issued()) {
       throw Problem.of(
           ProblemType.FORBIDDEN, "A token cannot grant access: use the key of an owner or admin");

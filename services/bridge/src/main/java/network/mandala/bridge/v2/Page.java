@@ -1,20 +1,21 @@
 package network.mandala.bridge.v2;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
+import io.fabric8.generator.annotation.Default;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import network.mandala.bridge.session.SignedTokens;
+import network.mandala.tenant.api.schema.Omittable;
 
-/**
- * One page of a list.
- *
- * @param nextCursor null on the last page
- */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-record Page<T>(List<T> items, String nextCursor) {
-  static final int MOST = 200;
-  static final int USUAL = 50;
+/** One page of a list. */
+record Page<T>(
+    List<T> items, @Omittable("`cursor` for the next page. Unset on the last.") String nextCursor) {
+  /** The parameters of a route that returns a page and reads a query. */
+  record Query(
+      @Omittable("Maximum items per page.") @Min(1) @Max(200) @Default("50") int limit,
+      @Omittable("`nextCursor` of the previous page.") String cursor) {}
 
   /**
    * What a caller asks for.
@@ -28,14 +29,14 @@ record Page<T>(List<T> items, String nextCursor) {
      *
      * @param list which one, and whose: a cursor of another list is refused
      */
-    static Wanted read(Parameters in, SignedTokens signedTokens, String list) {
-      int limit = in.number("limit", 1, MOST, USUAL);
-      var cursor = in.text("cursor");
+    static Wanted read(Parameters<?> in, SignedTokens signedTokens, String list) {
+      var query = in.collect(Query.class);
+      var cursor = Optional.ofNullable(query.cursor());
       var after = cursor.flatMap(text -> signedTokens.open("cursor " + list, text));
       if (cursor.isPresent() && after.isEmpty()) {
         in.wrong("cursor", "is not a cursor of this list: start again without one");
       }
-      return new Wanted(signedTokens, list, limit, after);
+      return new Wanted(signedTokens, list, query.limit(), after);
     }
 
     /**

@@ -5,30 +5,35 @@ import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeSet;
 
-/** Parses a query string and reports all errors at once. */
-final class Parameters {
+/** Reads a query string into a record, and reports all errors at once. */
+final class Parameters<T> {
   private static final int MOST = 20;
 
+  private final Class<T> record;
   private final Map<String, String> given = new LinkedHashMap<>();
   private final TreeSet<String> asked = new TreeSet<>();
   private final Map<String, String> errors = new LinkedHashMap<>();
 
+  /** The query of a route that takes no parameters, or only those of a {@link Page}. */
+  record None() {}
+
   /**
    * @param search with its question mark, percent-encoded; empty if there is none
    */
-  Parameters(String search) {
+  Parameters(Class<T> record, String search) {
+    this.record = record;
     if (search.length() > 1) {
       for (var pair : search.substring(1).split("&", MOST + 1)) {
-        read(pair);
+        add(pair);
       }
     }
   }
 
-  private void read(String pair) {
+  private void add(String pair) {
     try {
       int end = pair.indexOf('=');
       var name = decoded(end < 0 ? pair : pair.substring(0, end));
@@ -47,15 +52,40 @@ final class Parameters {
     return URLDecoder.decode(text, StandardCharsets.UTF_8);
   }
 
-  Optional<String> text(String name) {
-    asked.add(name);
-    return Optional.ofNullable(given.get(name));
+  T read() {
+    var query = collect();
+    failIfAnythingIsWrong();
+    return query;
   }
 
-  int number(String name, int least, int most, int otherwise) {
-    var value = text(name);
+  /** Reads without failing, for a caller that checks more. */
+  T collect() {
+    return collect(record);
+  }
+
+  <R> R collect(Class<R> part) {
+    return Member.construct(part, this::read);
+  }
+
+  private Object read(Member member) {
+    var name = member.name();
+    asked.add(name);
+    var text = given.getOrDefault(name, member.defaultValue().orElse(null));
+    if (text == null) {
+      return null;
+    }
+    return switch (member.type().getSimpleName()) {
+      case "String" -> text;
+      case "int" -> number(name, text, member.min().orElseThrow(), member.max().orElseThrow());
+      case "Instant" -> time(name, text);
+      case "boolean" -> isOneOf(name, text, List.of("true", "false")) && text.equals("true");
+      default -> isOneOf(name, text, member.words()) ? member.constant(text).orElseThrow() : null;
+    };
+  }
+
+  private int number(String name, String text, long least, long most) {
     try {
-      int number = Integer.parseInt(value.orElse(String.valueOf(otherwise)));
+      int number = Integer.parseInt(text);
       if (number >= least && number <= most) {
         return number;
       }
@@ -63,25 +93,24 @@ final class Parameters {
       // Reported below.
     }
     errors.put(name, "must be a number from " + least + " to " + most);
-    return otherwise;
+    return 0;
   }
 
   /** RFC 3339, in UTC. */
-  Optional<Instant> time(String name) {
+  private Instant time(String name, String text) {
     try {
-      return text(name).map(Instant::parse);
+      return Instant.parse(text);
     } catch (DateTimeException e) {
       errors.put(name, "must be a time such as 2026-01-31T12:00:00Z");
-      return Optional.empty();
+      return null;
     }
   }
 
-  <T> Optional<T> choice(String name, Map<String, T> values) {
-    var value = text(name);
-    if (value.isPresent() && !values.containsKey(value.get())) {
-      errors.put(name, "must be one of " + String.join(", ", new TreeSet<>(values.keySet())));
+  private boolean isOneOf(String name, String text, List<String> words) {
+    if (!words.contains(text)) {
+      errors.put(name, Fields.oneOf(words));
     }
-    return value.map(values::get);
+    return words.contains(text);
   }
 
   void wrong(String name, String what) {

@@ -1,29 +1,46 @@
 package network.mandala.bridge.v2;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Size;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import network.mandala.bridge.console.ConsoleAddress;
 import network.mandala.bridge.console.Passkey;
 import network.mandala.bridge.console.Passkeys;
 import network.mandala.bridge.console.SignIn;
 import network.mandala.bridge.route.Call;
 import network.mandala.runtime.http.IncomingRequest;
-import network.mandala.runtime.http.Reply;
+import network.mandala.tenant.api.schema.Omittable;
 
 /** The caller's passkeys, and signing in with one. Bytes travel as Base64url. */
 public record PasskeyResource(ConsoleAddress address, Passkeys passkeys, SessionResource signIn) {
-  private static final int LONGEST_NAME = 100;
-  private static final int LONGEST_VALUE = 12_000;
 
-  /**
-   * @param existing IDs of the caller's credentials, so that no authenticator makes a second one
-   */
-  private record ChallengeView(String challenge, String rpId, List<String> existing) {}
+  record PasskeyChallenge(
+      @JsonPropertyDescription("Base64url; valid once, for five minutes.") String challenge,
+      String rpId,
+      @JsonPropertyDescription(
+              "Credential IDs to exclude, so that no authenticator makes a second one.")
+          List<String> existing) {}
 
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  private record PasskeyView(String id, String name, String createdAt, String lastUsedAt) {
+  record PasskeyAssertion(
+      @Size(max = Fields.LONGEST_BASE64URL) @JsonPropertyDescription("Base64url.") String challenge,
+      @Fields.Base64Url @JsonPropertyDescription("Base64url.") byte[] credentialId,
+      @Fields.Base64Url @JsonPropertyDescription("Base64url.") byte[] clientDataJSON,
+      @Fields.Base64Url @JsonPropertyDescription("Base64url.") byte[] authenticatorData,
+      @Fields.Base64Url @JsonPropertyDescription("Base64url.") byte[] signature,
+      @Omittable(SessionResource.RENEWS) @Size(max = SessionResource.LONGEST_TOKEN)
+          String renews) {}
+
+  record NewPasskey(
+      @Size(max = 100) @JsonPropertyDescription("Up to 100 characters.") String name,
+      @Size(max = Fields.LONGEST_BASE64URL) @JsonPropertyDescription("Base64url.") String challenge,
+      @Fields.Base64Url @JsonPropertyDescription("Base64url.") byte[] clientDataJSON,
+      @Fields.Base64Url @JsonPropertyDescription("Base64url.") byte[] attestationObject) {}
+
+  /** The audit log would take an id at the top for a project's. */
+  record AddedPasskey(PasskeyView passkey) {}
+
+  record PasskeyView(String id, String name, String createdAt, @Omittable String lastUsedAt) {
     static PasskeyView of(Passkey passkey) {
       return new PasskeyView(
           Long.toString(passkey.id()),
@@ -33,84 +50,84 @@ public record PasskeyResource(ConsoleAddress address, Passkeys passkeys, Session
     }
   }
 
-  public Reply challengeToSignIn(IncomingRequest request, Map<String, String> variables) {
+  @Route(value = "POST /v2/sign-in/challenges", open = true)
+  @Route.Doc("Get a challenge for signing in with a passkey.")
+  @Route.Refuses(403)
+  @Route.Refuses(value = 501, when = "The console is off.")
+  PasskeyChallenge createSignInChallenge(Fields<Empty> body) {
     address.requireOn();
-    SessionResource.fields(request).failIfAnythingIsWrong();
-    return Reply.ok(new ChallengeView(passkeys.challengeToSignIn(), address.host(), List.of()));
+    body.read();
+    return new PasskeyChallenge(passkeys.challengeToSignIn(), address.host(), List.of());
   }
 
-  public Reply authenticate(IncomingRequest request, Map<String, String> variables) {
+  @Route(value = "POST /v2/sign-in/passkey", open = true)
+  @Route.Doc("Sign in with a passkey.")
+  @Route.Success(status = 201)
+  @Route.Refuses({401, 403})
+  @Route.Refuses(value = 501, when = "The console is off.")
+  WithHeader<SessionResource.NewSession> signInWithPasskey(
+      IncomingRequest request, Fields<PasskeyAssertion> in) {
     address.requireOn();
-    var fields = SessionResource.fields(request);
+    var body = in.read();
     var assertion =
         new Passkey.Assertion(
-            text(fields, "challenge", LONGEST_VALUE),
-            bytes(fields, "credentialId"),
-            bytes(fields, "clientDataJSON"),
-            bytes(fields, "authenticatorData"),
-            bytes(fields, "signature"));
-    var renews = SessionResource.renews(fields);
-    fields.failIfAnythingIsWrong();
+            body.challenge(),
+            body.credentialId(),
+            body.clientDataJSON(),
+            body.authenticatorData(),
+            body.signature());
     var passkey = passkeys.authenticate(assertion);
     return signIn.begin(
         passkey.identityKey(),
         SessionResource.signIn(SignIn.Method.PASSKEY, passkey.id(), request),
-        renews);
+        body.renews());
   }
 
-  public Reply challengeToAdd(Call call) {
+  @Route(value = "POST /v2/passkeys/challenges", reads = true)
+  @Route.Doc("Get a challenge for adding a passkey.")
+  @Route.Refuses(409)
+  @Route.Refuses(value = 501, when = "The console is off.")
+  PasskeyChallenge createPasskeyChallenge(Call call, Fields<Empty> body) {
     address.requireOn();
-    new Fields(call.body()).failIfAnythingIsWrong();
+    body.read();
     var key = call.identity().hex();
     var existing =
         passkeys.of(key).stream()
             .map(passkey -> passkey.credential().id())
             .map(Base64.getUrlEncoder().withoutPadding()::encodeToString)
             .toList();
-    return Reply.ok(new ChallengeView(passkeys.challengeToAdd(key), address.host(), existing));
+    return new PasskeyChallenge(passkeys.challengeToAdd(key), address.host(), existing);
   }
 
-  public Reply add(Call call) {
+  @Route("POST /v2/passkeys")
+  @Route.Doc("Add a passkey.")
+  @Route.Success(status = 201)
+  @Route.Refuses(409)
+  @Route.Refuses(value = 501, when = "The console is off.")
+  AddedPasskey addPasskey(Call call, Fields<NewPasskey> in) {
     address.requireOn();
-    var fields = new Fields(call.body());
-    var name = text(fields, "name", LONGEST_NAME);
+    var body = in.read();
     var attestation =
-        new Passkey.Attestation(
-            text(fields, "challenge", LONGEST_VALUE),
-            bytes(fields, "clientDataJSON"),
-            bytes(fields, "attestationObject"));
-    fields.failIfAnythingIsWrong();
-    var passkey = passkeys.add(call.identity().hex(), name, attestation);
-    // The audit log would take an id at the top for a project's.
-    return Reply.json(201, Map.of("passkey", PasskeyView.of(passkey)));
+        new Passkey.Attestation(body.challenge(), body.clientDataJSON(), body.attestationObject());
+    var passkey = passkeys.add(call.identity().hex(), body.name(), attestation);
+    return new AddedPasskey(PasskeyView.of(passkey));
   }
 
-  public Reply list(Call call) {
-    new Parameters(call.search()).failIfAnythingIsWrong();
-    return Reply.ok(
-        new Page<>(
-            passkeys.of(call.identity().hex()).stream().map(PasskeyView::of).toList(), null));
+  @Route("GET /v2/passkeys")
+  @Route.Doc("List your passkeys.")
+  Page<PasskeyView> listPasskeys(Call call, Parameters.None query) {
+    return new Page<>(
+        passkeys.of(call.identity().hex()).stream().map(PasskeyView::of).toList(), null);
   }
 
-  public Reply delete(Call call) {
+  @Route("DELETE /v2/passkeys/:passkey")
+  @Route.Doc(
+      "Remove a passkey. Every session that it began or renewed ends, also that of this request.")
+  Removed removePasskey(Call call) {
     long id = SessionResource.number(call, "passkey");
     if (!passkeys.remove(call.identity().hex(), id)) {
       throw Problem.of(ProblemType.NOT_FOUND, "You have no passkey " + id);
     }
-    return Reply.ok(Map.of("removed", Long.toString(id)));
-  }
-
-  private static String text(Fields fields, String name, int longest) {
-    fields.require(name);
-    return fields.text(name, longest).orElse("");
-  }
-
-  private static byte[] bytes(Fields fields, String name) {
-    try {
-      return Base64.getUrlDecoder().decode(text(fields, name, LONGEST_VALUE));
-    } catch (IllegalArgumentException e) {
-      fields.wrong(name, "must be Base64url");
-      return new byte[0];
-    }
+    return new Removed(Long.toString(id));
   }
 }

@@ -1,23 +1,39 @@
 package network.mandala.bridge.v2;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
 import java.util.Map;
 import network.mandala.http.Json;
 import network.mandala.runtime.http.JsonBody;
 import network.mandala.runtime.http.Refusal;
 import network.mandala.runtime.http.Reply;
+import network.mandala.tenant.api.schema.Omittable;
 
 /** Problem details (RFC 9457). */
-public final class Problem {
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record Problem(
+    @JsonPropertyDescription("Problem type, as a relative URL.") String type,
+    @JsonPropertyDescription("Summary of the type.") String title,
+    @JsonPropertyDescription("HTTP status.") int status,
+    @JsonPropertyDescription("What went wrong and what to do.") String detail,
+    @Omittable("All validation errors.") List<InvalidInput> errors,
+    @Omittable("Error code of /api/v1, if any.") String code,
+    @Omittable("Identifies the error in the bridge's log.") String reference,
+    @Omittable("What to do first.") String instructions) {
   static final String MEDIA_TYPE = "application/problem+json";
 
   private static final int FIRST_ERROR = 400;
 
-  private Problem() {}
+  /** One wrong member or parameter. */
+  public record InvalidInput(
+      @JsonPropertyDescription("JSON pointer into the body, or name of a parameter.") String at,
+      @JsonPropertyDescription("Why it is invalid.") String detail) {}
 
   static Refusal of(ProblemType type, String detail) {
-    return new Refusal(reply(type.status(), body(type, type.status(), detail)));
+    return refusal(type, detail, null);
   }
 
   /**
@@ -26,10 +42,9 @@ public final class Problem {
    * @param errors by JSON pointer into the body, or by name of the parameter
    */
   static Refusal of(ProblemType type, String detail, Map<String, String> errors) {
-    var body = body(type, type.status(), detail);
-    var list = body.putArray("errors");
-    errors.forEach((where, what) -> list.addObject().put("at", where).put("detail", what));
-    return new Refusal(reply(type.status(), body));
+    var list =
+        errors.entrySet().stream().map(one -> new InvalidInput(one.getKey(), one.getValue()));
+    return refusal(type, detail, list.toList());
   }
 
   /**
@@ -41,12 +56,16 @@ public final class Problem {
     }
     var type = ProblemType.of(reply.status());
     var said = JsonBody.parseObject(reply.body());
-    var body = body(type, reply.status(), detail(said, type));
-    for (var more : new String[] {"code", "reference", "instructions"}) {
-      if (said.path(more).isValueNode()) {
-        body.set(more, said.get(more));
-      }
-    }
+    var body =
+        new Problem(
+            type.uri(),
+            type.title(),
+            reply.status(),
+            detail(said, type),
+            null,
+            said.path("code").textValue(),
+            said.path("reference").textValue(),
+            said.path("instructions").textValue());
     return new Reply(reply.status(), reply.headers(), Json.bytes(body))
         .with("content-type", MEDIA_TYPE);
   }
@@ -65,15 +84,10 @@ public final class Problem {
     return type.title();
   }
 
-  private static ObjectNode body(ProblemType type, int status, String detail) {
-    return Json.object()
-        .put("type", type.uri())
-        .put("title", type.title())
-        .put("status", status)
-        .put("detail", detail);
-  }
-
-  private static Reply reply(int status, ObjectNode body) {
-    return new Reply(status, Map.of("content-type", MEDIA_TYPE), Json.bytes(body));
+  private static Refusal refusal(ProblemType type, String detail, List<InvalidInput> errors) {
+    var body =
+        new Problem(type.uri(), type.title(), type.status(), detail, errors, null, null, null);
+    return new Refusal(
+        new Reply(type.status(), Map.of("content-type", MEDIA_TYPE), Json.bytes(body)));
   }
 }

@@ -1,6 +1,6 @@
 package network.mandala.bridge.v2;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.util.Optional;
 import network.mandala.bridge.project.CreationTime;
 import network.mandala.bridge.route.Call;
@@ -14,29 +14,27 @@ import network.mandala.crds.project.ProjectStatus;
 import network.mandala.kubernetes.tenant.FirstDeposit;
 import network.mandala.kubernetes.tenant.ProjectBlock;
 import network.mandala.tenant.api.request.TenantRole;
+import network.mandala.tenant.api.schema.Omittable;
+import network.mandala.tenant.api.schema.OneOf;
 
-/**
- * A project, as it is shown.
- *
- * @param role what the caller may do in it
- * @param invitedBy null unless the caller has yet to accept that role
- * @param message null: there is nothing to say
- * @param block null unless the provider has blocked it
- * @param balance null: nothing is charged here, or it is not known yet
- */
-@JsonInclude(JsonInclude.Include.NON_NULL)
+/** A project, as it is shown. */
 record ProjectView(
-    String id,
-    String name,
-    Network network,
-    TenantRole role,
-    State state,
-    String message,
-    int agents,
-    Balance balance,
-    String createdAt,
-    Block block,
-    String invitedBy) {
+    @JsonPropertyDescription("ID used in paths.") String id,
+    @JsonPropertyDescription("Display name.") String name,
+    @JsonPropertyDescription("BSV network for payments.") Network network,
+    @Omittable("The caller's role.") @OneOf({"owner", "admin", "deployer", "viewer"})
+        TenantRole role,
+    @JsonPropertyDescription(
+            "UNPAID until the first deposit, if one is needed; PREPARING until agents can run.")
+        State state,
+    @Omittable("Explains the state.") String message,
+    @JsonPropertyDescription("Number of agents.") int agents,
+    @Omittable("The last recorded balance. Unset if nothing is charged, or it is not known yet.")
+        Balance balance,
+    @Omittable("Creation time.") String createdAt,
+    @Omittable("Unset unless the provider has blocked it.") Block block,
+    @Omittable("Who gave the caller its role. Unset once the caller has accepted.")
+        String invitedBy) {
 
   enum State {
     PREPARING,

@@ -1,12 +1,19 @@
 package network.mandala.bridge.v2;
 
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
+import io.fabric8.generator.annotation.Size;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 import network.mandala.accounting.money.AmountOutOfRange;
 import network.mandala.accounting.money.Satoshis;
 import network.mandala.bridge.project.ProjectStore;
+import network.mandala.bridge.provider.Overview;
+import network.mandala.bridge.provider.ProjectDetails;
+import network.mandala.bridge.provider.ProjectSummary;
 import network.mandala.bridge.provider.ProviderReports;
 import network.mandala.bridge.route.Call;
 import network.mandala.crds.project.Project;
@@ -15,41 +22,47 @@ import network.mandala.identity.Sha256;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.journal.KeyReused;
 import network.mandala.ledger.project.LedgerProject;
-import network.mandala.runtime.http.Reply;
 
 /** The provider's view of the installation, and its credits. */
 public record ProviderResource(ProviderReports reports, ProjectStore store, Ledger ledger) {
-  private static final int MAX_REASON = 200;
   private static final long MAX_SATOSHIS = 2_100_000_000_000_000L;
 
-  public Reply overview(Call call) {
-    new Parameters(call.search()).failIfAnythingIsWrong();
-    return Reply.ok(reports.overview());
+  record ProviderProjects(
+      @JsonPropertyDescription("Those in trouble first.") List<ProjectSummary> items) {}
+
+  record NewCredit(
+      @Min(1) @Max(MAX_SATOSHIS) long satoshis,
+      @Size(max = 200) @JsonPropertyDescription("Kept in the journal, and visible to the tenant.")
+          String reason) {}
+
+  record Credit(
+      long entryId,
+      long satoshis,
+      @JsonPropertyDescription("After this entry.") long balanceSatoshis) {}
+
+  @Route("GET /v2/provider/overview")
+  @Route.Doc("Get capacity, earnings and the last backup.")
+  Overview getProviderOverview(Parameters.None query) {
+    return reports.overview();
   }
 
-  public Reply projects(Call call) {
-    new Parameters(call.search()).failIfAnythingIsWrong();
-    return Reply.ok(Map.of("items", reports.projects()));
+  @Route("GET /v2/provider/projects")
+  @Route.Doc("List all projects.")
+  ProviderProjects listProviderProjects(Parameters.None query) {
+    return new ProviderProjects(reports.projects());
   }
 
-  public Reply project(Call call) {
-    new Parameters(call.search()).failIfAnythingIsWrong();
-    return Reply.ok(reports.details(named(call.variable("id"))));
+  @Route("GET /v2/provider/projects/:id")
+  @Route.Doc("Show any project with its members and quota.")
+  ProjectDetails getProviderProject(Call call, Parameters.None query) {
+    return reports.details(named(call.variable("id")));
   }
 
   /** The same entry as {@code mandala ledger credit} makes. */
-  public Reply credit(Call call) {
-    var in = new Fields(call.body());
-    var satoshis = in.value("satoshis");
-    if (!satoshis.isIntegralNumber()
-        || !satoshis.canConvertToLong()
-        || satoshis.longValue() < 1
-        || satoshis.longValue() > MAX_SATOSHIS) {
-      in.wrong("satoshis", "must be a whole number from 1 to " + MAX_SATOSHIS);
-    }
-    in.require("reason");
-    var reason = in.text("reason", MAX_REASON).orElse("");
-    in.failIfAnythingIsWrong();
+  @Route("POST /v2/provider/projects/:id/credit")
+  @Route.Doc("Record a tenant's payment.")
+  @Route.Header(text = IdempotencyKey.SAME_RESULT, required = true)
+  Credit creditProject(Call call, NewCredit body) {
     var key =
         IdempotencyKey.of(call)
             .orElseThrow(
@@ -66,18 +79,11 @@ public record ProviderResource(ProviderReports reports, ProjectStore store, Ledg
               .journal()
               .credit(
                   account(call.variable("id")),
-                  Satoshis.of(satoshis.longValue()),
+                  Satoshis.of(body.satoshis()),
                   once,
-                  reason,
+                  body.reason(),
                   call.actor());
-      return Reply.ok(
-          Map.of(
-              "entryId",
-              entry.id(),
-              "satoshis",
-              entry.amount().value(),
-              "balanceSatoshis",
-              entry.balanceAfter().value()));
+      return new Credit(entry.id(), entry.amount().value(), entry.balanceAfter().value());
     } catch (KeyReused _) {
       throw Problem.of(
           ProblemType.KEY_REUSED,

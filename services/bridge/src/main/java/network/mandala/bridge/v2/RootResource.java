@@ -1,42 +1,62 @@
 package network.mandala.bridge.v2;
 
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Pattern;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.function.Supplier;
+import network.mandala.bridge.info.Offer;
+import network.mandala.bridge.info.Offers;
 import network.mandala.bridge.route.Call;
 import network.mandala.bridge.user.Users;
-import network.mandala.runtime.http.IncomingRequest;
+import network.mandala.crds.format.Formats;
 import network.mandala.runtime.http.Reply;
 
-/** The routes outside any project: registration and API documentation. */
-public final class RootResource {
-  private final Users users;
+/** The routes outside any project: registration, the offer and API documentation. */
+public record RootResource(Users users, Offers offers, Supplier<byte[]> document) {
 
-  public RootResource(Users users) {
-    this.users = users;
-  }
+  record Registration(
+      @Pattern(Formats.IDENTITY_KEY) @JsonPropertyDescription("The key.") String identityKey) {}
+
+  record ProblemTypeView(
+      @JsonPropertyDescription("Relative URL.") String type,
+      @JsonPropertyDescription("The description.") String title,
+      @JsonPropertyDescription("HTTP status.") int status) {}
 
   /** Idempotent. */
-  public Reply register(Call call) {
-    new Fields(call.body()).failIfAnythingIsWrong();
+  @Route("PUT /v2/registration")
+  @Route.Doc(
+      "Register a key. Needed only before others add the key to a project through /api/v1. Creating a project also registers it.")
+  Registration register(Call call, Empty body) {
     users.register(call.identity());
-    return Reply.ok(Map.of("identityKey", call.identity().hex()));
+    return new Registration(call.identity().hex());
   }
 
-  public static Reply document(IncomingRequest request, Map<String, String> variables) {
+  @Route(value = "GET /v2/offer", open = true)
+  @Route.Doc("Get the provider's prices, models and templates.")
+  Offer getOffer() {
+    return offers.get();
+  }
+
+  @Route(value = "GET /v2/openapi.json", open = true)
+  @Route.Doc("Get this document.")
+  @Route.Success(text = "The document.", body = Object.class)
+  Reply getDocument() {
     return new Reply(
         200,
         Map.of("content-type", "application/json", "cache-control", "max-age=300"),
-        OpenApi.document());
+        document.get());
   }
 
-  /** Describes a problem type. */
-  public static Reply problem(IncomingRequest request, Map<String, String> variables) {
+  @Route(value = "GET /v2/problems/:type", open = true)
+  @Route.Doc("Describe a problem type.")
+  ProblemTypeView getProblemType(Map<String, String> variables) {
     var type =
         Arrays.stream(ProblemType.values())
             .filter(known -> known.word().equals(variables.get("type")))
             .findFirst()
             .orElseThrow(
                 () -> Problem.of(ProblemType.NOT_FOUND, "There is no such type of problem"));
-    return Reply.ok(Map.of("type", type.uri(), "title", type.title(), "status", type.status()));
+    return new ProblemTypeView(type.uri(), type.title(), type.status());
   }
 }

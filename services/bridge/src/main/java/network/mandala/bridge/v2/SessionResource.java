@@ -1,9 +1,7 @@
 package network.mandala.bridge.v2;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import java.time.Instant;
-import java.util.Locale;
-import java.util.Map;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Size;
 import java.util.Set;
 import network.mandala.bridge.console.BrowserSession;
 import network.mandala.bridge.console.BrowserSessions;
@@ -13,9 +11,9 @@ import network.mandala.bridge.console.SignIn;
 import network.mandala.bridge.route.Call;
 import network.mandala.bridge.route.SessionCaller;
 import network.mandala.runtime.http.IncomingRequest;
-import network.mandala.runtime.http.JsonBody;
 import network.mandala.runtime.http.Refusal;
-import network.mandala.runtime.http.Reply;
+import network.mandala.tenant.api.schema.Omittable;
+import network.mandala.tenant.api.schema.OneOf;
 
 /** Signs browsers in by a link or a signed request, and out. */
 public record SessionResource(
@@ -23,71 +21,120 @@ public record SessionResource(
     BrowserSessions sessions,
     JdbiSignInLinks links,
     Set<String> providerKeys) {
-  private static final int MAX_BODY_BYTES = 16 << 10;
   private static final int LONGEST_CODE = 100;
-  private static final int LONGEST_TOKEN = 200;
+  private static final String PROVIDER = "Whether the key may call /v2/provider.";
+  static final int LONGEST_TOKEN = 200;
+  static final String RENEWS =
+      "A token that this browser has or had. If its session is valid and of the same key, it is renewed: it keeps its ID and its agents' cookies, and only the new token works. Otherwise another session begins.";
 
-  /**
-   * @param token only when it begins or is renewed
-   */
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  private record SessionView(
-      String token, String identityKey, boolean provider, String signedInAt, String expiresAt) {}
+  record SignInLink(
+      String url, long validSeconds, @JsonPropertyDescription(PROVIDER) boolean provider) {}
 
-  private record BrowserView(
+  record LinkCode(
+      @Size(max = LONGEST_CODE) @JsonPropertyDescription("From the link's fragment.")
+          String code) {}
+
+  record LinkSignIn(
+      @Omittable(RENEWS) @Size(max = LONGEST_TOKEN) String renews,
+      @Size(max = LONGEST_CODE) @JsonPropertyDescription("From the link's fragment.")
+          String code) {}
+
+  record KeySignIn(@Omittable(RENEWS) @Size(max = LONGEST_TOKEN) String renews) {}
+
+  record SignOut(
+      @Size(max = LONGEST_TOKEN)
+          @JsonPropertyDescription("The session's token, or one that it had before a renewal.")
+          String token) {}
+
+  record Session(
+      String identityKey,
+      @JsonPropertyDescription(PROVIDER) boolean provider,
+      String signedInAt,
+      @JsonPropertyDescription("Unless it is used before.") String expiresAt) {}
+
+  record NewSession(
+      @JsonPropertyDescription(
+              "A bearer token that acts as the key. All tokens of one session are equal up to the first dot.")
+          String token,
+      String identityKey,
+      @JsonPropertyDescription(PROVIDER) boolean provider,
+      String signedInAt,
+      @JsonPropertyDescription("Unless it is used before.") String expiresAt) {}
+
+  record BrowserView(
       String id,
-      boolean current,
-      String method,
+      @JsonPropertyDescription("Whether it made this request.") boolean current,
+      @OneOf(namesOf = SignIn.Method.class) String method,
       String userAgent,
-      String address,
+      @JsonPropertyDescription("At sign-in.") String address,
       String signedInAt,
       String lastUsedAt,
       String expiresAt) {}
 
-  private record LinkView(String url, long validSeconds, boolean provider) {}
-
   /** The code is in the fragment, which browsers send to no server. */
-  public Reply createLink(Call call) {
-    var key = signingKey(call, new Fields(call.body()));
+  @Route("POST /v2/sign-in/links")
+  @Route.Doc("Create a link that signs a browser in once. Needs a signature.")
+  @Route.Success(status = 201)
+  @Route.Refuses(value = 501, when = "The console is off.")
+  SignInLink createSignInLink(Call call, Fields<Empty> body) {
+    address.requireOn();
+    body.read();
+    var key = signingKey(call);
     var url = address.origin() + "/sign-in#code=" + links.create(key);
-    return Reply.json(
-        201, new LinkView(url, JdbiSignInLinks.LIFE.toSeconds(), providerKeys.contains(key)));
+    return new SignInLink(url, JdbiSignInLinks.LIFE.toSeconds(), providerKeys.contains(key));
   }
 
   /** Lets the page name the identity before it signs in. */
-  public Reply inspectLink(IncomingRequest request, Map<String, String> variables) {
+  @Route(value = "POST /v2/sign-in/link-identity", open = true)
+  @Route.Doc("Name the key of a link without using it up.")
+  @Route.Refuses({401, 403})
+  @Route.Refuses(value = 501, when = "The console is off.")
+  RootResource.Registration getLinkIdentity(Fields<LinkCode> body) {
     address.requireOn();
-    var code = required(fields(request), "code", LONGEST_CODE);
-    return Reply.ok(
-        Map.of("identityKey", links.find(code).orElseThrow(SessionResource::staleLink)));
+    var code = body.read().code();
+    return new RootResource.Registration(links.find(code).orElseThrow(SessionResource::staleLink));
   }
 
-  public Reply redeemLink(IncomingRequest request, Map<String, String> variables) {
+  @Route(value = "POST /v2/sign-in/link", open = true)
+  @Route.Doc("Sign in with a link.")
+  @Route.Success(status = 201)
+  @Route.Refuses({401, 403})
+  @Route.Refuses(value = 501, when = "The console is off.")
+  WithHeader<NewSession> signInWithLink(IncomingRequest request, Fields<LinkSignIn> in) {
     address.requireOn();
-    var fields = fields(request);
-    var renews = renews(fields);
-    var code = required(fields, "code", LONGEST_CODE);
-    var key = links.redeem(code).orElseThrow(SessionResource::staleLink);
-    return begin(key, signIn(SignIn.Method.LINK, null, request), renews);
+    var body = in.read();
+    var key = links.redeem(body.code()).orElseThrow(SessionResource::staleLink);
+    return begin(key, signIn(SignIn.Method.LINK, null, request), body.renews());
   }
 
-  /** For a wallet or a key file. */
-  public Reply create(Call call) {
+  @Route("POST /v2/sessions")
+  @Route.Doc("Sign in with a wallet or key. Needs a signature.")
+  @Route.Success(status = 201)
+  @Route.Refuses(value = 501, when = "The console is off.")
+  WithHeader<NewSession> signInWithKey(Call call, Fields<KeySignIn> body) {
     var agent = call.headers().getOrDefault("user-agent", "");
-    var fields = new Fields(call.body());
-    var renews = renews(fields);
+    address.requireOn();
+    var renews = body.read().renews();
     return begin(
-        signingKey(call, fields),
-        new SignIn(SignIn.Method.KEY, null, agent, call.remoteAddress()),
-        renews);
+        signingKey(call), new SignIn(SignIn.Method.KEY, null, agent, call.remoteAddress()), renews);
   }
 
-  public Reply get(Call call) {
+  @Route("GET /v2/session")
+  @Route.Doc("Describe the request's session.")
+  @Route.Refuses(404)
+  Session getSession(Call call) {
     var session = session(call);
-    return Reply.ok(view(null, call.actor(), session.signedInAt(), session.expiresAt()));
+    return new Session(
+        call.actor(),
+        providerKeys.contains(call.actor()),
+        session.signedInAt().toString(),
+        session.expiresAt().toString());
   }
 
-  public Reply signOut(Call call) {
+  @Route("DELETE /v2/session")
+  @Route.Doc("End the request's session.")
+  @Route.Refuses(404)
+  Removed signOut(Call call) {
     return end(call, session(call).id());
   }
 
@@ -95,52 +142,51 @@ public record SessionResource(
    * Asks for nothing but a token that the session has had: no valid session, and none of the key's
    * rate limit, which a stolen session could use up.
    */
-  public Reply signOutByToken(IncomingRequest request, Map<String, String> variables) {
-    sessions.signOut(required(fields(request), "token", LONGEST_TOKEN));
-    return Reply.ok(Map.of());
+  @Route(value = "POST /v2/sign-out", open = true)
+  @Route.Doc("End the session of a token. Also succeeds if the session has ended before.")
+  Empty signOutByToken(SignOut body) {
+    sessions.signOut(body.token());
+    return new Empty();
   }
 
-  public Reply list(Call call) {
-    new Parameters(call.search()).failIfAnythingIsWrong();
+  @Route("GET /v2/sessions")
+  @Route.Doc("List your signed-in browsers.")
+  Page<BrowserView> listSessions(Call call, Parameters.None query) {
     var browsers = sessions.of(call.identity().hex()).stream().map(one -> view(one, call));
-    return Reply.ok(new Page<>(browsers.toList(), null));
+    return new Page<>(browsers.toList(), null);
   }
 
-  public Reply delete(Call call) {
+  @Route("DELETE /v2/sessions/:session")
+  @Route.Doc("Sign a browser out.")
+  Removed endSession(Call call) {
     return end(call, number(call, "session"));
   }
 
-  private Reply end(Call call, long id) {
+  private Removed end(Call call, long id) {
     if (!sessions.end(call.identity().hex(), id)) {
       throw Problem.of(ProblemType.NOT_FOUND, "You have no session " + id + ": it has ended");
     }
-    return Reply.ok(Map.of("removed", Long.toString(id)));
+    return new Removed(Long.toString(id));
   }
 
-  /** The token that the browser has already; null: none. */
-  static String renews(Fields fields) {
-    return fields.text("renews", LONGEST_TOKEN).orElse(null);
-  }
-
-  Reply begin(String identityKey, SignIn signIn, String renews) {
+  WithHeader<NewSession> begin(String identityKey, SignIn signIn, String renews) {
     var begun =
         renews == null
             ? sessions.begin(identityKey, signIn)
             : sessions.renew(renews, identityKey, signIn);
     var session = begun.session();
-    return Reply.json(
-            201, view(begun.token(), identityKey, session.signedInAt(), session.expiresAt()))
-        .with("cache-control", "no-store");
+    return WithHeader.noStore(
+        new NewSession(
+            begun.token(),
+            identityKey,
+            providerKeys.contains(identityKey),
+            session.signedInAt().toString(),
+            session.expiresAt().toString()));
   }
 
   static SignIn signIn(SignIn.Method method, Long passkeyId, IncomingRequest request) {
     return new SignIn(
         method, passkeyId, request.header("user-agent").orElse(""), request.remoteAddress());
-  }
-
-  /** The body of an unsigned request. */
-  static Fields fields(IncomingRequest request) {
-    return new Fields(JsonBody.parseObject(request.body().bytes(MAX_BODY_BYTES)));
   }
 
   static long number(Call call, String variable) {
@@ -157,9 +203,7 @@ public record SessionResource(
   }
 
   /** A session that could begin another would never end. */
-  private String signingKey(Call call, Fields fields) {
-    address.requireOn();
-    fields.failIfAnythingIsWrong();
+  private static String signingKey(Call call) {
     if (call.session() != null) {
       throw Problem.of(
           ProblemType.FORBIDDEN, "A session cannot begin another: sign this request with the key");
@@ -175,30 +219,17 @@ public record SessionResource(
     return call.session();
   }
 
-  /** Reads the last member of a body, and refuses if any was wrong. */
-  private static String required(Fields fields, String name, int longest) {
-    fields.require(name);
-    var text = fields.text(name, longest);
-    fields.failIfAnythingIsWrong();
-    return text.orElseThrow();
-  }
-
   private static Refusal staleLink() {
     return Problem.of(
         ProblemType.UNAUTHENTICATED,
         "This link was used or is more than a minute old: run 'mandala console' again");
   }
 
-  private SessionView view(String token, String key, Instant signedInAt, Instant expiresAt) {
-    return new SessionView(
-        token, key, providerKeys.contains(key), signedInAt.toString(), expiresAt.toString());
-  }
-
   private static BrowserView view(BrowserSession session, Call call) {
     return new BrowserView(
         Long.toString(session.id()),
         isCurrent(session, call),
-        session.signIn().method().name().toLowerCase(Locale.ROOT),
+        Member.word(session.signIn().method()),
         session.signIn().userAgent(),
         session.signIn().address(),
         session.signedInAt().toString(),

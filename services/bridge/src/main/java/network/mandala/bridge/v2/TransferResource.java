@@ -2,6 +2,8 @@ package network.mandala.bridge.v2;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Size;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
@@ -27,30 +29,44 @@ import network.mandala.tenant.service.TenantService;
 public record TransferResource(
     Tenants tenants, ProjectStore projects, Uploads uploads, SignedTokens tokens, Clock clock) {
   private static final Duration LIFE = Duration.ofMinutes(2);
-  private static final int MAX_NAME = 253;
 
   private record Ticket(String project, long until, Blob blob, String job) {}
 
-  public Reply createUpload(Call call, Project project) {
+  record NewUpload(Blob blob) {}
+
+  record NewDownload(@Size(max = 253) String job) {}
+
+  record Transfer(
+      @JsonPropertyDescription("Relative. The transfer must begin within two minutes.")
+          String url) {}
+
+  @Route(value = "POST /v2/projects/:id/uploads", like = "artifact.register", onceStarted = true)
+  @Route.Doc("Get the URL for uploading a source, model or spore.")
+  @Route.RawBody(NewUpload.class)
+  @Route.Success(status = 201)
+  Transfer createUpload(Call call, Project project) {
     var name = project.getMetadata().getName();
-    var blob = (Blob) Catalog.get("artifact.register").readRequest(call.body())[0];
+    // The catalog reads it, so that a wrong blob gets the same refusal as in the operation.
+    var body = new NewUpload((Blob) Catalog.get("artifact.register").readRequest(call.body())[0]);
     tenants.service(call.actor(), project).installation().requireFunds(name);
-    uploads.requireSize(project, blob);
-    return grant("uploads", name, blob, null);
+    uploads.requireSize(project, body.blob());
+    return grant("uploads", name, body.blob(), null);
   }
 
-  public Reply createDownload(Call call, Project project) {
-    var in = new Fields(call.body());
-    in.require("job");
-    var job = in.text("job", MAX_NAME).orElse("");
-    in.failIfAnythingIsWrong();
+  @Route(value = "POST /v2/projects/:id/downloads", like = "job.output")
+  @Route.Doc("Get the URL of a job's large or binary output.")
+  @Route.Success(status = 201)
+  Transfer createDownload(Call call, Project project, NewDownload body) {
     TenantError.require(
-        tenants.of(call, project).jobs().output(job).text() == null,
+        tenants.of(call, project).jobs().output(body.job()).text() == null,
         "the output is text: read it with job.output");
-    return grant("downloads", project.getMetadata().getName(), null, job);
+    return grant("downloads", project.getMetadata().getName(), null, body.job());
   }
 
-  public Reply upload(IncomingRequest request, Map<String, String> variables) {
+  @Route(value = "POST /v2/uploads/:ticket", open = true)
+  @Route.Doc("Upload the blob.")
+  @Route.RawBody(media = "application/octet-stream")
+  Empty upload(IncomingRequest request, Map<String, String> variables) {
     var ticket = open("uploads", variables);
     var blob = ticket.blob();
     TenantError.require(
@@ -60,10 +76,13 @@ public record TransferResource(
         blob,
         request.body().stream(),
         content -> service(ticket).upload(ticket.project(), blob, content));
-    return Reply.ok(Map.of());
+    return new Empty();
   }
 
-  public Reply download(IncomingRequest request, Map<String, String> variables) {
+  @Route(value = "GET /v2/downloads/:ticket", open = true)
+  @Route.Doc("Download the output.")
+  @Route.Success(text = "The file.", media = "application/octet-stream", body = Object.class)
+  Reply download(Map<String, String> variables) {
     var ticket = open("downloads", variables);
     var service = service(ticket);
     return Reply.streamed(
@@ -72,10 +91,9 @@ public record TransferResource(
         .with("x-content-type-options", "nosniff");
   }
 
-  private Reply grant(String purpose, String project, Blob blob, String job) {
+  private Transfer grant(String purpose, String project, Blob blob, String job) {
     var ticket = new Ticket(project, clock.instant().plus(LIFE).getEpochSecond(), blob, job);
-    return Reply.json(
-        201, Map.of("url", "/v2/" + purpose + "/" + tokens.seal(purpose, Json.text(ticket))));
+    return new Transfer("/v2/" + purpose + "/" + tokens.seal(purpose, Json.text(ticket)));
   }
 
   private Ticket open(String purpose, Map<String, String> variables) {

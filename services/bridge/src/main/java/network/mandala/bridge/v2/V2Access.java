@@ -21,7 +21,7 @@ import network.mandala.tenant.api.request.TenantRole;
  */
 public record V2Access(ProjectStore projects, Set<String> providerKeys) {
   /** For the provider's own routes. A project's token never passes. */
-  public Handler provider(Handler handler) {
+  Handler provider(Handler handler) {
     return call -> {
       if (!providerKeys.contains(call.identity().hex())) {
         throw Problem.of(
@@ -39,7 +39,7 @@ public record V2Access(ProjectStore projects, Set<String> providerKeys) {
     return wanted.whileBlocked() ? withRole(wanted.role(), handler) : from(wanted.role(), handler);
   }
 
-  public Handler from(TenantRole least, ProjectHandler handler) {
+  Handler from(TenantRole least, ProjectHandler handler) {
     return withRole(
         least, least == TenantRole.VIEWER ? handler : ProjectAccess.unlessBlocked(handler));
   }
@@ -85,15 +85,12 @@ public record V2Access(ProjectStore projects, Set<String> providerKeys) {
   }
 
   /** For routes whose state exists only for projects that were created here. */
-  public static ProjectHandler createdHere(ProjectHandler handler) {
-    return (call, project) -> {
-      if (!HexId.isValid(project.getMetadata().getName())) {
-        throw Problem.of(
-            ProblemType.CONFLICT,
-            "The provider created this project: use the routes below /operations");
-      }
-      return handler.answer(call, project);
-    };
+  static void requireCreatedHere(Project project) {
+    if (!HexId.isValid(project.getMetadata().getName())) {
+      throw Problem.of(
+          ProblemType.CONFLICT,
+          "The provider created this project: use the routes below /operations");
+    }
   }
 
   static Optional<TenantRole> roleOf(Call call, Project project) {

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import network.mandala.runtime.http.JsonBody;
 import network.mandala.runtime.http.Refusal;
 import network.mandala.tenant.api.exec.TerminalSize;
@@ -21,25 +20,25 @@ class ExecFieldsTest {
                 "{'command': ['cat', '-n'], 'pod': 'one', 'input': 'aGk=',"
                     + " 'terminal': {'columns': 80, 'rows': 24}}"));
 
-    assertThat(wanted.words()).containsExactly("cat", "-n");
-    assertThat(wanted.pod()).contains("one");
-    assertThat(wanted.input().bytes()).asString(UTF_8).isEqualTo("hi");
-    assertThat(wanted.input().last()).isTrue();
-    assertThat(wanted.input().terminal()).contains(new TerminalSize(80, 24));
+    assertThat(wanted.command()).containsExactly("cat", "-n");
+    assertThat(wanted.pod()).isEqualTo("one");
+    assertThat(wanted.firstInput().bytes()).asString(UTF_8).isEqualTo("hi");
+    assertThat(wanted.firstInput().last()).isTrue();
+    assertThat(wanted.firstInput().terminal()).contains(new TerminalSize(80, 24));
   }
 
   @Test
   void nothingIsAShellWithoutInput() {
     var wanted = ExecFields.wanted(json("{}"));
 
-    assertThat(wanted.words()).isEmpty();
-    assertThat(wanted.input().last()).isTrue();
-    assertThat(wanted.input().terminal()).isEmpty();
+    assertThat(wanted.command()).isEmpty();
+    assertThat(wanted.firstInput().last()).isTrue();
+    assertThat(wanted.firstInput().terminal()).isEmpty();
   }
 
   @Test
   void inputThatFollowsKeepsTheFirstOpen() {
-    assertThat(ExecFields.wanted(json("{'inputFollows': true}")).input().last()).isFalse();
+    assertThat(ExecFields.wanted(json("{'inputFollows': true}")).firstInput().last()).isFalse();
   }
 
   @ParameterizedTest
@@ -63,7 +62,8 @@ class ExecFieldsTest {
         .contains(words);
   }
 
-  private static ObjectNode json(String text) {
-    return JsonBody.parseObject(text.replace('\'', '"').getBytes(UTF_8));
+  private static Fields<ExecFields.NewCommand> json(String text) {
+    var body = JsonBody.parseObject(text.replace('\'', '"').getBytes(UTF_8));
+    return new Fields<>(ExecFields.NewCommand.class, () -> body);
   }
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import network.mandala.crds.agent.Agent;
 import network.mandala.tenant.api.request.AccessChoice;
 import network.mandala.tenant.api.request.TenantRole;
+import network.mandala.tenant.api.schema.Omittable;
 import network.mandala.tenant.api.view.AgentChange;
 import network.mandala.tenant.api.view.AgentMetrics;
 import network.mandala.tenant.api.view.EstimateChange;

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import network.mandala.tenant.api.request.TenantRole;
+import network.mandala.tenant.api.schema.Omittable;
 import network.mandala.tenant.api.view.EntryView;
 import network.mandala.tenant.api.view.FundsView;
 import network.mandala.tenant.api.view.ReceiptPage;

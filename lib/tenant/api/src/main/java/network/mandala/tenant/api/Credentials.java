@@ -2,6 +2,7 @@ package network.mandala.tenant.api;
 
 import java.util.List;
 import network.mandala.tenant.api.request.TenantRole;
+import network.mandala.tenant.api.schema.Omittable;
 import network.mandala.tenant.api.view.KeyView;
 import network.mandala.tenant.api.view.NewKeyView;
 import network.mandala.tenant.api.view.TokenView;

@@ -5,6 +5,7 @@ import java.util.Map;
 import network.mandala.tenant.api.request.DeployOptions;
 import network.mandala.tenant.api.request.DeploySource;
 import network.mandala.tenant.api.request.TenantRole;
+import network.mandala.tenant.api.schema.Omittable;
 import network.mandala.tenant.api.view.AgentChange;
 import network.mandala.tenant.api.view.DeployPlan;
 

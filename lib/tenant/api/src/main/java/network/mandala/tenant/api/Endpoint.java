@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import network.mandala.http.Json;
 import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
+import network.mandala.tenant.api.schema.Omittable;
 
 /** An operation of the catalog, and its requests and results as JSON. */
 public record Endpoint(Method method) {

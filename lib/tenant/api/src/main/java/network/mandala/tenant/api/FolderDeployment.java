@@ -4,6 +4,7 @@ import java.util.List;
 import network.mandala.crds.agent.Agent;
 import network.mandala.tenant.api.request.PushFlags;
 import network.mandala.tenant.api.request.TenantRole;
+import network.mandala.tenant.api.schema.Omittable;
 
 /** A whole push, for assistants. It is not in the catalog, because it runs where the folder is. */
 public interface FolderDeployment {

@@ -2,6 +2,7 @@ package network.mandala.tenant.api;
 
 import java.util.List;
 import network.mandala.tenant.api.request.TenantRole;
+import network.mandala.tenant.api.schema.Omittable;
 import network.mandala.tenant.api.view.AgentSeries;
 import network.mandala.tenant.api.view.AuditRecord;
 import network.mandala.tenant.api.view.ReleaseView;

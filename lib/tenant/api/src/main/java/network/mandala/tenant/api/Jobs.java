@@ -4,6 +4,7 @@ import java.util.List;
 import network.mandala.crds.job.InferenceJob;
 import network.mandala.tenant.api.request.RequestedJob;
 import network.mandala.tenant.api.request.TenantRole;
+import network.mandala.tenant.api.schema.Omittable;
 import network.mandala.tenant.api.view.JobOutput;
 
 /** Inference jobs. */

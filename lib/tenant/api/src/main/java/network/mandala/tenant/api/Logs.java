@@ -2,6 +2,7 @@ package network.mandala.tenant.api;
 
 import network.mandala.tenant.api.request.LogFilter;
 import network.mandala.tenant.api.request.TenantRole;
+import network.mandala.tenant.api.schema.Omittable;
 import network.mandala.tenant.api.view.LogPage;
 
 /** What agents and their builds have written. */

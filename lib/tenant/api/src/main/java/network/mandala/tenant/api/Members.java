@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import network.mandala.crds.project.Role;
 import network.mandala.tenant.api.request.TenantRole;
+import network.mandala.tenant.api.schema.Omittable;
 import network.mandala.tenant.api.view.InvitationLinkView;
 
 /** The labels of a project's members, and the links that invite new ones. */

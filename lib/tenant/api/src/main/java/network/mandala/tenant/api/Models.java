@@ -3,6 +3,7 @@ package network.mandala.tenant.api;
 import java.util.List;
 import network.mandala.tenant.api.request.ChatMessage;
 import network.mandala.tenant.api.request.TenantRole;
+import network.mandala.tenant.api.schema.Omittable;
 import network.mandala.tenant.api.view.ChatAnswer;
 import network.mandala.tenant.api.view.ModelView;
 

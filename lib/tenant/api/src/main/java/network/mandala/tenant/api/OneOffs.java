@@ -2,6 +2,7 @@ package network.mandala.tenant.api;
 
 import network.mandala.tenant.api.request.Engine;
 import network.mandala.tenant.api.request.TenantRole;
+import network.mandala.tenant.api.schema.Omittable;
 import network.mandala.tenant.api.view.OneOffPod;
 
 /** Pods that exist for one command. A caller holds one by repeating its request each minute. */

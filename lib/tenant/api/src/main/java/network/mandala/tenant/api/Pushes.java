@@ -8,6 +8,7 @@ import network.mandala.tenant.api.request.Blob;
 import network.mandala.tenant.api.request.ProgramChoice;
 import network.mandala.tenant.api.request.Push;
 import network.mandala.tenant.api.request.TenantRole;
+import network.mandala.tenant.api.schema.Omittable;
 import network.mandala.tenant.api.view.AgentChange;
 import network.mandala.tenant.api.view.EstimateChange;
 import network.mandala.tenant.api.view.GitWebhook;

@@ -2,6 +2,7 @@ package network.mandala.tenant.api;
 
 import network.mandala.crds.agent.Agent;
 import network.mandala.tenant.api.request.TenantRole;
+import network.mandala.tenant.api.schema.Omittable;
 
 /** A wait, for assistants. It is not in the catalog, because other clients ask again themselves. */
 public interface Rollouts {

@@ -14,11 +14,13 @@ import com.github.victools.jsonschema.module.jackson.JacksonModule;
 import com.github.victools.jsonschema.module.jackson.JacksonOption;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import network.mandala.http.Json;
+import network.mandala.tenant.api.schema.Omittable;
 import network.mandala.tenant.api.view.AgentChange;
 
 /** JSON schemas of the catalog's requests and results, for OpenAPI and MCP. */
@@ -88,6 +90,11 @@ public final class Schemas {
           .set("result", generator.generateSchema(endpoint.method().getGenericReturnType()));
     }
     return schema;
+  }
+
+  /** The schema of a value, with all its parts inline. */
+  public ObjectNode of(Type type) {
+    return generator.generateSchema(type);
   }
 
   /** The custom resources that the results so far refer to, for OpenAPI's components. */

@@ -6,6 +6,7 @@ import java.util.Set;
 import network.mandala.tenant.api.request.EgressChoice;
 import network.mandala.tenant.api.request.Engine;
 import network.mandala.tenant.api.request.TenantRole;
+import network.mandala.tenant.api.schema.Omittable;
 import network.mandala.tenant.api.view.AgentChange;
 import network.mandala.tenant.api.view.EstimateChange;
 import network.mandala.tenant.api.view.SettingView;

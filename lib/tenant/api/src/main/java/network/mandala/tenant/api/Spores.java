@@ -4,6 +4,7 @@ import java.util.List;
 import network.mandala.crds.spore.Spore;
 import network.mandala.tenant.api.request.RequestedSpore;
 import network.mandala.tenant.api.request.TenantRole;
+import network.mandala.tenant.api.schema.Omittable;
 
 /** Signed services. */
 public interface Spores {

@@ -2,6 +2,7 @@ package network.mandala.tenant.api;
 
 import java.util.List;
 import network.mandala.tenant.api.request.TenantRole;
+import network.mandala.tenant.api.schema.Omittable;
 import network.mandala.tenant.api.view.CostsView;
 import network.mandala.tenant.api.view.HistoryView;
 import network.mandala.tenant.api.view.StatementView;

@@ -1,6 +1,7 @@
 package network.mandala.tenant.api;
 
 import network.mandala.tenant.api.request.TenantRole;
+import network.mandala.tenant.api.schema.Omittable;
 import network.mandala.tenant.api.view.TransferView;
 
 /** Moves a project's balance to another project. */

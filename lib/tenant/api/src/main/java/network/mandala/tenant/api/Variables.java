@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import network.mandala.tenant.api.request.TenantRole;
+import network.mandala.tenant.api.schema.Omittable;
 import network.mandala.tenant.api.view.AgentChange;
 import network.mandala.tenant.api.view.PendingVariable;
 import network.mandala.tenant.api.view.Variable;

@@ -3,6 +3,7 @@ package network.mandala.tenant.api;
 import java.util.List;
 import java.util.Set;
 import network.mandala.tenant.api.request.TenantRole;
+import network.mandala.tenant.api.schema.Omittable;
 import network.mandala.tenant.api.view.RemovedVolume;
 
 /** The removed volumes of agents. */

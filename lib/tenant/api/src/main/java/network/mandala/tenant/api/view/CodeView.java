@@ -1,25 +1,22 @@
 package network.mandala.tenant.api.view;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import network.mandala.tenant.api.schema.Omittable;
+import network.mandala.tenant.api.schema.OneOf;
 
-/**
- * An invitation or a voucher, as the provider sees it.
- *
- * @param satoshis null for an invitation
- * @param state active, used, expired or revoked
- * @param expiresAt null: never
- * @param usedBy the identity key of an invitation, or the project ID of a voucher
- * @param code only in the answer to its creation
- */
+/** An invitation or a voucher, as the provider sees it. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record CodeView(
-    long id,
-    Long satoshis,
-    String note,
-    String state,
-    String createdBy,
-    String createdAt,
-    String expiresAt,
-    String usedBy,
-    String usedAt,
-    String code) {}
+    @JsonPropertyDescription("ID used in paths.") long id,
+    @Omittable("A voucher's value.") Long satoshis,
+    @JsonPropertyDescription("May be empty.") String note,
+    @JsonPropertyDescription("Only an active code can be used.")
+        @OneOf({"active", "used", "expired", "revoked"})
+        String state,
+    @JsonPropertyDescription("Who created it.") String createdBy,
+    @JsonPropertyDescription("Creation time.") String createdAt,
+    @Omittable("Absent: never.") String expiresAt,
+    @Omittable("An invitation's identity key, or a voucher's project ID.") String usedBy,
+    @Omittable("When it was used.") String usedAt,
+    @Omittable("Only in the answer to its creation.") String code) {}

@@ -1,23 +1,20 @@
 package network.mandala.tenant.api.view;
 
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.util.List;
+import network.mandala.tenant.api.schema.OneOf;
 
-/**
- * Where a project is paid.
- *
- * @param network main or test
- * @param uri the payment URI. BTC wallets open it too, so a QR code holds the address instead
- * @param pending payments that are seen and not yet credited, the 50 largest
- * @param credited the newest 50
- * @param playMoney the address belongs to a local cluster, and no wallet can pay it
- */
+/** Where a project is paid. */
 public record DepositView(
     String address,
-    String network,
-    String uri,
-    List<Pending> pending,
-    List<Credited> credited,
-    boolean playMoney) {
+    @OneOf({"main", "test"}) String network,
+    @JsonPropertyDescription(
+            "BTC wallets open it too, so put the address into a QR code instead. It is empty for play money.")
+        String uri,
+    @JsonPropertyDescription("Seen and not yet credited; the 50 largest.") List<Pending> pending,
+    @JsonPropertyDescription("The newest 50.") List<Credited> credited,
+    @JsonPropertyDescription("The address belongs to a local cluster, and no wallet can pay it.")
+        boolean playMoney) {
   public DepositView {
     credited = credited == null ? List.of() : List.copyOf(credited);
     pending = pending == null ? List.of() : List.copyOf(pending);

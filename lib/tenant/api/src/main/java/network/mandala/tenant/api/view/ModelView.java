@@ -1,6 +1,7 @@
 package network.mandala.tenant.api.view;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import network.mandala.tenant.api.schema.Omittable;
 
 /** A model that can be called, with its prices. */
 public record ModelView(
@@ -8,7 +9,7 @@ public record ModelView(
     @JsonPropertyDescription("Whether the provider offers it to all projects.") boolean shared,
     @JsonPropertyDescription("Whether it answers now.") boolean ready,
     @JsonPropertyDescription("False if it only makes embeddings or the like.") boolean chat,
-    @JsonPropertyDescription("In tokens.") Integer contextWindow,
+    @JsonPropertyDescription("In tokens.") @Omittable Integer contextWindow,
     @JsonPropertyDescription("The longest answer.") int maxTokens,
     @JsonPropertyDescription("Per token.") long inputMillisatoshis,
     @JsonPropertyDescription("Per token.") long outputMillisatoshis,

@@ -2,20 +2,17 @@ package network.mandala.tenant.api.view;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import network.mandala.tenant.api.schema.Omittable;
 
-/**
- * A removed volume, as tenants see it.
- *
- * @param keptUntil null if it stays until it is purged
- * @param request restore or purge, until the operator has done it; otherwise null
- */
+/** A removed volume, as tenants see it. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RemovedVolume(
-    String agent,
-    String name,
-    String content,
-    String size,
-    String removedAt,
-    String keptUntil,
-    String request) {}
+    @JsonPropertyDescription("The agent that had it.") String agent,
+    @JsonPropertyDescription("Name of the volume.") String name,
+    @JsonPropertyDescription("files, a database, or its backups.") String content,
+    @JsonPropertyDescription("Such as 1Gi.") String size,
+    @JsonPropertyDescription("RFC 3339.") String removedAt,
+    @Omittable("RFC 3339. Absent if it stays until it is purged.") String keptUntil,
+    @Omittable("restore or purge, while that is pending.") String request) {}

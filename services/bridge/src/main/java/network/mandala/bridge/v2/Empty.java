@@ -1,0 +1,4 @@
+package network.mandala.bridge.v2;
+
+/** A request or a reply without members. */
+record Empty() {}
