@@ -61,10 +61,9 @@ public record NamedVolume(String agent, String folder, String name) {
    */
   public static Optional<String> annotationOf(
       @Nullable Agent before, List<NamedVolume> planned, Set<String> namesInUse) {
+    boolean hasServed = before != null && AgentFacts.hasServed(before);
     var kept = before == null ? List.<NamedVolume>of() : of(before);
-    var staying =
-        kept.stream()
-            .filter(old -> AgentFacts.hasServed(before) || !namesInUse.contains(old.name()));
+    var staying = kept.stream().filter(old -> hasServed || !namesInUse.contains(old.name()));
     var names = new TreeMap<String, String>();
     Stream.concat(staying, planned.stream())
         .filter(volume -> !volume.name().isEmpty())
