@@ -105,7 +105,7 @@ class ArchitectureTest {
   static final ArchRule workloadBuildersDoNotReadLiveState =
       noClasses()
           .that()
-          .resideInAPackage(OPERATOR + ".agent.workload")
+          .resideInAPackage(OPERATOR + ".agent.decide.workload")
           .should()
           .dependOnClassesThat()
           .haveSimpleName("Observed");
