@@ -17,8 +17,9 @@ import network.mandala.plan.PlanRequest;
 import network.mandala.source.SourceFiles;
 
 /**
- * The plans of the application shop as text: a first push, and a later one under each edition of
- * the rules. A later push shows only the lines in which it differs from the plan above it.
+ * The plans of the application shop as text: a first push, a later one under each edition of the
+ * rules, and one that does not know the deployed variables. A later push shows only the lines in
+ * which it differs from another plan.
  */
 record PlanReport(SourceFiles first, SourceFiles later, PlanRequest request, Deployed options) {
   private static final String NAME = "shop";
@@ -31,11 +32,29 @@ record PlanReport(SourceFiles first, SourceFiles later, PlanRequest request, Dep
       var firstPush = options.withParentRules(edition);
       var next = lines(() -> plan(later, after(plan(first, firstPush), firstPush)));
       report.add("== later push, deployed by edition " + edition);
-      lacking(lines, next).forEach(line -> report.add("- " + line));
-      lacking(next, lines).forEach(line -> report.add("+ " + line));
+      report.addAll(changes(lines, next));
       lines = next;
     }
+    var unknown = lines(() -> plan(later, after(plan(first, options), options).withEarlier(null)));
+    report.add("== later push without the earlier variables, against edition 3");
+    report.addAll(changes(lines(() -> plan(later, after(plan(first, options), options))), unknown));
     return String.join("\n", report) + "\n";
+  }
+
+  /** A plan that changes also shows the order of its notices, by their first words. */
+  private static List<String> changes(List<String> before, List<String> after) {
+    var changes = new ArrayList<String>();
+    lacking(before, after).forEach(line -> changes.add("- " + line));
+    lacking(after, before).forEach(line -> changes.add("+ " + line));
+    var notices =
+        after.stream()
+            .filter(line -> line.matches("[A-Z]+[ :].*"))
+            .map(line -> "%.40s".formatted(line).strip())
+            .toList();
+    if (!before.equals(after) && notices.size() > 1) {
+      changes.add("order: " + String.join(" / ", notices));
+    }
+    return changes;
   }
 
   private static List<String> lacking(List<String> lines, List<String> others) {
