@@ -64,7 +64,6 @@ record DataChecks(
 
   /** Finds the programs that could not use their database. */
   void drivers() {
-
     for (var service : facts.services()) {
       if (service.buildPlan() == null || service.isProcess()) {
         continue;

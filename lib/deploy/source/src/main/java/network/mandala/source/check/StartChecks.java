@@ -49,7 +49,6 @@ record StartChecks(Application application, Facts facts, Report report) {
                   .formatted(service.agent()),
               "Name the command for production with {COMMAND}.");
         }
-
       } else {
         movedVolumes(service).forEach(report::add);
       }

@@ -161,10 +161,10 @@ public final class BuildPlanner {
   }
 
   private static final Pattern START_SCRIPT = Pattern.compile("\"start\"\\s*:\\s*\"");
-  private static final Pattern VARIABLES =
+  private static final Pattern BEFORE_PROGRAM =
       Pattern.compile("^(?:exec +|env +|[A-Za-z_]\\w*=\\S* +)*");
 
-  private static final Map<Language, Pattern> PROGRAMS =
+  private static final Map<Language, Pattern> PROGRAMS_BY_LANGUAGE =
       Map.of(
           Language.NODE,
           Pattern.compile("node|npm|npx|yarn|pnpm|pnpx|bun|bunx|deno|tsx|ts-node|next|nuxt"),
@@ -234,8 +234,8 @@ public final class BuildPlanner {
 
   /** Which language a command belongs to, by the program that it calls. */
   private static Optional<Language> languageOfCommand(String command) {
-    var program = VARIABLES.matcher(command.strip()).replaceFirst("").split("\\s", 2)[0];
-    return PROGRAMS.entrySet().stream()
+    var program = BEFORE_PROGRAM.matcher(command.strip()).replaceFirst("").split("\\s", 2)[0];
+    return PROGRAMS_BY_LANGUAGE.entrySet().stream()
         .filter(entry -> entry.getValue().matcher(program).matches())
         .map(Map.Entry::getKey)
         .findAny();

@@ -30,13 +30,14 @@ public final class DockerfilePlan {
   private static final Pattern NODE = Pattern.compile("(node|npm|yarn|pnpm|bun) [\\w ./:=-]+");
   private static final Pattern EXPOSE = Pattern.compile("(?im)^[ \\t]*EXPOSE[ \\t].*");
 
-  private static final Pattern NUMBER = Pattern.compile("(?i)\\s*EXPOSE\\s+\\d{1,5}(/tcp)?(\\s|$)");
+  private static final Pattern EXPOSED_NUMBER =
+      Pattern.compile("(?i)\\s*EXPOSE\\s+\\d{1,5}(/tcp)?(\\s|$)");
 
   /** SSH, DNS, mail and databases, which an image may bring beside its web server. */
   private static final Set<Integer> NOT_HTTP = Set.of(22, 25, 53, 3306, 5432, 6379, 27017);
 
   /** Where a program is told to listen when nothing names a port. */
-  private static final int USUAL = 8080;
+  private static final int USUAL_PORT = 8080;
 
   private DockerfilePlan() {}
 
@@ -111,17 +112,19 @@ public final class DockerfilePlan {
   private static Optional<Found<Integer>> exposedPort(String text, Dockerfile image, String name) {
     var lines = EXPOSE.matcher(text).results().map(MatchResult::group).toList();
     var last = image.start().substring(image.start().lastIndexOf('&') + 1);
-    boolean isPlain = lines.size() == 1 && NUMBER.matcher(lines.getFirst()).lookingAt();
-    return (isPlain ? first(image.ports()) : Optional.of(USUAL).filter(image.ports()::contains))
+    boolean isPlain = lines.size() == 1 && EXPOSED_NUMBER.matcher(lines.getFirst()).lookingAt();
+    return (isPlain
+            ? firstHttpPort(image.ports())
+            : Optional.of(USUAL_PORT).filter(image.ports()::contains))
         .map(port -> new Found<>(port, "EXPOSE in " + name))
         .or(() -> CommandLine.port(last).map(port -> new Found<>(port, "the command in " + name)))
         .or(
             () ->
-                first(isPlain ? Dockerfile.parse(lines.getFirst(), "").ports() : List.of())
+                firstHttpPort(isPlain ? Dockerfile.parse(lines.getFirst(), "").ports() : List.of())
                     .map(port -> new Found<>(port, "EXPOSE in another stage of " + name)));
   }
 
-  private static Optional<Integer> first(List<Integer> ports) {
+  private static Optional<Integer> firstHttpPort(List<Integer> ports) {
     return ports.stream().filter(port -> ports.size() == 1 || !NOT_HTTP.contains(port)).findFirst();
   }
 }

@@ -177,8 +177,8 @@ record BuildSteps(
   }
 
   /**
-   * A migration that the release command runs need not run in the build, which has no database. The
-   * steps that take such migrations out of the build's copy of package.json.
+   * Returns the steps that take the release command's migrations out of the build's copy of
+   * package.json, since a build has no database.
    */
   private static List<Step> withoutReleasedSteps(Project project, String script, String release) {
     var steps = new ArrayList<Step>();

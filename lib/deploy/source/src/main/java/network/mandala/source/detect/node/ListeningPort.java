@@ -86,10 +86,10 @@ final class ListeningPort {
   }
 
   /**
-   * Whether others can reach a program: many listen for their own machine alone. Variables that
-   * make it listen for all.
+   * Returns the variables that make a program listen on all addresses, since many listen only on
+   * localhost.
    */
-  static Map<String, String> environment(Project project) {
+  static Map<String, String> variablesForAllAddresses(Project project) {
     var variables = new TreeMap<String, String>();
     if (SourceCode.contains(project, READS_HOST)) {
       variables.put("HOST", ALL_ADDRESSES);

@@ -97,7 +97,7 @@ public final class NodeRules implements LanguageRules {
   }
 
   private static Map<String, String> environment(Project program, Optional<Production> framework) {
-    var variables = new TreeMap<>(ListeningPort.environment(program));
+    var variables = new TreeMap<>(ListeningPort.variablesForAllAddresses(program));
     framework.map(Production::environment).ifPresent(variables::putAll);
     return variables;
   }

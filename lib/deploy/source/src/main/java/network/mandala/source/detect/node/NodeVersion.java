@@ -258,8 +258,8 @@ record NodeVersion(Found<String> chosen, List<String> notes) {
   }
 
   /**
-   * The versions of Node.js that a program's direct dependencies ask for. Each range with the name
-   * of its package. None without a readable lock file of npm.
+   * Returns the range of Node.js that each direct dependency asks for, with the name of its
+   * package. It is empty without a readable lock file of npm.
    */
   private static List<Found<String>> enginesOfDependencies(Project project) {
     var locked =

@@ -203,7 +203,9 @@ record Scripts(Project project) {
     return text.toString();
   }
 
-  /** Commands that show a program to its developer, and are no way to run it for others. */
+  /**
+   * Tells whether a command shows a program to its developer, and is no way to run it for others.
+   */
   private static boolean isDevelopmentServer(CommandLine command) {
     String program = command.program();
     if (program.equals("parcel") || program.equals("slidev") || program.equals("live-server")) {

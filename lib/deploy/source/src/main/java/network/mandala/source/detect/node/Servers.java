@@ -55,7 +55,7 @@ final class Servers {
         && (!isSlack || SourceCode.contains(project, SOCKET_MODE));
   }
 
-  /** Servers of the Model Context Protocol that a program on the same machine has to start. */
+  /** Returns a note if this is an MCP server that a program on the same machine has to start. */
   static Optional<String> noteOnStandardInput(Project project) {
     boolean only =
         project

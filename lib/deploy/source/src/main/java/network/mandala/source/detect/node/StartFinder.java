@@ -140,7 +140,10 @@ record StartFinder(Project project, PlanRequest request, Optional<Production> fr
         looked + " Say what starts the program with {COMMAND}, or name its file with {ENTRY}.");
   }
 
-  /** Programs that only show the files of a folder: a web server does that here. */
+  /**
+   * Returns the site of a command that only serves the files of a folder, since a web server does
+   * that here.
+   */
   private static Optional<Site> siteOfStaticServer(Found<String> command) {
     var line = new CommandLine(command.value());
     if (!line.isSimple()

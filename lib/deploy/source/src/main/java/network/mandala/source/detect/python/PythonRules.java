@@ -109,7 +109,8 @@ public final class PythonRules implements LanguageRules {
   }
 
   /**
-   * Package managers that a start script calls. They are told to use what the build has installed.
+   * Adds the package managers that a start script calls, and tells them to use what the build has
+   * installed.
    */
   private static void addStartTools(
       SourceFiles files, String commands, List<Step> steps, Map<String, String> environment) {

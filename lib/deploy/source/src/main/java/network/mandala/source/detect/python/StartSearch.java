@@ -271,14 +271,14 @@ final class StartSearch {
         : " There is " + names + (files.paths().size() > 5 ? " and more." : ".");
   }
 
-  /**
-   * Programs that take tasks from a queue. The one of a folder, as its own documentation starts it.
-   */
+  /** Finds the program that takes tasks from a queue, and starts it as its framework documents. */
   private static Optional<Process> findWorker(PythonFiles files) {
-    return files.paths().stream().flatMap(path -> of(files.file(path), files).stream()).findFirst();
+    return files.paths().stream()
+        .flatMap(path -> workerIn(files.file(path), files).stream())
+        .findFirst();
   }
 
-  private static Optional<Process> of(PythonFile file, PythonFiles files) {
+  private static Optional<Process> workerIn(PythonFile file, PythonFiles files) {
     Optional<String> command = Optional.empty();
     if (file.imports("celery") && makesCelery(file)) {
       command = Optional.of("celery --app %s worker --loglevel INFO");
@@ -303,8 +303,7 @@ final class StartSearch {
   }
 
   /**
-   * The commands that pyproject.toml names. The one that starts the program, when it is clear which
-   * one that is.
+   * Returns the command of pyproject.toml that starts the program, if it is clear which one does.
    */
   private static Optional<Start> startOfScript(SourceFiles all, PythonFiles files) {
     JsonNode project = Toml.read(all, "pyproject.toml");
@@ -323,7 +322,7 @@ final class StartSearch {
             : STARTS.stream().filter(scripts::containsKey).findFirst();
     return name.flatMap(
         found -> {
-          var file = file(scripts.get(found), files);
+          var file = fileOfScript(scripts.get(found), files);
           var behind = file.map(files::withImports).orElse(List.of());
           boolean listens = Listening.of(behind).isPresent();
           boolean tool = behind.stream().anyMatch(one -> one.importsAny(TOOLS));
@@ -333,7 +332,7 @@ final class StartSearch {
         });
   }
 
-  private static Optional<PythonFile> file(String target, PythonFiles files) {
+  private static Optional<PythonFile> fileOfScript(String target, PythonFiles files) {
     String path = target.split(":", 2)[0].strip().replace('.', '/');
     return List.of("", "src/").stream()
         .flatMap(

@@ -13,7 +13,7 @@ public final class SecretNames {
           "(DJANGO_|FLASK_|JWT_|APP_|WEBUI_)?SECRET_KEY(_BASE)?|APP_KEY|(APP|AUTH|NEXTAUTH|BETTER_AUTH|CHAINLIT_AUTH|SESSION|COOKIE|PAYLOAD|JWT|JWT_REFRESH|JWT_ACCESS)_SECRET");
 
   /** What a name ends with, before a number. */
-  private static final Pattern NAME =
+  private static final Pattern SECRET_NAME =
       Pattern.compile(
           "(.*(TOKEN|SECRET|PASSWORD|PASSWD|PASSPHRASE|API_?KEY|PRIVATE_?KEY|SEED_PHRASE|MNEMONIC|SECRET_KEY_BASE)"
               + "|(.+_)?(KEY|PASS)|.+_(PWD|PAT))[_0-9]*");
@@ -22,18 +22,19 @@ public final class SecretNames {
   private static final Pattern URL_WITH_PASSWORD =
       Pattern.compile("(?s)\\s*[A-Za-z][A-Za-z0-9+.-]*://[^/?#@\\s]*:[^/?#@\\s]+@.*");
   private static final Pattern PRIVATE_KEY = Pattern.compile("-----BEGIN [A-Z ]*PRIVATE KEY");
-  private static final String KEY = "(?<![\\w-])(?<name>[\\w-]{3,100}+)";
+  private static final String SETTING_NAME = "(?<![\\w-])(?<name>[\\w-]{3,100}+)";
   private static final String QUOTED = "[\"'](?<value>[^\"'\\n]{1,500}+)";
-  private static final String ASSIGNED = KEY + "[\"']?+]?+[ \\t]*+(?:=>|:=|[:=])[ \\t]*+";
+  private static final String ASSIGNED = SETTING_NAME + "[\"']?+]?+[ \\t]*+(?:=>|:=|[:=])[ \\t]*+";
   private static final List<Pattern> IN_CODE =
       List.of(
           Pattern.compile(ASSIGNED + QUOTED),
-          Pattern.compile("define\\([ \\t]*+[\"']" + KEY + "[\"'][ \\t]*+,[ \\t]*+" + QUOTED));
+          Pattern.compile(
+              "define\\([ \\t]*+[\"']" + SETTING_NAME + "[\"'][ \\t]*+,[ \\t]*+" + QUOTED));
   private static final List<Pattern> IN_SETTINGS =
       List.of(
           Pattern.compile(ASSIGNED + QUOTED),
           Pattern.compile(ASSIGNED + "(?<value>[^\\s\"',;(\\[]{1,500}+)(?![(\\[])"),
-          Pattern.compile("<" + KEY + ">\\s*+(?<value>[^<]{1,500}+)</"),
+          Pattern.compile("<" + SETTING_NAME + ">\\s*+(?<value>[^<]{1,500}+)</"),
           Pattern.compile(
               "(?im)^[ \\t]*+(?<name>requirepass|masterauth|auth_pass|\\w{0,40}(?:password|secret))[ \\t]++[\"']?(?<value>[^\\s\"';=:]{1,500}+)[\"';]*+[ \\t]*+$"));
   private static final Pattern LOGIN =
@@ -51,7 +52,7 @@ public final class SecretNames {
     var upper = name.toUpperCase(Locale.ROOT);
     return URL_WITH_PASSWORD.matcher(value).matches()
         || PRIVATE_KEY.matcher(value).find()
-        || (NAME.matcher(upper).matches() && !PUBLIC.matcher(upper).matches());
+        || (SECRET_NAME.matcher(upper).matches() && !PUBLIC.matcher(upper).matches());
   }
 
   public static boolean canBeGenerated(String name) {
