@@ -48,6 +48,8 @@ public final class DataFile {
     } catch (MarkedYamlEngineException wrong) {
       int line = wrong.getProblemMark().map(mark -> mark.getLine() + 1).orElse(0);
       throw new Unreadable(name + line(line) + wrong.getProblem());
+    } catch (StackOverflowError _) {
+      throw new Unreadable(name + ": it contains itself, or has too many levels");
     } catch (YamlEngineException | IllegalArgumentException wrong) {
       throw new Unreadable(
           name + ": " + String.valueOf(wrong.getMessage()).lines().findFirst().orElse(""));

@@ -50,7 +50,7 @@ record Workspace(Set<String> folders) {
               && all.get("packages") instanceof List<?> packages
           ? packages.stream().map(String::valueOf).toList()
           : List.of();
-    } catch (YamlEngineException broken) {
+    } catch (YamlEngineException | StackOverflowError _) {
       return List.of();
     }
   }
