@@ -94,31 +94,6 @@ public record Deployed(
     return choice.withService(main).withRules(served || firstRules() == 1 ? null : firstRules());
   }
 
-  /** The secrets that earlier plans had generated. */
-  public List<String> generated() {
-    return earlier == null ? List.of() : earlier.generated();
-  }
-
-  /** Empty if that Agent does not exist, or nothing is known. */
-  public Map<String, String> variablesOf(String agent) {
-    return earlier == null ? Map.of() : earlier.byAgent().getOrDefault(agent, Map.of());
-  }
-
-  /** Whether that Agent may have served, and so may have data. */
-  public boolean mayHaveRun(String agent) {
-    return served && (earlier == null || earlier.byAgent().containsKey(agent));
-  }
-
-  /** Whether that Agent is known to have served without this variable. */
-  public boolean ranWithout(String agent, String name) {
-    return mayHaveRun(agent) && earlier != null && !variablesOf(agent).containsKey(name);
-  }
-
-  /** Whether that Agent has this variable, and this push unsets it. */
-  public boolean unsets(String agent, String name) {
-    return earlier != null && earlier.unset().getOrDefault(agent, List.of()).contains(name);
-  }
-
   public Stream<String> names() {
     return Stream.concat(variables.keySet().stream(), secrets.stream()).sorted();
   }

@@ -12,11 +12,11 @@ import network.mandala.source.SourceFiles;
 import network.mandala.source.check.PlanFileChecks;
 import network.mandala.source.detect.GivenVariables;
 import network.mandala.source.detect.Source;
-import network.mandala.source.override.Application;
+import network.mandala.source.override.ServedGuide;
+import network.mandala.source.override.stated.Application;
 import network.mandala.source.planfile.PlanFile;
 import network.mandala.source.planfile.PlanFileWriter;
 import network.mandala.source.planfile.SavedPlan;
-import network.mandala.source.upgrade.ServedGuide;
 
 /**
  * Plans the agents of a source without a manifest. The main service has the given name; the others
@@ -46,9 +46,9 @@ public final class ApplicationPlanner {
   public static ApplicationPlan planWithProblems(
       SourceFiles source, String folder, String name, PlanRequest request, Deployed given) {
     var application = application(source, folder, name, request, given);
-    var stages = Stages.run(application, given);
-    var plan = stages.plan();
-    new ServedGuide(application, given).requireVariables(stages.read(), plan);
+    var result = Stages.run(application, given);
+    var plan = result.plan();
+    new ServedGuide(application, result.constraints()).requireVariables(result.read(), plan);
     var file = application.stated();
     if (file.statesNothing()) {
       return plan;
@@ -79,12 +79,12 @@ public final class ApplicationPlanner {
             given.earlier());
     var application = application(source, folder, name, request, hidden);
     var file = application.stated();
-    var stages = Stages.run(application, hidden);
+    var result = Stages.run(application, hidden);
     var saved =
         PlanFileWriter.save(
             file.path(),
             PlanFile.text(source, file.path()),
-            SavedEntries.of(application, stages.read(), stages.plan()));
+            SavedEntries.of(application, result.read(), result.plan()));
     try {
       Stages.run(
           application.with(application.options(), PlanFile.parse(file.path(), saved.text())),

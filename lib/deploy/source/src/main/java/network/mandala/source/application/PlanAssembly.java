@@ -1,6 +1,5 @@
 package network.mandala.source.application;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,16 +19,17 @@ import network.mandala.source.SourceFiles;
 import network.mandala.source.SourcePaths;
 import network.mandala.source.detect.Facts;
 import network.mandala.source.detect.ServiceFacts;
-import network.mandala.source.override.Application;
-import network.mandala.source.override.ImageChoice;
-import network.mandala.source.override.StatedBuild;
+import network.mandala.source.override.stated.Application;
+import network.mandala.source.override.stated.StatedBuild;
 
-/** Makes the typed plan of finished facts, with its services in the order of their start. */
+/**
+ * Makes the typed plan of finished facts. It fills in the given variables, and refuses an image
+ * whose name still lacks one.
+ */
 final class PlanAssembly {
   private PlanAssembly() {}
 
-  static ApplicationPlan of(Application application, Facts finished) {
-    var facts = sort(ImageChoice.usePublished(finished));
+  static ApplicationPlan of(Application application, Facts facts) {
     var main = facts.main().name();
     return new ApplicationPlan(
         facts.services().stream()
@@ -205,46 +205,5 @@ final class PlanAssembly {
                     || service.environment().containsKey(name)
                     || service.refersTo(name))
         .toList();
-  }
-
-  /** Puts each service after those that it needs. */
-  private static Facts sort(Facts facts) {
-    var main = facts.main();
-    var services = facts.mapServices(service -> afterMigration(service, main)).services();
-    var ordered = new LinkedHashMap<String, ServiceFacts>();
-    services.forEach(service -> addAfterNeeds(service, services, new ArrayList<>(), ordered));
-    return facts.withServices(List.copyOf(ordered.values()));
-  }
-
-  /** A worker with the main service's image waits for its release command. */
-  private static ServiceFacts afterMigration(ServiceFacts service, ServiceFacts main) {
-    return !service.isMain()
-            && service.isWorker()
-            && !main.release().value().isEmpty()
-            && !main.needs().containsKey(service.name())
-            && service.isBuiltLike(main)
-        ? service.with(edit -> edit.need(Found.guessed(main.name(), "the release command")))
-        : service;
-  }
-
-  private static void addAfterNeeds(
-      ServiceFacts service,
-      List<ServiceFacts> all,
-      List<String> path,
-      Map<String, ServiceFacts> ordered) {
-    if (ordered.containsKey(service.agent())) {
-      return;
-    }
-    if (path.contains(service.name())) {
-      throw PlanRefused.invalid(
-          "The services depend on each other in a cycle, %s -> %s: remove one depends_on.",
-          String.join(" -> ", path.subList(path.indexOf(service.name()), path.size())),
-          service.name());
-    }
-    path.add(service.name());
-    var needed = all.stream().filter(other -> service.needs().containsKey(other.name())).toList();
-    needed.forEach(other -> addAfterNeeds(other, all, path, ordered));
-    path.removeLast();
-    ordered.put(service.agent(), service);
   }
 }

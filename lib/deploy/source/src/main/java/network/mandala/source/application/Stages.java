@@ -1,43 +1,51 @@
 package network.mandala.source.application;
 
-import java.util.ArrayList;
 import network.mandala.plan.ApplicationPlan;
 import network.mandala.plan.Deployed;
 import network.mandala.source.check.Checks;
 import network.mandala.source.check.PlanFileChecks;
+import network.mandala.source.detect.Constraints;
 import network.mandala.source.detect.Facts;
 import network.mandala.source.detect.description.Description;
-import network.mandala.source.override.Application;
 import network.mandala.source.override.Overrides;
+import network.mandala.source.override.stated.Application;
+import network.mandala.source.planfile.PlanFile;
 import network.mandala.source.upgrade.Upgrade;
 
-/**
- * Runs the four stages of the planner.
- *
- * @param read what the chosen file says, before anything is applied to it
- */
-record Stages(Facts read, ApplicationPlan plan) {
+/** Runs the steps of the planner's four stages, in their order. */
+final class Stages {
+  private Stages() {}
 
-  static Stages run(Application application, Deployed deployed) {
-    var upgrade = new Upgrade(application, deployed);
-    var overrides = new Overrides(application, upgrade);
+  /**
+   * @param read what the chosen file says, before anything is applied to it
+   */
+  record Result(Constraints constraints, Facts read, ApplicationPlan plan) {}
 
-    var read = upgrade.choose(Description.read(overrides.readerInput()));
-    var overridden = overrides.apply(read);
-    var finished = upgrade.apply(overridden);
+  static Result run(Application application, Deployed deployed) {
+    var constraints = Upgrade.constraints(deployed);
+    var overrides = new Overrides(application, constraints);
+    var checks = new Checks(application, constraints);
 
-    var checks = new Checks(application, finished, deployed.databases());
-    var notices = new ArrayList<>(finished.notices());
-    notices.retainAll(overridden.notices());
-    var aboutSecrets = new ArrayList<>(finished.notices());
-    aboutSecrets.removeAll(notices);
-    notices.addAll(
-        deployed.served() ? checks.ofLaterPush(aboutSecrets) : checks.ofFirstPush(aboutSecrets));
+    var read = overrides.chooseWay(Description.read(overrides.readerInput()));
+    var facts = overrides.planServices(read);
+    facts = facts.withNotices(checks.ofServices(facts));
+    facts = overrides.planSecrets(facts);
+    facts = Upgrade.keepSecrets(application, constraints, facts);
+    var login = overrides.findLogin(facts);
+    facts = overrides.finishSecrets(facts, login);
+    facts = facts.withNotices(checks.ofInputs(facts, login));
+    facts = overrides.finishServices(facts);
+    facts = facts.withNotices(PlanFileChecks.ineffective(application, facts));
+    var plan = PlanAssembly.of(application, facts);
+    return new Result(constraints, read, withAccepted(plan, application.stated()));
+  }
 
-    var plan = PlanAssembly.of(application, finished);
-    notices.addAll(PlanFileChecks.ineffective(application, plan));
-    var accepted = application.stated().accepted();
-    notices.replaceAll(notice -> accepted.contains(notice.id()) ? notice.withoutStop() : notice);
-    return new Stages(read, plan.withNotices(notices.stream().distinct().toList()));
+  /** A problem that the plan file accepts stops no push. */
+  private static ApplicationPlan withAccepted(ApplicationPlan plan, PlanFile file) {
+    return plan.withNotices(
+        plan.notices().stream()
+            .map(notice -> file.accepted().contains(notice.id()) ? notice.withoutStop() : notice)
+            .distinct()
+            .toList());
   }
 }

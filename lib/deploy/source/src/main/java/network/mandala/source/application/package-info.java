@@ -1,5 +1,5 @@
 /**
- * Plans a whole application: its services, databases, volumes and variables. {@code Stages} runs
- * the packages detect, override, upgrade and check, each of which uses only those before it.
+ * Plans a whole application: its services, databases, volumes and variables. {@code Stages} lists
+ * the steps of the packages detect, override, upgrade and check.
  */
 package network.mandala.source.application;

@@ -14,17 +14,17 @@ import network.mandala.source.detect.DockerfileFacts;
 import network.mandala.source.detect.Facts;
 import network.mandala.source.detect.ServiceFacts;
 import network.mandala.source.detect.build.ContextUse;
-import network.mandala.source.override.Application;
+import network.mandala.source.override.stated.Application;
 
 /** Warns of a build that needs what the source lacks, or that leaves out a part of the source. */
-record BuildChecks(Application application, Facts facts, Report report) {
+record BuildChecks(Application application, Facts facts, Facts.Builder result) {
   private static final String MAKE_IT =
       "If a build step makes it, run that step before the push and let no ignore file leave the result out, or add the step to a Dockerfile.";
   private static final Pattern BUILD_SCRIPT =
       Pattern.compile("\"(build|prod|production|workspaces)\"\\s*+:");
   private static final int MOST_NAMED = 3;
 
-  void inputs() {
+  void warnOfInputs() {
     for (var service :
         facts.services().stream()
             .filter(one -> one.isBuilt() && !one.publishedImage().wasSaid())
@@ -37,12 +37,14 @@ record BuildChecks(Application application, Facts facts, Report report) {
         BuildGaps.ofDockerfile(
                 application, application.given(), service, service.dockerfile().value())
             .map(BuildChecks::warning)
-            .ifPresent(report::add);
-        unused(context, service, use).ifPresent(report::add);
+            .ifPresent(result.notices::add);
+        unused(context, service, use).ifPresent(result.notices::add);
       } else if (service.isBuiltWith(Language.GO)
           && application.request().buildCommand().isEmpty()
           && service.buildCommand().value().isEmpty()) {
-        BuildGaps.embedded(application, service).map(BuildChecks::warning).forEach(report::add);
+        BuildGaps.embedded(application, service)
+            .map(BuildChecks::warning)
+            .forEach(result.notices::add);
       }
     }
   }
@@ -68,15 +70,15 @@ record BuildChecks(Application application, Facts facts, Report report) {
   }
 
   /** Warns of steps that the source has for its installation, and that the plan does not run. */
-  void stepsOfPhp() {
+  void warnOfStepsOfPhp() {
     var service = facts.main();
     if (service.buildPlan() == null) {
       return;
     }
     var files = application.filesOf(service);
     if (service.isBuiltWith(Language.BUILDPACKS) && files.has("composer.json")) {
-      migrationOfLaravel(service, files).ifPresent(report::add);
-      assets(files).ifPresent(report::add);
+      migrationOfLaravel(service, files).ifPresent(result.notices::add);
+      assets(files).ifPresent(result.notices::add);
     }
   }
 
@@ -106,7 +108,7 @@ record BuildChecks(Application application, Facts facts, Report report) {
   }
 
   /** Says that a plan is a guess, if it passes over files that describe the deployment. */
-  void passedOverFiles() {
+  void warnOfPassedOverFiles() {
     var main = facts.main();
     if (!application.readsFiles()
         || !application.request().allowsDockerfile()
@@ -126,7 +128,7 @@ record BuildChecks(Application application, Facts facts, Report report) {
             .limit(MOST_NAMED)
             .collect(Collectors.joining(", "));
     if (!passedOver.isEmpty()) {
-      report.add(
+      result.notices.add(
           Notice.guess(
               "it does not follow %s, so check its build, start, databases and kept folders against what is written there."
                   .formatted(passedOver)));

@@ -1,70 +1,63 @@
 package network.mandala.source.check;
 
 import java.util.List;
+import java.util.Optional;
 import network.mandala.plan.Notice;
+import network.mandala.source.detect.Constraints;
 import network.mandala.source.detect.Facts;
-import network.mandala.source.override.Application;
+import network.mandala.source.override.stated.Application;
 
 /**
- * The stage check. It reads the finished facts and returns notices, in the order in which a person
- * sees them.
+ * The stage check. It returns notices in the order in which a person sees them. An application that
+ * has served evidently builds and starts, so most doubts arise only before that.
  */
-public final class Checks {
-  private final BuildChecks builds;
-  private final Facts facts;
-  private final StartChecks starts;
-  private final DataChecks data;
-  private final VariableChecks variables;
-  private final Report report = new Report();
+public record Checks(Application application, Constraints constraints) {
 
-  /**
-   * @param otherDatabases the engines that the application has even if this plan lacks them
-   */
-  public Checks(Application application, Facts facts, List<String> otherDatabases) {
-    this.facts = facts;
-    builds = new BuildChecks(application, facts, report);
-    starts = new StartChecks(application, facts, report);
-    data = new DataChecks(application, facts, otherDatabases, report);
-    variables = new VariableChecks(application, facts, report);
-  }
-
-  /**
-   * @param aboutSecrets what an earlier stage says of the secrets; it stands before the notices
-   *     about variables
-   */
-  public List<Notice> ofFirstPush(List<Notice> aboutSecrets) {
+  /** Checks how the services start and where they keep data. It needs no secrets. */
+  public List<Notice> ofServices(Facts facts) {
+    var result = new Facts.Builder();
+    var starts = new StartChecks(application, facts, result);
+    var data = new DataChecks(application, facts, constraints, result);
     for (var service : facts.services()) {
-      StartChecks.requireProgram(service);
-      starts.obstacles(service);
-      starts.port(service);
+      starts.warnOfObstacles(service);
+      if (!constraints.served()) {
+        starts.warnOfPort(service);
+      }
     }
-    data.noteLostFiles(data.files());
-    data.drivers();
-    data.undeclared();
-    report.notices.addAll(aboutSecrets);
-
-    builds.stepsOfPhp();
-    data.unchosen();
-    builds.inputs();
-    starts.inputs();
-    variables.knownLogins();
-    builds.passedOverFiles();
-    variables.secretsInCode();
-    variables.withoutDefault();
-    variables.unset();
-    variables.paidKeys().ifPresent(report::add);
-    variables.invalidNames();
-    return List.copyOf(report.notices);
+    data.warnOfFiles();
+    data.warnOfDrivers();
+    if (!constraints.served()) {
+      data.warnOfUndeclared();
+    }
+    return result.notices;
   }
 
-  /** An application that has served evidently builds and starts, so most doubts are settled. */
-  public List<Notice> ofLaterPush(List<Notice> aboutSecrets) {
-    facts.services().forEach(service -> starts.obstacles(service));
-    data.files();
-    data.drivers();
-    report.notices.addAll(aboutSecrets);
-    variables.unset();
-    variables.invalidNames();
-    return List.copyOf(report.notices);
+  /**
+   * Checks what the builds and programs still lack once their variables are final.
+   *
+   * @param login says where the repository has a login of the main service
+   */
+  public List<Notice> ofInputs(Facts facts, Optional<String> login) {
+    var result = new Facts.Builder();
+    var builds = new BuildChecks(application, facts, result);
+    var variables = new VariableChecks(application, facts, constraints, result);
+    if (!constraints.served()) {
+      builds.warnOfStepsOfPhp();
+      new DataChecks(application, facts, constraints, result).warnOfUnchosen();
+      builds.warnOfInputs();
+      new StartChecks(application, facts, result).warnOfInputs();
+      variables.warnOfKnownLogins(login);
+      builds.warnOfPassedOverFiles();
+      variables.warnOfSecretsInCode();
+      variables.warnOfMissingDefaults();
+    }
+    variables.warnOfUnset();
+    if (!constraints.served()) {
+      variables.warnOfPasswordsAlone();
+      variables.warnOfFileTwins();
+      variables.notePaidKeys();
+    }
+    variables.noteInvalidNames();
+    return result.notices;
   }
 }

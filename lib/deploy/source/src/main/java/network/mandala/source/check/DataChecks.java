@@ -14,6 +14,7 @@ import network.mandala.plan.Language;
 import network.mandala.plan.Notice;
 import network.mandala.plan.Origin;
 import network.mandala.source.SourceFiles;
+import network.mandala.source.detect.Constraints;
 import network.mandala.source.detect.DatabaseFacts;
 import network.mandala.source.detect.DockerfileFacts;
 import network.mandala.source.detect.Engine;
@@ -24,17 +25,13 @@ import network.mandala.source.detect.ProgramText;
 import network.mandala.source.detect.ServiceFacts;
 import network.mandala.source.detect.host.DataFile;
 import network.mandala.source.detect.variable.ExampleFiles;
-import network.mandala.source.override.Application;
-import network.mandala.source.override.DatabaseServer;
-import network.mandala.source.override.StatedBuild;
+import network.mandala.source.override.derived.DatabaseServer;
+import network.mandala.source.override.stated.Application;
+import network.mandala.source.override.stated.StatedBuild;
 
-/**
- * Warns of data that would be lost, and of databases that a program could not use.
- *
- * @param otherDatabases the engines that the application has even if this plan lacks them
- */
+/** Warns of data that would be lost, and of databases that a program could not use. */
 record DataChecks(
-    Application application, Facts facts, List<String> otherDatabases, Report report) {
+    Application application, Facts facts, Constraints constraints, Facts.Builder result) {
   /** What is read of a source stays in memory. */
   private static final int MOST_PHP_CHARACTERS = 16 << 20;
 
@@ -63,17 +60,17 @@ record DataChecks(
   }
 
   /** Finds the programs that could not use their database. */
-  void drivers() {
+  void warnOfDrivers() {
     for (var service : facts.services()) {
       if (service.buildPlan() == null || service.isProcess()) {
         continue;
       }
       var files = application.filesOf(service);
       if (service.isBuiltWith(Language.PHP)) {
-        checkPhp(service, files).ifPresent(report::add);
+        checkPhp(service, files).ifPresent(result.notices::add);
       }
       if (isManaged(Engine.MYSQL) && hasNodesOlderDriver(files)) {
-        report.note(
+        result.note(
             "%s has the package mysql, which cannot log in to the managed MySQL. mysql2 can, and takes the same calls:"
                 + " run 'npm install mysql@npm:mysql2'.",
             service.agent());
@@ -83,7 +80,7 @@ record DataChecks(
         .filter(database -> database.from().matches("the image (\\S*/)?(mariadb|mysql:5).*"))
         .forEach(
             database ->
-                report.note(
+                result.note(
                     "MySQL 9 replaces %s. It has a stricter sql_mode, no mysql_native_password for old drivers, and none of MariaDB's own SQL.",
                     database.from()));
   }
@@ -129,7 +126,7 @@ record DataChecks(
   }
 
   private boolean isManaged(Engine engine) {
-    return otherDatabases.contains(engine.word())
+    return constraints.databases().contains(engine)
         || facts.services().stream().anyMatch(service -> service.databases().containsKey(engine));
   }
 
@@ -146,11 +143,8 @@ record DataChecks(
     }
   }
 
-  /**
-   * Warns where a program seems to keep data in files, and returns the Agents that show no sign of
-   * it.
-   */
-  List<String> files() {
+  /** Warns where a program seems to keep data in files. A first push names the others too. */
+  void warnOfFiles() {
     boolean hasSql =
         facts.databases().stream()
             .anyMatch(database -> database.engine().isSql() && database.isConnected());
@@ -171,7 +165,7 @@ record DataChecks(
           .findFirst()
           .ifPresentOrElse(
               row ->
-                  report.warn(
+                  result.warn(
                       "%s seems to keep data in files (%s), which are lost at each restart."
                           .formatted(service.agent(), row.getLast()),
                       FileData.folder(files, code)
@@ -184,25 +178,21 @@ record DataChecks(
                   FileData.ignoredFolder(files, code)
                       .ifPresentOrElse(
                           found ->
-                              report.warn(
+                              result.warn(
                                   "%s seems to keep data in files, which are lost at each restart: %s names the folder %s, which Git ignores."
                                       .formatted(service.agent(), found.from(), found.value()),
                                   "Keep that folder with {VOLUME}."),
                           () -> others.add(service.agent())));
     }
-    return others;
-  }
-
-  void noteLostFiles(List<String> others) {
-    if (!others.isEmpty()) {
-      report.note(
+    if (!others.isEmpty() && !constraints.served()) {
+      result.note(
           "Files that %s %s are lost at each restart. {VOLUME} keeps a folder.",
           String.join(", ", others), others.size() == 1 ? "writes" : "write");
     }
   }
 
   /** Warns of a database that the program expects on localhost, and that no file declares. */
-  void undeclared() {
+  void warnOfUndeclared() {
     var given = application.given();
     if (DatabaseServer.of(application, facts) == DatabaseServer.KNOWN) {
       return;
@@ -211,12 +201,12 @@ record DataChecks(
     // With SQLite on a volume, the SQL servers are only alternatives.
     boolean keepsSqlite = !main.volumes().isEmpty() && FileData.hasSqlite(application, main);
     if (!keepsSqlite && Engine.POSTGRES.hasDriverIn(application.filesOf(main))) {
-      report.note(
+      result.note(
           "It has a PostgreSQL driver, and no file declares a database. If it needs one, add postgres with {DATABASE}.");
     }
     if (main.isBuilt()
         && Migrations.packageJson(application.filesOf(main)).path("dependencies").has("mongoose")) {
-      report.note(
+      result.note(
           "It uses Mongoose, and no file declares a database. If it needs one, add mongo with {DATABASE}, and set the variable that it reads to ${{MONGO_URL}}.");
     }
     var expected = new TreeMap<Engine, String>();
@@ -233,7 +223,7 @@ record DataChecks(
                     .ifPresent(engine -> expected.putIfAbsent(engine, url.from())));
     expected.forEach(
         (engine, path) ->
-            report.warn(
+            result.warn(
                 "%s names a %s database on localhost, and no file declares one."
                     .formatted(path, engine.word()),
                 "If the program needs it, add %s with {DATABASE}, and set the variable that it reads to %s."
@@ -241,7 +231,7 @@ record DataChecks(
   }
 
   /** Warns of variables of the example file that choose a database. */
-  void unchosen() {
+  void warnOfUnchosen() {
     for (var service : facts.services()) {
       var unset = unset(service);
 
@@ -253,8 +243,8 @@ record DataChecks(
           .findFirst()
           .filter(_ -> FileData.hasSqlite(application, service))
           .flatMap(name -> database(name))
-          .ifPresent(report::add);
-      absentDatabase(service).ifPresent(report::add);
+          .ifPresent(result.notices::add);
+      absentDatabase(service).ifPresent(result.notices::add);
     }
   }
 

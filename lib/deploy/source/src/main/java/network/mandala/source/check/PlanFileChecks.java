@@ -11,9 +11,10 @@ import java.util.stream.Stream;
 import network.mandala.plan.ApplicationPlan;
 import network.mandala.plan.Found;
 import network.mandala.plan.Notice;
-import network.mandala.source.override.Application;
-import network.mandala.source.override.PlanEntries;
-import network.mandala.source.override.StatedConflicts;
+import network.mandala.source.detect.Facts;
+import network.mandala.source.override.stated.Application;
+import network.mandala.source.override.stated.PlanEntries;
+import network.mandala.source.override.stated.StatedConflicts;
 import network.mandala.source.planfile.Entry;
 import network.mandala.source.planfile.PlanFile;
 
@@ -23,20 +24,9 @@ public final class PlanFileChecks {
 
   private PlanFileChecks() {}
 
-  /**
-   * Refuses the name of a service that the plan lacks, and says which statements lose to others.
-   */
-  public static List<Notice> ineffective(Application application, ApplicationPlan plan) {
+  /** Says which statements lose to others. */
+  public static List<Notice> ineffective(Application application, Facts facts) {
     var file = application.stated();
-    var keys =
-        plan.services().stream().map(service -> PlanFile.keyOf(service.nameInFile())).toList();
-    file.entries("services")
-        .forEach(
-            (name, settings) -> {
-              if (!file.removes(name)) {
-                PlanFile.requireService(settings.with(name), keys);
-              }
-            });
     var notices = new ArrayList<Notice>();
     var path = file.path();
     Stream.of(path.replaceFirst("yaml$", "yml"), PlanFile.NAME)
@@ -44,9 +34,9 @@ public final class PlanFileChecks {
         .forEach(
             other ->
                 notices.add(Notice.note("Left out: %s. Only %s corrects this plan.", other, path)));
-    var main = PlanFile.keyOf(plan.mainService());
+    var main = PlanFile.keyOf(facts.main().name());
     file.text("main")
-        .filter(stated -> !PlanFile.requireService(stated, keys).equals(main))
+        .filter(stated -> !stated.value().equals(main))
         .ifPresent(
             stated ->
                 notices.add(
@@ -60,8 +50,8 @@ public final class PlanFileChecks {
                   notices.add(
                       Notice.note("%s wins over %s.", option.value().from(), stated.from())));
     }
-    for (var service : plan.services()) {
-      file.entries(service.nameInFile(), VARIABLES)
+    for (var service : facts.services()) {
+      file.entries(service.name(), VARIABLES)
           .forEach(
               (name, stated) -> {
                 if (application.given().gives(name)) {

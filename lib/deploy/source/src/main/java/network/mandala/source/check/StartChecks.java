@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 import network.mandala.plan.Language;
 import network.mandala.plan.Notice;
 import network.mandala.plan.Origin;
-import network.mandala.plan.PlanRefused;
 import network.mandala.source.SourcePaths;
 import network.mandala.source.detect.BuildGaps;
 import network.mandala.source.detect.CopiedSource;
@@ -18,11 +17,11 @@ import network.mandala.source.detect.ServiceFacts;
 import network.mandala.source.detect.build.Dockerfile;
 import network.mandala.source.detect.build.StartObstacles;
 import network.mandala.source.detect.host.CommandLine;
-import network.mandala.source.override.Application;
-import network.mandala.source.override.ServiceBuilds;
+import network.mandala.source.override.derived.ServiceBuilds;
+import network.mandala.source.override.stated.Application;
 
 /** Warns of what a program needs at its start, and gets from neither its image nor the plan. */
-record StartChecks(Application application, Facts facts, Report report) {
+record StartChecks(Application application, Facts facts, Facts.Builder result) {
   private static final String SETTINGS_FILE = "[\\w./-]{1,200}\\.(?:ya?ml|toml|json|ini)";
   private static final Pattern SETTINGS_OPTION =
       Pattern.compile("\\s--?(?:config|conf|settings)[\\w.-]{0,10}[ =](" + SETTINGS_FILE + ")\\b");
@@ -33,7 +32,7 @@ record StartChecks(Application application, Facts facts, Report report) {
    */
   private static final int MOST_CHECKED = 10;
 
-  void inputs() {
+  void warnOfInputs() {
     for (var service : facts.services().stream().filter(ServiceFacts::isBuilt).toList()) {
       if (service.isBuiltWith(Language.DOCKER)) {
         var dockerfile = DockerfileFacts.of(application, service);
@@ -41,16 +40,16 @@ record StartChecks(Application application, Facts facts, Report report) {
         settingsFiles(service, start)
             .limit(MOST_CHECKED)
             .filter(path -> !isSupplied(service, dockerfile, path))
-            .forEach(path -> report.add(missing(service, path)));
-        stdio(service, start).ifPresent(report::add);
+            .forEach(path -> result.notices.add(missing(service, path)));
+        stdio(service, start).ifPresent(result.notices::add);
         if (service.isPublished() && start.matches("(p?npm|yarn|bun) (run )?dev( .*)?")) {
-          report.warn(
+          result.warn(
               "%s starts a development server, which may refuse its public host name and pass requests on to localhost."
                   .formatted(service.agent()),
               "Name the command for production with {COMMAND}.");
         }
       } else {
-        movedVolumes(service).forEach(report::add);
+        movedVolumes(service).forEach(result.notices::add);
       }
     }
   }
@@ -168,32 +167,21 @@ record StartChecks(Application application, Facts facts, Report report) {
   }
 
   /** Warns of what the start of a Dockerfile's image cannot do here. */
-  void obstacles(ServiceFacts service) {
+  void warnOfObstacles(ServiceFacts service) {
     if (service.isBuiltWith(Language.DOCKER)) {
       var start =
           ServiceBuilds.start(
               application, service, DockerfileFacts.of(application, service).image());
       StartObstacles.in(application.filesOf(service), start)
           .forEach(
-              obstacle -> report.warn(service.agent() + " " + obstacle.text(), obstacle.remedy()));
+              obstacle -> result.warn(service.agent() + " " + obstacle.text(), obstacle.remedy()));
     }
   }
 
-  void port(ServiceFacts service) {
+  void warnOfPort(ServiceFacts service) {
     if (service.isBuiltWith(Language.DOCKER) && !service.isWorker()) {
-      aboutPort(service, DockerfileFacts.of(application, service).image()).ifPresent(report::add);
-    }
-  }
-
-  /** Refuses a command that was written for the entrypoint of an image that is not built here. */
-  static void requireProgram(ServiceFacts service) {
-    var command = service.command();
-    if (command.value().startsWith("-")
-        && service.isBuilt()
-        && !service.isBuiltWith(Language.DOCKER)) {
-      throw PlanRefused.invalid(
-          "The command of %s in %s has only options for an image's entrypoint, and this build has none. Give the program with its options in %s.",
-          service.agent(), command.from(), service.isMain() ? "{COMMAND}" : "mandala-app.yaml");
+      aboutPort(service, DockerfileFacts.of(application, service).image())
+          .ifPresent(result.notices::add);
     }
   }
 

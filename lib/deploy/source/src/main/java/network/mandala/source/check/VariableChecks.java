@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import network.mandala.plan.Found;
 import network.mandala.plan.Notice;
 import network.mandala.plan.Origin;
+import network.mandala.source.detect.Constraints;
 import network.mandala.source.detect.DockerfileFacts;
 import network.mandala.source.detect.Facts;
 import network.mandala.source.detect.ProgramText;
@@ -22,9 +23,8 @@ import network.mandala.source.detect.variable.ExampleFiles;
 import network.mandala.source.detect.variable.ExampleVariables;
 import network.mandala.source.detect.variable.SecretNames;
 import network.mandala.source.detect.variable.SecretPurpose;
-import network.mandala.source.override.Application;
-import network.mandala.source.override.DatabaseVariables;
-import network.mandala.source.override.FixedSecrets;
+import network.mandala.source.override.secret.FixedSecrets;
+import network.mandala.source.override.stated.Application;
 
 /** Names the variables and logins that the person may still have to set. */
 final class VariableChecks {
@@ -41,46 +41,54 @@ final class VariableChecks {
   private static final Pattern PASSWORD_OPTION =
       Pattern.compile("(?:^|\\s)--(?:pass|password|requirepass)[ =]['\"]?[^\\s$'\"/-]");
 
+  private static final int MOST_PASSWORDS = 5;
+
   private final Application application;
   private final Facts facts;
-  private final Report report;
+  private final Facts.Builder result;
   private final Map<String, Found<ExampleVariables.Expected>> examples = new LinkedHashMap<>();
 
-  /**
-   * The variables that files name without a value. {@link #secretsInCode} adds those of the code.
-   */
+  /** The secrets that each Agent's code reads, where no example file lists them. */
+  private final Map<String, List<String>> secretsInCode = new HashMap<>();
+
+  /** The variables that files or code name without a value. */
   private final Set<String> optional;
 
-  VariableChecks(Application application, Facts facts, Report report) {
+  VariableChecks(
+      Application application, Facts facts, Constraints constraints, Facts.Builder result) {
     this.application = application;
     this.facts = facts;
-    this.report = report;
+    this.result = result;
     optional = new TreeSet<>(facts.optional());
     for (var service : facts.services()) {
       ExampleVariables.read(application, service).variables().forEach(examples::putIfAbsent);
+      if (!constraints.served() && ExampleFiles.of(application, service).values().isEmpty()) {
+        secretsInCode.put(service.agent(), unsetSecrets(service));
+      }
     }
+    secretsInCode.values().forEach(optional::addAll);
   }
 
-  void withoutDefault() {
+  void warnOfMissingDefaults() {
     var demanded = demanded(examples.keySet());
     if (!demanded.isEmpty()) {
-      report.warn(
+      result.warn(
           "The code reads variables that have no value, and has no default for them: %s."
               .formatted(Notice.listed(demanded)),
           "Set those that it needs with {SECRET}.");
     }
   }
 
-  void unset() {
+  void warnOfUnset() {
     var unset = optional(examples.keySet());
     if (!unset.isEmpty()) {
-      report.note(
+      result.note(
           "Its files name variables that have no value. Set those that it needs with {SECRET}: %s.",
           Notice.listed(unset));
     }
     var local = local();
     if (!local.isEmpty()) {
-      report.warn(
+      result.warn(
           "The files have addresses on localhost, where nothing else runs here: %s."
               .formatted(Notice.listed(local)),
           "Set those that the program needs. {DATABASE} adds a database.");
@@ -157,22 +165,16 @@ final class VariableChecks {
   }
 
   /** Names the secrets that a program reads, where no example file lists them. */
-  void secretsInCode() {
+  void warnOfSecretsInCode() {
     for (var service : facts.services()) {
-      if (!ExampleFiles.of(application, service).values().isEmpty()) {
-        continue;
-      }
-      var unset = unsetSecrets(service);
-      var code = ProgramText.of(application, service);
       var keys =
-          unset.stream()
+          secretsInCode.getOrDefault(service.agent(), List.of()).stream()
               .filter(name -> SecretNames.canBeGenerated(name) && service.isReachable())
               // A program that writes NAME= makes that key itself.
-              .filter(name -> !code.mentions(name + "="))
+              .filter(name -> !ProgramText.of(application, service).mentions(name + "="))
               .toList();
-      optional.addAll(unset);
       if (!keys.isEmpty()) {
-        report.warn(
+        result.warn(
             "The code reads %s, and no file gives a value. The program may then check no login, or not start."
                 .formatted(Notice.listed(keys)),
             "Unless it makes its own, give a random one with {SECRET}.");
@@ -194,12 +196,63 @@ final class VariableChecks {
         .filter(
             name ->
                 service.databases().keySet().stream()
-                    .noneMatch(engine -> DatabaseVariables.standardNames(engine).contains(name)))
+                    .noneMatch(engine -> engine.standardNames().contains(name)))
         .toList();
   }
 
+  /** A program may make its first account only if it also has the name of the user. */
+  void warnOfPasswordsAlone() {
+    var main = facts.main();
+    var code = ProgramText.of(application, main);
+    var users =
+        Stream.of(
+                main.environment().keySet().stream(),
+                application.given().names(),
+                optional.stream())
+            .flatMap(names -> names)
+            .filter(name -> name.matches(".*(ADMIN|SUPERUSER|AUTH)_PASSWORD"))
+            .filter(name -> SecretPurpose.ofName(name) == SecretPurpose.LOGIN)
+            .distinct()
+            .limit(MOST_PASSWORDS)
+            .flatMap(
+                name ->
+                    Stream.of("USERNAME", "EMAIL", "NAME")
+                        .map(end -> name.replace("PASSWORD", end)))
+            .filter(name -> !isSetInMain(name) && code.mentions(name))
+            .toList();
+    if (!users.isEmpty()) {
+      result.warn(
+          "A password alone may make no account and turn on no login: the code also reads %s."
+              .formatted(Notice.listed(users)),
+          "Set them together with their password, with {SECRET}.");
+    }
+  }
+
+  void warnOfFileTwins() {
+    var main = facts.main();
+    var twice =
+        main.environment().keySet().stream()
+            .filter(
+                name -> name.endsWith("_FILE") && main.variable(name).startsWith("/run/secrets/"))
+            .map(name -> name.replaceFirst("_FILE$", ""))
+            .filter(this::isSetInMain)
+            .toList();
+    if (!twice.isEmpty()) {
+      result.warn(
+          "%s gets %s both as a variable and by its name with _FILE, which many programs refuse."
+              .formatted(main.agent(), Notice.listed(twice)),
+          "List the names with _FILE under unset in mandala-app.yaml.");
+    }
+  }
+
+  private boolean isSetInMain(String name) {
+    return !facts.main().variable(name).isEmpty()
+        || application.given().gives(name)
+        || facts.required().contains(name);
+  }
+
   /** A key for a paid model needs a login beside it. */
-  Optional<Notice> paidKeys() {
+  void notePaidKeys() {
     var main = facts.main();
     var names =
         Stream.of(
@@ -225,38 +278,38 @@ final class VariableChecks {
         || main.isWorker()
         || names.stream()
             .anyMatch(name -> name.matches(".*(PASSWORD|AUTH|JWT|SESSION|SECRET|ACCESS_CODE).*"))) {
-      return Optional.empty();
+      return;
     }
-    return Optional.of(
-        Notice.note(
-            "If %s is public and asks for no login, anybody can spend on %s. 'mandala agent access AGENT --access members' closes it."
-                .formatted(main.agent(), Notice.listed(keys))));
+    result.note(
+        "If %s is public and asks for no login, anybody can spend on %s. 'mandala agent access AGENT --access members' closes it.",
+        main.agent(), Notice.listed(keys));
   }
 
   /** Names the variables that no pod can have. */
-  void invalidNames() {
+  void noteInvalidNames() {
     facts.services().stream()
         .flatMap(service -> service.environment().keySet().stream())
         .filter(name -> !ServiceFacts.isVariableName(name))
         .forEach(
             name ->
-                report.note(
+                result.note(
                     "Left out: the variable %.50s, whose name has more than letters, digits and _.",
                     name));
   }
 
   /** It never names a value. */
-  void knownLogins() {
+  void warnOfKnownLogins(Optional<String> login) {
     for (var service : facts.services()) {
       if (!service.isBuilt() && PASSWORD_OPTION.matcher(service.commandLine().value()).find()) {
-        report.warn(
+        result.warn(
             "%s starts with a password from %s, which lets in every reader of that file who can reach it."
                 .formatted(service.agent(), service.commandLine().from()),
             "Change it there before the first push, also for the services that log in with it.");
       }
-      FixedSecrets.findLogin(application, service)
+      login
+          .filter(_ -> service.isMain())
           .map(reason -> knownLogin(service, reason))
-          .ifPresent(report::add);
+          .ifPresent(result.notices::add);
     }
   }
 

@@ -1,2 +1,2 @@
-/** The fourth stage, which adds notices to a plan or refuses it, and never changes it. */
+/** The stage that returns notices about a plan. It neither changes nor refuses one. */
 package network.mandala.source.check;

@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import network.mandala.plan.Found;
 
 /** Host names in the values of variables, also in the connection strings of SQL drivers. */
 public final class Addresses {
@@ -24,9 +23,6 @@ public final class Addresses {
       Pattern.compile(
           "(?i)(?<=^|[\\s;:])(host|server|data source|port|dbname|database|initial catalog|user id|username|user|uid|password|pwd)"
               + "( ?= ?)('[^']*+'|[^\\s;]*+)");
-
-  private static final Pattern LOCAL_PORT =
-      Pattern.compile("http://(?:localhost|127\\.0\\.0\\.1):(\\d+)");
 
   private Addresses() {}
 
@@ -66,7 +62,7 @@ public final class Addresses {
   }
 
   /** The value with another host in place of this one. */
-  static String withHost(String name, String value, String host, String other) {
+  public static String withHost(String name, String value, String host, String other) {
     if (!namesHost(name, value, host)) {
       return value;
     }
@@ -126,59 +122,5 @@ public final class Addresses {
       case "dbname", "database", "initial catalog" -> "DATABASE";
       default -> "USER";
     };
-  }
-
-  /**
-   * Lets services find each other, by the values of their variables and by the names in their code.
-   */
-  public static Facts connectServices(Facts facts) {
-    var all = facts.services();
-    return facts.mapServices(
-        service ->
-            service.with(
-                edit -> {
-                  all.forEach(caller -> addCalledPorts(edit, caller));
-                  all.forEach(other -> connect(edit, other));
-                  edit.rewriteVariables(
-                      (name, value) ->
-                          name.endsWith("ALLOWED_HOSTS") && value.contains("localhost")
-                              ? "*"
-                              : value);
-                }));
-  }
-
-  /** A service listens where others call it. */
-  private static void addCalledPorts(ServiceFacts.Builder service, ServiceFacts caller) {
-    for (var host : service.hostNames) {
-      var port = Pattern.compile("(?:^|[/@,])" + Pattern.quote(host) + ":(\\d{2,5})\\b");
-      for (var variable : caller.environment().values()) {
-        port.matcher(variable.value())
-            .results()
-            .map(found -> Integer.valueOf(found.group(1)))
-            .filter(number -> number != 80 || !service.published.value())
-            .forEach(number -> service.listen(Found.guessed(number, variable.from())));
-      }
-    }
-  }
-
-  private static void connect(ServiceFacts.Builder service, ServiceFacts other) {
-    for (var host : other.hostNames()) {
-      service.rewriteVariables((name, value) -> withHost(name, value, host, other.agent()));
-      if (!other.agent().equals(service.agent)) {
-        alias(service, host, other.agent());
-      }
-    }
-    service.rewriteVariables(
-        (_, value) ->
-            LOCAL_PORT
-                .matcher(
-                    value.replace(
-                        "{{@" + other.name() + ".MANDALA_", "{{" + other.agent() + ".MANDALA_"))
-                .replaceAll(
-                    found ->
-                        Matcher.quoteReplacement(
-                            other.isPublished() && other.localPorts().contains(found.group(1))
-                                ? other.reference("MANDALA_ORIGIN")
-                                : found.group())));
   }
 }

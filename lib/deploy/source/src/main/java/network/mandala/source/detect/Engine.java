@@ -1,5 +1,6 @@
 package network.mandala.source.detect;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -94,5 +95,14 @@ public enum Engine {
   /** Without registry, owner and tag. */
   public static String imageName(String image) {
     return image.substring(image.lastIndexOf('/') + 1).replaceFirst("[:@].*", "");
+  }
+
+  /** Returns the variables that the owner of such a database has without a line in its spec. */
+  public List<String> standardNames() {
+    var names =
+        Stream.of("URL", "HOST", "PORT", "USER", "PASSWORD", "DATABASE")
+            .map(part -> this + "_" + part);
+    var ofPostgres = Stream.of("DATABASE_URL", "PGSSLMODE", "POSTGRES_DB");
+    return (this == POSTGRES ? Stream.concat(names, ofPostgres) : names).toList();
   }
 }

@@ -2,7 +2,6 @@ package network.mandala.source.detect;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,7 +17,6 @@ import network.mandala.plan.Notice;
  *
  * @param required variables that are missing if a service still refers to them in the end
  * @param optional variables that files name without a value
- * @param ofFirstPush the notices that are of no use once the application is deployed
  * @param ofEnvFiles the names and values that env files give, which are never saved
  */
 public record Facts(
@@ -27,7 +25,6 @@ public record Facts(
     Set<String> required,
     Set<String> optional,
     List<Notice> notices,
-    Set<Notice> ofFirstPush,
     List<Map.Entry<String, String>> ofEnvFiles) {
 
   public Facts {
@@ -36,7 +33,6 @@ public record Facts(
     required = Collections.unmodifiableSet(new TreeSet<>(required));
     optional = Collections.unmodifiableSet(new TreeSet<>(optional));
     notices = notices.stream().distinct().toList();
-    ofFirstPush = Set.copyOf(ofFirstPush);
     ofEnvFiles = List.copyOf(ofEnvFiles);
   }
 
@@ -59,7 +55,14 @@ public record Facts(
   }
 
   public Facts withServices(List<ServiceFacts> others) {
-    return new Facts(others, databases, required, optional, notices, ofFirstPush, ofEnvFiles);
+    return new Facts(others, databases, required, optional, notices, ofEnvFiles);
+  }
+
+  /** Returns these facts with further notices after their own. */
+  public Facts withNotices(List<Notice> further) {
+    var result = toBuilder();
+    result.notices.addAll(further);
+    return result.build();
   }
 
   public Builder toBuilder() {
@@ -73,7 +76,6 @@ public record Facts(
     public final Set<String> required = new TreeSet<>();
     public final Set<String> optional = new TreeSet<>();
     public final List<Notice> notices = new ArrayList<>();
-    private final Set<Notice> ofFirstPush = new HashSet<>();
     public final List<Map.Entry<String, String>> ofEnvFiles = new ArrayList<>();
 
     public Builder addAll(Facts facts) {
@@ -82,7 +84,6 @@ public record Facts(
       required.addAll(facts.required);
       optional.addAll(facts.optional);
       notices.addAll(facts.notices);
-      ofFirstPush.addAll(facts.ofFirstPush);
       ofEnvFiles.addAll(facts.ofEnvFiles);
       return this;
     }
@@ -108,12 +109,6 @@ public record Facts(
       notices.add(Notice.note(format, values));
     }
 
-    public void warnOnFirstPush(String text, String remedy) {
-      var warning = Notice.warning(text, remedy);
-      notices.add(warning);
-      ofFirstPush.add(warning);
-    }
-
     /** Changes the service of that Agent. */
     public void change(String agent, Consumer<ServiceFacts.Builder> change) {
       services.replaceAll(
@@ -121,7 +116,7 @@ public record Facts(
     }
 
     public Facts build() {
-      return new Facts(services, databases, required, optional, notices, ofFirstPush, ofEnvFiles);
+      return new Facts(services, databases, required, optional, notices, ofEnvFiles);
     }
   }
 }

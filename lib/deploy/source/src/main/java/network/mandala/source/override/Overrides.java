@@ -1,34 +1,55 @@
 package network.mandala.source.override;
 
+import java.util.Optional;
 import network.mandala.plan.Found;
-import network.mandala.source.detect.Addresses;
+import network.mandala.source.detect.Constraints;
 import network.mandala.source.detect.Facts;
-import network.mandala.source.detect.PodNeeds;
-import network.mandala.source.detect.Ports;
 import network.mandala.source.detect.ReaderInput;
-import network.mandala.source.detect.variable.OwnAddresses;
+import network.mandala.source.detect.description.Description;
+import network.mandala.source.override.derived.DatabaseWiring;
+import network.mandala.source.override.derived.ExpectedVariables;
+import network.mandala.source.override.derived.GuideAdditions;
+import network.mandala.source.override.derived.ImageChoice;
+import network.mandala.source.override.derived.Laravel;
+import network.mandala.source.override.derived.PodNeeds;
+import network.mandala.source.override.derived.Ports;
+import network.mandala.source.override.derived.ServiceAddresses;
+import network.mandala.source.override.derived.ServiceBuilds;
+import network.mandala.source.override.derived.StartOrder;
+import network.mandala.source.override.derived.Volumes;
+import network.mandala.source.override.secret.FixedSecrets;
+import network.mandala.source.override.secret.GeneratedSecrets;
+import network.mandala.source.override.secret.PublishedSecrets;
+import network.mandala.source.override.stated.Application;
+import network.mandala.source.override.stated.MainService;
+import network.mandala.source.override.stated.StatedBuild;
+import network.mandala.source.override.stated.StatedServices;
+import network.mandala.source.override.stated.StatedValues;
 
 /**
  * The stage override. It applies the options and the plan file to what a reader has found, and
- * derives what follows from both.
+ * derives what follows from both, as far as the constraints allow.
  */
-public record Overrides(Application application, Compatibility compatibility) {
+public record Overrides(Application application, Constraints constraints) {
 
   /** Returns the part of the application that the readers need before anything is found. */
   public ReaderInput readerInput() {
+    var stated =
+        new ReaderInput.Stated(
+            application.given(),
+            application.namedFiles(),
+            application.options().dockerfile(),
+            application.stated().text("main").map(Found::value).orElse(""),
+            application.request(),
+            this::hasNamedBuild);
     return new ReaderInput(
         application.files(),
         application.folder(),
         application.name(),
         application.edition(),
         application.searches(),
-        application.given(),
-        application.namedFiles(),
-        application.options().dockerfile(),
-        application.stated().text("main").map(Found::value).orElse(""),
-        application.request(),
-        this::hasNamedBuild,
-        compatibility.pinned());
+        stated,
+        constraints);
   }
 
   private boolean hasNamedBuild(String service) {
@@ -36,45 +57,82 @@ public record Overrides(Application application, Compatibility compatibility) {
     return !asked.allowsDockerfile() || asked.language().isPresent();
   }
 
-  public Facts apply(Facts read) {
+  /** Chooses the way to run the application, and sees that it keeps the deployed main service. */
+  public Facts chooseWay(Description description) {
+    var way = new ServedGuide(application, constraints).choose(description);
+    MainService.requireDeployed(application, constraints, way);
+    return way;
+  }
+
+  /** Plans everything about the services but their secrets. */
+  public Facts planServices(Facts read) {
     return planPods(planBuilds(connect(chooseServices(read))));
+  }
+
+  /** Decides from the files which secrets are generated, and which the person is asked for. */
+  public Facts planSecrets(Facts planned) {
+    var facts = PublishedSecrets.replace(application, constraints, planned);
+    facts = FixedSecrets.warnOfSecrets(application, facts);
+    return GeneratedSecrets.applyStated(application, GeneratedSecrets.plan(application, facts));
+  }
+
+  /** Returns where the repository has a login of the main service. Only a first push looks. */
+  public Optional<String> findLogin(Facts facts) {
+    return constraints.served()
+        ? Optional.empty()
+        : FixedSecrets.findLogin(application, facts.main());
+  }
+
+  /** Takes the steps that have to know which deployed secrets stay. */
+  public Facts finishSecrets(Facts kept, Optional<String> login) {
+    var facts = GeneratedSecrets.dropHidden(application, kept);
+    return login.map(reason -> FixedSecrets.close(application, facts, reason)).orElse(facts);
+  }
+
+  /**
+   * Gives up the builds that a published image replaces, so it follows the checks of the source.
+   */
+  public Facts finishServices(Facts checked) {
+    var facts = StartOrder.sort(ImageChoice.usePublished(checked));
+    StatedServices.requireKnown(application, facts);
+    return facts;
   }
 
   /** Afterward each service has the name of its Agent, and one is the main service. */
   private Facts chooseServices(Facts read) {
-    var facts = new ImageChoice(application, compatibility).findDockerfile(read);
+    var facts = new ImageChoice(application, constraints).findDockerfile(read);
     facts = StatedServices.apply(application, facts);
-    facts = MainService.choose(application, facts, compatibility.pinned());
+    facts = MainService.choose(application, facts, constraints);
     return StatedServices.publish(application, facts);
   }
 
   /** Afterward the databases are known, and the variables lead to them and to the services. */
   private Facts connect(Facts named) {
-    var expected = new ExpectedVariables(application, compatibility);
+    var expected = new ExpectedVariables(application, constraints);
     var facts = expected.addDatabaseOfParts(expected.add(named));
-    facts = OwnAddresses.set(application, facts);
+    facts = ServiceAddresses.setOwn(application, facts);
     facts = StatedServices.applyOptions(application, facts);
     facts = DatabaseWiring.applyStated(application, facts);
-    facts = DatabaseWiring.connectAll(application, facts, compatibility);
-    return Addresses.connectServices(facts);
+    facts = DatabaseWiring.connectAll(application, facts, constraints);
+    return ServiceAddresses.connect(facts);
   }
 
   /** Afterward each built service has its build plan. Databases decide where migrations run. */
   private Facts planBuilds(Facts connected) {
     var facts = ServiceBuilds.moveMigrations(application, connected);
-    facts = new ImageChoice(application, compatibility).choose(facts);
-    compatibility.requireSameChoices(facts);
-    return ServiceBuilds.plan(application, facts);
+    facts = new ImageChoice(application, constraints).choose(facts);
+    new ImageChoice(application, constraints).requireSameChoices(facts);
+    return ServiceBuilds.plan(application, constraints, facts);
   }
 
   /** Afterward volumes, memory and ports are known, and the plan file has had the last word. */
   private Facts planPods(Facts built) {
     var facts = Laravel.plan(application, built);
-    facts = GuideAdditions.add(application, facts, compatibility);
+    facts = GuideAdditions.add(application, facts, constraints);
     facts = Volumes.keepDataFolders(application, facts);
     facts = PodNeeds.add(application, facts);
     facts = Volumes.plan(application, facts);
-    facts = Ports.plan(application, facts);
+    facts = Ports.plan(application, facts, constraints);
     return StatedValues.apply(application, facts);
   }
 }

@@ -1,5 +1,5 @@
 /**
- * The second stage, which applies options and the plan file, and derives databases, builds and
- * volumes from the result. {@code Overrides} has the order of its steps.
+ * The stage that applies what a person has stated, derives what follows, and plans the secrets.
+ * {@code Overrides} has the order of its steps.
  */
 package network.mandala.source.override;

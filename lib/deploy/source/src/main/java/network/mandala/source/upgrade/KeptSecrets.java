@@ -6,17 +6,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import network.mandala.plan.Deployed;
 import network.mandala.plan.Found;
 import network.mandala.plan.Notice;
 import network.mandala.source.detect.Addresses;
+import network.mandala.source.detect.Constraints;
 import network.mandala.source.detect.Facts;
 import network.mandala.source.detect.GivenVariables;
 import network.mandala.source.detect.ServiceFacts;
 import network.mandala.source.detect.variable.SecretForm;
 import network.mandala.source.detect.variable.SecretPurpose;
-import network.mandala.source.override.Application;
-import network.mandala.source.override.StatedVariables;
+import network.mandala.source.override.secret.DeployedSecrets;
+import network.mandala.source.override.stated.Application;
+import network.mandala.source.override.stated.StatedVariables;
 
 /**
  * Lets a deployed variable keep its generated secret until a person gives, unsets or states it. The
@@ -28,17 +29,17 @@ final class KeptSecrets {
 
   private final Application application;
   private final GivenVariables given;
-  private final Deployed deployed;
+  private final Constraints constraints;
   private final DeployedSecrets secrets;
   private final Set<String> used = new TreeSet<>();
   private final Set<String> restored = new TreeSet<>();
   private final Set<String> parted = new TreeSet<>();
 
-  KeptSecrets(Application application, Deployed deployed) {
+  KeptSecrets(Application application, Constraints constraints) {
     this.application = application;
-    this.deployed = deployed;
+    this.constraints = constraints;
     given = application.given();
-    secrets = new DeployedSecrets(application.name(), deployed);
+    secrets = new DeployedSecrets(application.name(), constraints);
   }
 
   Facts keep(Facts facts) {
@@ -50,7 +51,7 @@ final class KeptSecrets {
                         edit -> keepAll(edit, StatedVariables.of(application, facts, service))))
             .toBuilder();
     // With these, a variable has its old value again when the given one is unset.
-    deployed.generated().stream().filter(this::isOverridden).forEach(used::add);
+    constraints.generated().stream().filter(this::isOverridden).forEach(used::add);
     result.change(
         application.name(), main -> used.forEach(name -> main.generate(Found.read(name, FROM))));
     var unneeded = new HashSet<>(restored);
@@ -122,7 +123,7 @@ final class KeptSecrets {
         .anyMatch(
             name ->
                 isNamedAfter(secret, name)
-                    || deployed.earlier().byAgent().keySet().stream()
+                    || constraints.earlier().byAgent().keySet().stream()
                         .flatMap(agent -> secrets.find(agent, name).stream())
                         .anyMatch(use -> use.secret().equals(secret)));
   }

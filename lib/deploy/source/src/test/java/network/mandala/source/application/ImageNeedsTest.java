@@ -15,6 +15,7 @@ class ImageNeedsTest {
           """
     CMD supervisord | supervisord.conf | [supervisord];user=root                             | has user=root
     CMD yarn dev    | a.txt            | none                                                | a development server
+    CMD a           | a.js             | process.env.ADMIN_PASSWORD;process.env.ADMIN_EMAIL  | also reads ADMIN_EMAIL
     CMD a           | requirements.txt | uvicorn                                             | FORWARDED_ALLOW_IPS:*
     CMD a           | .env.template    | ALLOWED_HOSTS=shop.mydomain.com                     | ALLOWED_HOSTS:*
     """)
@@ -49,6 +50,7 @@ class ImageNeedsTest {
     """);
 
     assertThat(planned.variable("shop", "DB_PASSWORD_FILE")).isEqualTo("/run/secrets/p");
+    assertThat(planned.notices()).contains("DB_PASSWORD both as a variable");
   }
 
   @ParameterizedTest

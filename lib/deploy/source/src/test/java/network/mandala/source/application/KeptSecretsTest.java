@@ -234,9 +234,9 @@ class KeptSecretsTest {
 
     var unset = unsetting(served, "DB_HOST", List.of("DB_HOST"));
 
-    var upgrade = new Upgrade(null, unset);
-    assertThat(upgrade.allowsAddress("shop", Engine.POSTGRES, "DB_HOST")).isTrue();
-    assertThat(upgrade.allowsAddress("shop-mail", Engine.POSTGRES, "DB_HOST")).isFalse();
+    var constraints = Upgrade.constraints(unset);
+    assertThat(constraints.allowsAddress("shop", Engine.POSTGRES, "DB_HOST")).isTrue();
+    assertThat(constraints.allowsAddress("shop-mail", Engine.POSTGRES, "DB_HOST")).isFalse();
   }
 
   @Test

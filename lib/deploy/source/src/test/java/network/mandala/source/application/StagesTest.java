@@ -28,15 +28,21 @@ class StagesTest {
   }
 
   @Test
-  void detectSeesNeitherOptionsNorThePlanFile() throws IOException {
+  void detectGetsOptionsOnlyAsARequestOrFromItsReaderInput() throws IOException {
     assertThat(classesWith("detect", "ApplicationChoice|\\.planfile\\.")).isEmpty();
+    assertThat(classesWith("detect", "\\.stated\\(\\)"))
+        .allMatch(name -> name.matches("detect/(compose|description)/\\w+"));
+    assertThat(classesWith("detect", "\\bPlanRequest\\b"))
+        .filteredOn(name -> !name.matches("detect/(build|compiled|node|python)/\\w+"))
+        .containsExactly("detect/ReaderInput", "detect/Source", "detect/package-info");
   }
 
   @Test
   void onlyUpgradeSeesWhatIsDeployed() throws IOException {
-    assertThat(classesWith("", "mandala\\.plan\\.Deployed"))
+    assertThat(classesWith("", "mandala\\.plan\\.Deployed;"))
         .filteredOn(name -> !name.startsWith("upgrade/"))
         .containsExactly("application/ApplicationPlanner", "application/Stages");
+    assertThat(classesWith("", "\\bDeployedVariables\\b")).containsExactly("detect/Constraints");
   }
 
   @Test
@@ -48,23 +54,53 @@ class StagesTest {
 
   /** This list only shrinks. */
   @Test
-  void fewRulesAskWhichServiceIsPinned() throws IOException {
-    assertThat(classesWith("", "\\.pinned\\(\\)"))
+  void fewRulesOfDetectReadTheConstraints() throws IOException {
+    assertThat(classesWith("detect", "\\.constraints\\(\\)"))
         .containsExactly(
             "detect/compose/ComposeChoice",
             "detect/compose/ComposeExposure",
             "detect/compose/ComposeProject",
             "detect/compose/ComposeProxies",
             "detect/compose/ComposeReader",
+            "detect/compose/MountedFiles",
             "detect/compose/PassedOverFile",
             "detect/description/Description",
-            "override/Overrides");
+            "detect/description/RenderReader");
+  }
+
+  @Test
+  void whatAPersonStatesDependsOnNoConstraintButTheMainService() throws IOException {
+    assertThat(classesWith("override/stated", "\\bConstraints\\b"))
+        .containsExactly("override/stated/MainService");
+  }
+
+  @Test
+  void checkAsksOnlyWhetherItHasServedAndWhichDatabasesExist() throws IOException {
+    assertThat(classesWith("check", "constraints\\s*\\.(?!served|databases)")).isEmpty();
+  }
+
+  @Test
+  void onlyStagesCallsUpgradeAndOnlyUpgradeMakesConstraints() throws IOException {
+    assertThat(classesWith("", "import .*\\.upgrade\\.")).containsExactly("application/Stages");
+    assertThat(classesWith("", "new Constraints\\(")).containsExactly("upgrade/Upgrade");
+  }
+
+  @Test
+  void checkRefusesNothing() throws IOException {
+    assertThat(classesWith("check", "PlanRefused|\\bthrow\\b|\\.require[A-Z]")).isEmpty();
+  }
+
+  /** The search reads all code and documents. */
+  @Test
+  void oneStepSearchesForAKnownLogin() throws IOException {
+    assertThat(classesWith("", "FixedSecrets\\s*\\.findLogin"))
+        .containsExactly("override/Overrides");
   }
 
   /** Facts and plans are immutable, so a check could change one only by returning another. */
   @Test
   void checkReturnsOnlyNotices() throws IOException {
-    var otherResult = "public (?!(static )?(List|Optional|Stream)<Notice> )";
+    var otherResult = "public (?!record |(static )?(List|Optional|Stream)<Notice> )";
 
     assertThat(classesWith("check", otherResult + "(static )?[\\w<>]+ \\w+\\(")).isEmpty();
   }

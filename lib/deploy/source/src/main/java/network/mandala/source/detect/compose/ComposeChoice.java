@@ -25,7 +25,7 @@ public record ComposeChoice(ReaderInput input) {
    * service.
    */
   public List<Facts> read() {
-    if (!input.hasThirdRules() || !input.pinned().followsCompose()) {
+    if (!input.hasThirdRules() || !input.constraints().allowsCompose()) {
       return List.of(byName());
     }
     var usual = ComposeSearch.usual(input);
@@ -35,7 +35,7 @@ public record ComposeChoice(ReaderInput input) {
             .filter(project -> project.services().anyMatch(DevelopmentSettings::isForDevelopers));
     var forProduction =
         forDevelopers
-            .filter(_ -> input.pinned().allowsOtherFile())
+            .filter(_ -> input.constraints().allowsChoice(ChoiceMark.PLANNED_FROM, input.name()))
             .flatMap(
                 _ ->
                     firstThatServes(ComposeSearch.otherFiles(input))
@@ -71,7 +71,7 @@ public record ComposeChoice(ReaderInput input) {
         shown.stream()
             .filter(
                 file ->
-                    input.pinned().isDeployed()
+                    input.constraints().served()
                         || file.value().has("volumes") == shown.getFirst().value().has("volumes"))
             .flatMap(
                 file ->
@@ -109,16 +109,16 @@ public record ComposeChoice(ReaderInput input) {
   /** An application that has served follows only a file that has its main service. */
   private Optional<Facts> attempt(String path, Supplier<Facts> reader) {
     try {
-      var pinned = input.pinned();
+      var constraints = input.constraints();
       var found = reader.get().toBuilder();
       found.note("%s is taken to say how this program runs. {FROM} chooses the file.", path);
       return Optional.of(found.build())
           .filter(ComposeChoice::serves)
           .filter(
               facts ->
-                  !pinned.isDeployed()
+                  !constraints.served()
                       || facts.services().stream()
-                          .anyMatch(service -> service.name().equals(pinned.mainService())));
+                          .anyMatch(service -> service.name().equals(constraints.mainService())));
     } catch (PlanRefused _) {
       return Optional.empty();
     }

@@ -59,8 +59,8 @@ record ComposeExposure(
   }
 
   private boolean isChosenAsMain(ServiceFacts service) {
-    return service.name().equals(project.input().pinned().mainService())
-        || service.name().equals(project.input().namedMain());
+    return service.name().equals(project.input().constraints().mainService())
+        || service.name().equals(project.input().stated().main());
   }
 
   private ServiceFacts ofPublished(ServiceFacts service, List<ServiceFacts> all) {

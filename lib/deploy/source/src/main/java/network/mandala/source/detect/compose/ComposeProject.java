@@ -113,11 +113,12 @@ public record ComposeProject(
 
   /** False where a guess at what the file means would change what runs. */
   boolean takesGuesses() {
-    return asksForPresentRules(model) || (input.pinned().followsCompose() && !hasEarlierRules());
+    return asksForPresentRules(model)
+        || (input.constraints().allowsCompose() && !hasEarlierRules());
   }
 
   GivenVariables given() {
-    return input.given();
+    return input.stated().given();
   }
 
   SourceFiles files() {

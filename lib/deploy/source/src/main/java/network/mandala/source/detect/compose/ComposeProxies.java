@@ -143,9 +143,9 @@ final class ComposeProxies {
 
   /** It has to be the main service, and an application that has served keeps the one it has. */
   private boolean isInFront(String name, List<String> programs) {
-    var pinned = project.input().pinned();
-    return pinned.isDeployed()
-        ? name.equals(pinned.mainService())
+    var constraints = project.input().constraints();
+    return constraints.served()
+        ? name.equals(constraints.mainService())
         : project.service(name).has("ports")
             && programs.stream()
                 .map(project::service)

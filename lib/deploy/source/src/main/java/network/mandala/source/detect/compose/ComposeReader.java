@@ -117,7 +117,7 @@ public final class ComposeReader {
     var input = project.input();
     var built =
         programs.stream().map(project::service).filter(service -> service.has("build")).toList();
-    return input.pinned().mainService() == null
+    return input.constraints().mainService() == null
         && !isNamed()
         && !built.isEmpty()
         && built.stream()
@@ -137,7 +137,7 @@ public final class ComposeReader {
 
   /** A person who names a file wants its services, whatever else lies in the folder. */
   private boolean isNamed() {
-    return !project.input().namedFiles().isEmpty() && project.takesGuesses();
+    return !project.input().stated().files().isEmpty() && project.takesGuesses();
   }
 
   /** A ready-made image beside the program runs if anything connects the two. */

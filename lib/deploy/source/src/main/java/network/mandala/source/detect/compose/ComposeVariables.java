@@ -20,7 +20,7 @@ record ComposeVariables(ReaderInput input, Facts.Builder found) implements Varia
 
   @Override
   public Optional<String> given(String name) {
-    var given = input.given();
+    var given = input.stated().given();
     if (given.secrets().contains(name)) {
       return Optional.of(Facts.reference(name));
     }

@@ -81,10 +81,10 @@ final class MountedFiles {
                 target));
     for (var path : paths) {
       var meant = EXAMPLE.matcher(path).replaceFirst("");
-      if (!folder.has(meant)) {
+      if (!folder.has(meant) && !project.input().constraints().served()) {
         project
             .found()
-            .warnOnFirstPush(
+            .warn(
                 "The source lacks %s, and %s gets only its example."
                     .formatted(SourcePaths.resolve(source, meant), service.name),
                 "If the program reads that file, make it from the example before you push.");

@@ -70,7 +70,7 @@ final class PassedOverFile {
     var program = new ServiceFacts.Builder("");
     program.directory = Found.byDefault(input.folder());
     return ExampleVariables.read(input, program.build()).variables().values().stream()
-        .filter(_ -> !input.pinned().isDeployed())
+        .filter(_ -> !input.constraints().served())
         .flatMap(
             found ->
                 found.value() instanceof ExampleVariables.DatabaseUrl url

@@ -60,7 +60,7 @@ public record PublishedImage(ComposeProject project, List<String> programs) {
         "The service %s is built from this source%s, in place of the image %s.",
         name,
         dockerfile
-            .filter(_ -> project.input().request().allowsDockerfile())
+            .filter(_ -> project.input().stated().request().allowsDockerfile())
             .map(" with %s"::formatted)
             .orElse(""),
         image(name));
@@ -110,7 +110,7 @@ public record PublishedImage(ComposeProject project, List<String> programs) {
 
   private Optional<String> dockerfile() {
     var input = project.input();
-    return Optional.ofNullable(input.namedDockerfile())
+    return Optional.ofNullable(input.stated().dockerfile())
         .flatMap(input::find)
         .or(
             () ->

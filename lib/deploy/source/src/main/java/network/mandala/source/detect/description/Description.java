@@ -5,6 +5,7 @@ import network.mandala.plan.Found;
 import network.mandala.plan.Notice;
 import network.mandala.plan.PlanRefused;
 import network.mandala.source.detect.ComposeSearch;
+import network.mandala.source.detect.Constraints;
 import network.mandala.source.detect.Facts;
 import network.mandala.source.detect.ReaderInput;
 import network.mandala.source.detect.ServiceFacts;
@@ -20,18 +21,23 @@ import network.mandala.source.detect.compose.InstallGuides;
  */
 public record Description(List<Facts> ways, List<Notice> leftOut) {
 
+  /** Tells whether the ways are the examples of a document, which its authors may change freely. */
+  public boolean isDocument() {
+    return InstallGuides.isDocument(ways.getFirst().services().getFirst().published().from());
+  }
+
   /** Chooses the file, and has its reader read it. */
   public static Description read(ReaderInput input) {
     if (!input.readsFiles()) {
       return of(programOnly(input));
     }
     var files =
-        input.namedFiles().isEmpty()
+        input.stated().files().isEmpty()
             ? input
                 .find("render.yaml", "fly.toml", "railway.json", "railway.toml", "heroku.yml")
                 .stream()
                 .toList()
-            : input.namedFiles();
+            : input.stated().files();
     var choice = new ComposeChoice(input);
     var found = new Facts.Builder();
     if (files.isEmpty()) {
@@ -39,7 +45,7 @@ public record Description(List<Facts> ways, List<Notice> leftOut) {
       if (!ways.getFirst().services().isEmpty()) {
         return new Description(ways, List.of());
       }
-      warnOfLostService(input.pinned(), found.addAll(ways.getFirst()));
+      warnOfLostService(input.constraints(), found.addAll(ways.getFirst()));
     } else {
       var file = files.getFirst();
       if (InstallGuides.isDocument(file)) {
@@ -96,9 +102,9 @@ public record Description(List<Facts> ways, List<Notice> leftOut) {
                     file));
   }
 
-  private static void warnOfLostService(ReaderInput.Pinned pinned, Facts.Builder found) {
-    var earlier = pinned.mainService();
-    if (earlier != null && pinned.isDeployed()) {
+  private static void warnOfLostService(Constraints constraints, Facts.Builder found) {
+    var earlier = constraints.mainService();
+    if (earlier != null && constraints.served()) {
       found.warn(
           "No Compose file or document has the service %s any more, so its port, command and variables are gone."
               .formatted(earlier),

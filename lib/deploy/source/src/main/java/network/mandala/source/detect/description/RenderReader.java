@@ -185,7 +185,7 @@ final class RenderReader {
     var dockerfile = SourcePaths.resolve(service.directory.value(), "Dockerfile");
 
     if (Language.parse(runtime).filter(language -> language != Language.DOCKER).isPresent()
-        && !input.hasNamedBuild().test(service.name)
+        && !input.stated().hasBuild().test(service.name)
         && input.files().has(dockerfile)) {
       found.warn(
           "%s builds with Render's runtime %s. Here %s builds, and no buildCommand runs."
@@ -194,9 +194,13 @@ final class RenderReader {
     }
   }
 
-  /** Render's values are 32 bytes in Base64. */
+  /** Render's values are 32 bytes in Base64. One that an earlier push has generated stays. */
   private String generated(String name) {
-    return input.given().gives(name) ? name : name + SecretForm.BASE64;
+    var earlier = input.constraints().generated();
+    boolean isPlain =
+        input.constraints().hasUnknownVariables()
+            || (earlier.contains(name) && !earlier.contains(name + SecretForm.BASE64));
+    return isPlain || input.stated().given().gives(name) ? name : name + SecretForm.BASE64;
   }
 
   private void disk(ServiceFacts.Builder service, JsonNode disk) {
