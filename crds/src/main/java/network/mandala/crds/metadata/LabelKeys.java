@@ -59,10 +59,16 @@ public final class LabelKeys {
   public static final String FORK = "mandala.network/fork";
 
   /**
-   * The ID of the release that it runs. Its Deployment, CronJob and ControllerRevision have the
-   * same key as an annotation.
+   * The ID of the release. It is a label on pods, and an annotation on a Deployment, CronJob or
+   * ControllerRevision. An agent's pods carry the ID that the release would have without its
+   * frontend, so releases that differ only there share it. An agent's Deployment has the annotation
+   * only if the two IDs differ.
    */
-  @Key(on = "Pod", writers = "operator", readers = "operator", format = "text")
+  @Key(
+      on = "Pod Deployment ControllerRevision",
+      writers = "operator",
+      readers = "operator",
+      format = "text")
   public static final String RELEASE = "mandala.network/release";
 
   /** Which of a spore's two sets it belongs to: blue or green. */
@@ -104,7 +110,7 @@ public final class LabelKeys {
   @Key(on = "Pod", writers = "admin", readers = "admin", format = "true")
   public static final String VOLUME_COPY = "mandala.network/volume-copy";
 
-  /** With {@code dockerfiles}, the build waits for its turn in that queue. */
+  /** With {@code dockerfiles}, the build waits in the queue of Dockerfile builds. */
   @Key(on = "Job", writers = "operator", readers = "operator", format = "word")
   public static final String QUEUE = "mandala.network/queue";
 
@@ -123,7 +129,7 @@ public final class LabelKeys {
   @Key(on = "ConfigMap", writers = "client", readers = "client admin", format = "true")
   public static final String SIGN_IN = "mandala.network/sign-in";
 
-  /** The InferenceJob that will own this prompt. The label goes when it does. */
+  /** The InferenceJob that will own this prompt. The label is removed once the job owns it. */
   @Key(on = "Secret", writers = "market", readers = "market", format = "name")
   public static final String PROMPT_WITHOUT_JOB = "mandala.network/prompt-without-job";
 

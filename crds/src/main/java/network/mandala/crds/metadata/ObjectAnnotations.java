@@ -6,7 +6,11 @@ public final class ObjectAnnotations {
   @Key(on = "Any", writers = "operator", readers = "operator", format = "hash")
   public static final String DESIRED_HASH = "mandala.network/desired-hash";
 
-  /** The object is kept after its removal from the spec. */
+  /**
+   * A claim with it gets no {@code kept-until} when it is removed, and any agent of the same name
+   * gets it back. A Secret with it gets no owner, so it outlives its Agent, but the Secret of a
+   * file is still deleted once the file leaves the spec.
+   */
   @Key(on = "Claim Secret", writers = "operator", readers = "operator", format = "true")
   public static final String RETAIN = "mandala.network/retain";
 
@@ -27,8 +31,8 @@ public final class ObjectAnnotations {
   public static final String STAYS_AWAKE = "mandala.network/stays-awake";
 
   /**
-   * Pods that look ready may be ending. The operator writes this first, and ends them only if no
-   * request was reported before that.
+   * The agent is going to sleep, so pods that look ready may be ending. The operator writes this
+   * first, and ends the pods only if no request was reported before that.
    */
   @Key(on = "Lease", writers = "operator", readers = "activator operator", format = "true")
   public static final String ASLEEP = "mandala.network/asleep";
@@ -48,7 +52,7 @@ public final class ObjectAnnotations {
   @Key(on = "Lease", writers = "operator", readers = "operator", format = "time")
   public static final String ACCESS_ENDED = "mandala.network/access-ended";
 
-  /** The project whose balance is used up. Nobody is woken, and each request gets a 402. */
+  /** The project whose balance is used up. The agent is not woken, and each request gets a 402. */
   @Key(on = "Lease", writers = "operator", readers = "activator operator", format = "name")
   public static final String UNPAID = "mandala.network/unpaid";
 
@@ -81,22 +85,25 @@ public final class ObjectAnnotations {
   public static final String REMOVED_AT = "mandala.network/removed-at";
 
   /** When the operator deletes the removed claim. It is absent with {@code retain: keep}. */
-  @Key(on = "Claim", writers = "operator admin", readers = "operator client", format = "time")
+  @Key(on = "Claim", writers = "operator admin", readers = "operator client admin", format = "time")
   public static final String KEPT_UNTIL = "mandala.network/kept-until";
 
   /** The UID of the Agent that gets the removed claim back by declaring it again. */
-  @Key(on = "Claim", writers = "operator admin", readers = "operator", format = "text")
+  @Key(on = "Claim", writers = "operator admin", readers = "operator admin", format = "text")
   public static final String RETURNS_TO = "mandala.network/returns-to";
 
   /** The restored claim that took its place. */
   @Key(on = "Claim", writers = "operator", readers = "operator client", format = "name")
   public static final String REPLACED_BY = "mandala.network/replaced-by";
 
-  /** It asks to {@code restore} or {@code purge} a removed claim. Tenants may write no other. */
+  /**
+   * It asks to {@code restore} or {@code purge} a removed claim. It is the only annotation of a
+   * claim that tenants may change.
+   */
   @Key(on = "Claim", writers = "tenant client", readers = "operator client chart", format = "word")
   public static final String REQUEST = "mandala.network/request";
 
-  /** The time of the removal that its last restore has undone. */
+  /** The {@code removed-at} that the claim had before it was last restored. */
   @Key(on = "Claim", writers = "operator", readers = "client", format = "time")
   public static final String RESTORED_FROM = "mandala.network/restored-from";
 
@@ -128,7 +135,7 @@ public final class ObjectAnnotations {
   @Key(on = "Claim", writers = "admin", readers = "operator", format = "true")
   public static final String IMPORT_DUMP = "mandala.network/import-dump";
 
-  /** What a volume that is a folder of a node holds, in MiB. That node writes it. */
+  /** The MiB in use, if the volume is a folder on a node. That node measures it. */
   @Key(on = "Claim", writers = "script", readers = "operator script", format = "number")
   public static final String USED_MIB = "mandala.network/used-mib";
 
@@ -144,7 +151,10 @@ public final class ObjectAnnotations {
   @Key(on = "ControllerRevision", writers = "operator admin", readers = "operator", format = "text")
   public static final String BUNDLE = "mandala.network/bundle";
 
-  /** When its controller was last made to retry creating pods, after a lack of quota. */
+  /**
+   * When the operator last changed the object to make Kubernetes retry pods that the quota had
+   * refused.
+   */
   @Key(on = "Deployment StatefulSet", writers = "operator", readers = "operator", format = "time")
   public static final String TOUCHED = "mandala.network/touched";
 
@@ -200,7 +210,10 @@ public final class ObjectAnnotations {
   @Key(on = "Pod", writers = "operator", readers = "operator", format = "hash")
   public static final String EGRESS_VERSION = "mandala.network/egress-version";
 
-  /** What a file holds instead of a hidden secret. A hash of the secret's name ends the key. */
+  /**
+   * The text that a file holds in place of a hidden secret. The key ends in a hash of the secret's
+   * name.
+   */
   @Key(on = "Pod", writers = "operator", readers = "Kubernetes", format = "text")
   public static final String PLACEHOLDER_PREFIX = "mandala.network/placeholder-";
 
@@ -304,7 +317,9 @@ public final class ObjectAnnotations {
   @Key(on = "Secret", writers = "chart", readers = "admin client", format = "name")
   public static final String NODE_KEY = "mandala.network/node-key";
 
-  /** What was last installed in it to the end. While that matches, {@code up} skips Helm. */
+  /**
+   * The digest of the last installation that completed. While it matches, {@code up} skips Helm.
+   */
   @Key(on = "Namespace", writers = "admin", readers = "admin", format = "hash")
   public static final String INSTALLED = "mandala.network/installed";
 

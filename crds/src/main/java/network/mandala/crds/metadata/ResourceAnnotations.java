@@ -21,8 +21,8 @@ public final class ResourceAnnotations {
   public static final String PUSHED_BY = "mandala.network/pushed-by";
 
   /**
-   * The generation that {@code pushed-by} is about, so that a later change by somebody else is not
-   * held against the wrong person.
+   * The generation that {@code pushed-by} is about, so that a later change is not attributed to the
+   * wrong person.
    */
   @Key(on = "Agent", writers = "client admin", readers = "operator admin", format = "number")
   public static final String PUSHED_GENERATION = "mandala.network/pushed-generation";
@@ -119,8 +119,8 @@ public final class ResourceAnnotations {
   public static final String PARENT_RULES = "mandala.network/parent-rules";
 
   /**
-   * An open pull request, whose number ends the key: {@code branch} or {@code fork}, its ref and a
-   * time, with spaces between them.
+   * An open pull request. The key ends in its number. The value is {@code branch} or {@code fork},
+   * its ref and a time, with spaces between them.
    */
   @Key(on = "Agent", writers = "client admin", readers = "operator client", format = "text")
   public static final String PULL_REQUEST_PREFIX = "pull-request.mandala.network/";
@@ -156,39 +156,55 @@ public final class ResourceAnnotations {
   @Key(on = "Agent", writers = "client", readers = "client operator", format = "text")
   public static final String ROLLBACK_VERSION = "mandala.network/rollback-version";
 
-  /** The {@code spec.release} that ends with the main agent's rollback. Any other is a person's. */
+  /**
+   * The {@code spec.release} that this service loses when the main agent's rollback ends. Any other
+   * {@code spec.release} was set by a person, and stays.
+   */
   @Key(on = "Agent", writers = "client operator", readers = "client operator", format = "text")
   public static final String ROLLED_BACK_WITH_MAIN = "mandala.network/rolled-back-with-main";
 
   /** The UIDs of the claims that a push dropped on purpose. */
-  @Key(on = "Agent", writers = "client admin", readers = "operator", format = "list")
+  @Key(on = "Agent", writers = "client admin", readers = "operator admin", format = "list")
   public static final String DISCARDED_CLAIMS = "mandala.network/discarded-claims";
 
-  /** A new value starts a backup of the database whose engine ends the key. */
-  @Key(on = "Agent", writers = "tenant client", readers = "operator admin", format = "text")
+  /**
+   * A new value starts a backup of a database. The key ends in the engine, such as {@code mysql}.
+   */
+  @Key(on = "Agent", writers = "tenant client admin", readers = "operator admin", format = "text")
   public static final String BACKUP_PREFIX = "mandala.network/backup-";
 
-  /** A new value restores the backup {@code NAME} or {@code NAME@ID}. An engine ends the key. */
-  @Key(on = "Agent", writers = "tenant client", readers = "operator admin", format = "text")
+  /**
+   * A new value, {@code NAME} or {@code NAME@ID}, restores that backup. The key ends in the engine.
+   * Another ID repeats the request.
+   */
+  @Key(on = "Agent", writers = "tenant client admin", readers = "operator admin", format = "text")
   public static final String RESTORE_PREFIX = "mandala.network/restore-";
 
-  /** A new value deletes the backup {@code NAME} or {@code NAME@ID}. An engine ends the key. */
-  @Key(on = "Agent", writers = "tenant client", readers = "operator admin", format = "text")
+  /**
+   * A new value, {@code NAME} or {@code NAME@ID}, deletes that backup. The key ends in the engine.
+   */
+  @Key(on = "Agent", writers = "tenant client admin", readers = "operator admin", format = "text")
   public static final String DELETE_BACKUP_PREFIX = "mandala.network/delete-backup-";
 
-  /** A new value restarts the engine that ends the key, and the agent, with a new password. */
-  @Key(on = "Agent", writers = "tenant client", readers = "operator admin", format = "text")
+  /**
+   * A new value gives a database a new password, and restarts it and the agent. The key ends in the
+   * engine.
+   */
+  @Key(on = "Agent", writers = "tenant client admin", readers = "operator admin", format = "text")
   public static final String ROTATE_PREFIX = "mandala.network/rotate-";
 
-  /** The last database request that may not start again, as in {@code started-restore-mysql}. */
+  /**
+   * It marks the last database request that has started, so that it does not run twice. The key
+   * ends in the request's key, as in {@code started-restore-mysql}.
+   */
   @Key(on = "Agent", writers = "operator", readers = "operator", format = "hash")
   public static final String STARTED_PREFIX = "mandala.network/started-";
 
   /**
-   * It asks for a one-off pod, whose ID ends the key: {@code release} or an engine, a space, and
-   * the epoch second at which the request expires.
+   * It asks for a one-off pod. The key ends in the request's ID. The value is {@code release} or an
+   * engine, a space, and the epoch second at which the request expires.
    */
-  @Key(on = "Agent", writers = "client", readers = "operator client", format = "text")
+  @Key(on = "Agent", writers = "client admin", readers = "operator client", format = "text")
   public static final String ONE_OFF_PREFIX = "one-off.mandala.network/";
 
   /**
@@ -198,7 +214,7 @@ public final class ResourceAnnotations {
   @Key(on = "Agent", writers = "client", readers = "operator", format = "number")
   public static final String MEASURE = "mandala.network/measure";
 
-  /** A new value asks for the usage in as many minutes as end the key. */
+  /** A new value asks for the recent usage. The key ends in the number of minutes to cover. */
   @Key(on = "Agent", writers = "client", readers = "operator", format = "number")
   public static final String SERIES_PREFIX = "mandala.network/series-";
 
@@ -221,7 +237,10 @@ public final class ResourceAnnotations {
   @Key(on = "Project", writers = "client admin", readers = "client", format = "JSON")
   public static final String MEMBERS = "mandala.network/members";
 
-  /** The balance that starts the project. The bridge sets it, and may not change it later. */
+  /**
+   * The balance that the project needs before it starts. The bridge sets it, and may not change it
+   * later.
+   */
   @Key(
       on = "Project",
       writers = "client provider",

@@ -18,7 +18,6 @@ import network.mandala.ledger.project.AccountConflict;
  * can do. Pure.
  */
 public record AccountRefusal(ProjectReason reason, String message) {
-
   /** The refusal that the Project's status reports. */
   public static Optional<AccountRefusal> findReported(Project project) {
     var status = Objects.requireNonNullElseGet(project.getStatus(), ProjectStatus::empty);

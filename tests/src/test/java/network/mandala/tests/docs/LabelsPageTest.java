@@ -30,7 +30,7 @@ class LabelsPageTest {
           entry("Agent", "Agent"),
           entry("Project", "Project"),
           entry("InferenceJob", "InferenceJob"),
-          entry("Any", "Any object that Mandala makes"),
+          entry("Any", "Objects of several kinds"),
           entry("Pod", "Pod"),
           entry("Deployment", "Deployment"),
           entry("StatefulSet", "StatefulSet"),

@@ -14,7 +14,6 @@ import network.mandala.terminal.Failure;
 
 /** A key's Secret, with the record of its rotation. Pure. */
 record KeySecret(Secret secret) {
-
   String name() {
     return secret.getMetadata().getName();
   }

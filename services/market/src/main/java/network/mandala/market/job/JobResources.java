@@ -38,7 +38,6 @@ import network.mandala.network.job.JobRequest;
  * namespaces, so the order in a job's annotation is authenticated with the market's key. Pure.
  */
 final class JobResources {
-
   private static final String PROMPT = "prompt";
   private static final String HMAC = "HmacSHA256";
 

@@ -12,7 +12,6 @@ import network.mandala.crds.project.ProjectReason;
  * no welcome credit.
  */
 public final class FirstDeposit {
-
   private FirstDeposit() {}
 
   /** Whether the project was created with this condition, met or not. */

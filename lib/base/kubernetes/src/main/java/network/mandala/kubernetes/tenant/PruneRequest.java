@@ -9,12 +9,8 @@ import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Project;
 import network.mandala.kubernetes.FieldManager;
 
-/**
- * The annotation of a Project that asks the operator to delete its unused models and spore bundles.
- * Its value is the time of the request. The operator removes it when they are gone.
- */
+/** Reads and writes {@link ResourceAnnotations#PRUNE}. */
 public final class PruneRequest {
-
   private PruneRequest() {}
 
   public static Optional<String> find(Project project) {

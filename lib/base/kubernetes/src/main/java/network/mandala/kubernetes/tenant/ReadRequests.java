@@ -3,11 +3,8 @@ package network.mandala.kubernetes.tenant;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.job.InferenceJob;
 
-/**
- * Annotations that ask the operator for something that only it can read. A new value asks again.
- */
+/** Where the operator puts its answers when a client asks for something that only it can read. */
 public final class ReadRequests {
-
   /** Replaces an export's request when it is answered. */
   public static final String EXPORTED = "done";
 

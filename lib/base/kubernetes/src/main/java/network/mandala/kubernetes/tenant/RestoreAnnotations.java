@@ -10,7 +10,6 @@ import network.mandala.crds.project.Project;
 
 /** The times that a restore of the installation notes on the objects that it creates anew. */
 public final class RestoreAnnotations {
-
   private RestoreAnnotations() {}
 
   /** Empty if it was never restored. */
