@@ -110,6 +110,6 @@ final class ExpandedStream extends FilterInputStream {
   @Override
   public long skip(long count) throws IOException {
     // Skipped bytes are expanded all the same: they must be counted.
-    return IOUtils.skip(this, count);
+    return IOUtils.skip(this, count, IOUtils::byteArray);
   }
 }

@@ -170,7 +170,7 @@ public final class PackageFiles {
     @Override
     public long skip(long count) throws IOException {
       // Skipped bytes are expanded all the same, so they are read and counted.
-      return IOUtils.skip(this, count);
+      return IOUtils.skip(this, count, IOUtils::byteArray);
     }
   }
 }
