@@ -55,7 +55,8 @@ enum InstallScope {
   }
 
   /**
-   * Our images that it needs. Only some values need the market's, which takes minutes to compile.
+   * The names of Mandala's images that this scope needs. The market's image takes minutes to
+   * compile, so it is included only with {@code network.enabled}.
    */
   List<String> images(ChartValues given) {
     var needed = new ArrayList<>(images);

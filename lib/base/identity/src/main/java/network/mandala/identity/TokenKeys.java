@@ -51,6 +51,6 @@ public final class TokenKeys {
 
   @Override
   public String toString() {
-    return "SealKeys[***]";
+    return "TokenKeys[***]";
   }
 }

@@ -18,7 +18,7 @@ public final class AtExit implements AutoCloseable {
     }
   }
 
-  /** False if it is too late, because the process is ending. */
+  /** Removes the hook without running it. Returns false if the process is already ending. */
   public boolean cancel() {
     try {
       return Runtime.getRuntime().removeShutdownHook(hook);

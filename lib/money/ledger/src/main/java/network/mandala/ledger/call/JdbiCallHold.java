@@ -199,8 +199,6 @@ final class JdbiCallHold {
             account.number("daily_limit"), account.number("today"), account.number("holds"));
     long left = daily.satoshisPerDay() - daily.spentTodaySatoshis() - daily.heldSatoshis();
     return Stream.of(
-        balance,
-        new Limit(
-            left, reserved, () -> new InsufficientFunds(call.payerId(), call.price(), daily)));
+        balance, new Limit(left, reserved, () -> new InsufficientFunds(call.price(), daily)));
   }
 }

@@ -28,7 +28,7 @@ public final class InsufficientFunds extends RuntimeException {
     this.spendingLimit = false;
   }
 
-  public InsufficientFunds(String projectId, Satoshis wanted, SpendingLimit limit) {
+  public InsufficientFunds(Satoshis wanted, SpendingLimit limit) {
     super(
         "the project's daily spending limit of %d satoshis leaves %d, and %d must be reserved: wait until 00:00 UTC, or raise it with 'mandala project limit'"
             .formatted(limit.satoshisPerDay(), limit.leftSatoshis(), wanted.value()));

@@ -59,7 +59,7 @@ public final class JdbiHolds implements Holds {
     var limit = JdbiSpendingLimits.lock(tx, projectId);
     if (limit.leftSatoshis() < amount.value()) {
       return earlier(tx, projectId, amount, key)
-          .orElseThrow(() -> new InsufficientFunds(projectId, amount, limit));
+          .orElseThrow(() -> new InsufficientFunds(amount, limit));
     }
     long id;
     try {
