@@ -1,12 +1,9 @@
 package network.mandala.operator.reconcile;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import network.mandala.identity.Sha256;
 
 /** Short, stable names for contents: equal contents in any order of keys have equal hashes. */
 public final class Hashes {
@@ -22,13 +19,7 @@ public final class Hashes {
 
   /** The first {@code digits} hex digits of the SHA-256 of a text. */
   public static String hex(String text, int digits) {
-    try {
-      var digest = MessageDigest.getInstance("SHA-256");
-      var hash = digest.digest(text.getBytes(StandardCharsets.UTF_8));
-      return HexFormat.of().formatHex(hash).substring(0, digits);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("Every JVM has SHA-256", e);
-    }
+    return Sha256.hex(text).substring(0, digits);
   }
 
   /** Each value carries its length, so no two trees write the same text. */

@@ -5,14 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URLDecoder;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Map;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import network.mandala.bridge.project.ProjectStore;
 import network.mandala.http.Json;
+import network.mandala.identity.Sha256;
 import network.mandala.runtime.http.IncomingRequest;
 import network.mandala.runtime.http.Refusal;
 import network.mandala.tenant.service.GitWebhooks;
@@ -44,24 +42,19 @@ public record GitWebhookResource(GitWebhooks webhooks, ProjectStore projects) {
 
   /** GitHub and Gitea sign the body. GitLab sends the secret itself. */
   static boolean isSigned(Map<String, String> headers, byte[] body, String secret) {
-    try {
-      var mac = Mac.getInstance("HmacSHA256");
-      mac.init(new SecretKeySpec(secret.getBytes(UTF_8), mac.getAlgorithm()));
-      return Map.of(
-              "x-hub-signature-256",
-              "sha256=" + HexFormat.of().formatHex(mac.doFinal(body)),
-              "x-gitlab-token",
-              secret)
-          .entrySet()
-          .stream()
-          .anyMatch(
-              header ->
-                  MessageDigest.isEqual(
-                      header.getValue().getBytes(UTF_8),
-                      headers.getOrDefault(header.getKey(), "").getBytes(UTF_8)));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has HmacSHA256", e);
-    }
+    var mac = Sha256.hmac(secret.getBytes(UTF_8), body);
+    return Map.of(
+            "x-hub-signature-256",
+            "sha256=" + HexFormat.of().formatHex(mac),
+            "x-gitlab-token",
+            secret)
+        .entrySet()
+        .stream()
+        .anyMatch(
+            header ->
+                MessageDigest.isEqual(
+                    header.getValue().getBytes(UTF_8),
+                    headers.getOrDefault(header.getKey(), "").getBytes(UTF_8)));
   }
 
   /** GitHub's default is a form. */

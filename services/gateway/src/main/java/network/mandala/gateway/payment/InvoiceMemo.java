@@ -1,11 +1,8 @@
 package network.mandala.gateway.payment;
 
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.HexFormat;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import network.mandala.http.Json;
 import network.mandala.identity.Sha256;
 import network.mandala.identity.fedai.EnvelopePrivateKey;
@@ -17,16 +14,14 @@ import network.mandala.identity.fedai.EnvelopePrivateKey;
  */
 final class InvoiceMemo {
   private static final String PREFIX = "Inference ";
-  private static final String ALGORITHM = "HmacSHA256";
   private static final int TAG_BYTES = 16;
 
   private final String nodeId;
-  private final SecretKeySpec secret;
+  private final byte[] secret;
 
   InvoiceMemo(String nodeId, EnvelopePrivateKey key) {
     this.nodeId = nodeId;
-    this.secret =
-        new SecretKeySpec(Sha256.of(bytes("mandala invoice memo\n" + key.export())), ALGORITHM);
+    this.secret = Sha256.of(bytes("mandala invoice memo\n" + key.export()));
   }
 
   /** Covers the hash and the amount, so that it is void on any other invoice. */
@@ -42,14 +37,8 @@ final class InvoiceMemo {
             .add(request.maxTokens())
             .add(HexFormat.of().formatHex(paymentHash))
             .add(btcMillisatoshis);
-    try {
-      var mac = Mac.getInstance(ALGORITHM);
-      mac.init(secret);
-      return PREFIX
-          + HexFormat.of().formatHex(mac.doFinal(bytes(covered.toString())), 0, TAG_BYTES);
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has " + ALGORITHM, e);
-    }
+    var mac = Sha256.hmac(secret, bytes(covered.toString()));
+    return PREFIX + HexFormat.of().formatHex(mac, 0, TAG_BYTES);
   }
 
   boolean matches(String memo, PayableCall call, byte[] paymentHash, long btcMillisatoshis) {

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
@@ -13,8 +12,6 @@ import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import network.mandala.crds.job.InferenceJob;
 import network.mandala.crds.job.InferenceJobSpec;
 import network.mandala.crds.job.JobInput;
@@ -39,13 +36,11 @@ import network.mandala.network.job.JobRequest;
  */
 final class JobResources {
   private static final String PROMPT = "prompt";
-  private static final String HMAC = "HmacSHA256";
 
-  private final SecretKeySpec macKey;
+  private final byte[] macKey;
 
   JobResources(Ed25519PrivateKey key) {
-    macKey =
-        new SecretKeySpec(Sha256.of(("mandala orders\n" + key.export()).getBytes(UTF_8)), HMAC);
+    macKey = Sha256.of(("mandala orders\n" + key.export()).getBytes(UTF_8));
   }
 
   static Secret prompt(Order order, String prompt) {
@@ -166,12 +161,6 @@ final class JobResources {
   }
 
   private String mac(String json) {
-    try {
-      var mac = Mac.getInstance(HMAC);
-      mac.init(macKey);
-      return HexFormat.of().formatHex(mac.doFinal(json.getBytes(UTF_8)));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every JDK has " + HMAC, e);
-    }
+    return HexFormat.of().formatHex(Sha256.hmac(macKey, json.getBytes(UTF_8)));
   }
 }

@@ -1,10 +1,8 @@
 package network.mandala.identity.bsv;
 
 import fr.acinq.secp256k1.Secp256k1;
-import java.security.GeneralSecurityException;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import network.mandala.identity.PublicKey;
+import network.mandala.identity.Sha256;
 
 /**
  * What the owner of a key can do towards one other party (BRC-42): derive keys of his own and of
@@ -13,16 +11,14 @@ import network.mandala.identity.PublicKey;
  * <p>Immutable and safe for any number of threads. It holds a secret of the two.
  */
 public final class Counterparty {
-  private static final String HMAC = "HmacSHA256";
-
   private final WalletKey mine;
   private final PublicKey theirs;
-  private final SecretKeySpec shared;
+  private final byte[] shared;
 
   Counterparty(WalletKey mine, PublicKey theirs, byte[] shared) {
     this.mine = mine;
     this.theirs = theirs;
-    this.shared = new SecretKeySpec(shared, HMAC);
+    this.shared = shared.clone();
   }
 
   /** Who it is. */
@@ -55,13 +51,7 @@ public final class Counterparty {
   }
 
   private byte[] tweak(Invoice invoice) {
-    try {
-      var mac = Mac.getInstance(HMAC);
-      mac.init(shared);
-      return mac.doFinal(invoice.utf8());
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has HMAC-SHA256", e);
-    }
+    return Sha256.hmac(shared, invoice.utf8());
   }
 
   @Override

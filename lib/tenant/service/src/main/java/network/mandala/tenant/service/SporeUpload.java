@@ -3,19 +3,17 @@ package network.mandala.tenant.service;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.reference.NamedObject;
 import network.mandala.crds.spore.SporeFile;
+import network.mandala.identity.Sha256;
 
 /**
  * The files of one {@code run} in an immutable Secret, which the operator adopts and later deletes.
@@ -24,7 +22,6 @@ import network.mandala.crds.spore.SporeFile;
  * @param entries of {@code spec.files}
  */
 record SporeUpload(Secret secret, List<SporeFile> entries) {
-  private static final String HMAC = "HmacSHA256";
   private static final int NAME_BYTES = 8;
 
   /**
@@ -60,14 +57,9 @@ record SporeUpload(Secret secret, List<SporeFile> entries) {
   }
 
   private static String digits(String text, String key) {
-    try {
-      var mac = Mac.getInstance(HMAC);
-      mac.init(new SecretKeySpec(key.getBytes(StandardCharsets.UTF_8), HMAC));
-      return HexFormat.of()
-          .formatHex(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)), 0, NAME_BYTES);
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has " + HMAC, e);
-    }
+    var mac =
+        Sha256.hmac(key.getBytes(StandardCharsets.UTF_8), text.getBytes(StandardCharsets.UTF_8));
+    return HexFormat.of().formatHex(mac, 0, NAME_BYTES);
   }
 
   @Override
