@@ -1,14 +1,13 @@
 package network.mandala.accounting.money;
 
-import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
+import network.mandala.identity.Base58;
 import network.mandala.identity.Sha256;
 
 /** A P2PKH address in Base58Check. */
 public final class Address {
-  private static final String DIGITS = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
-  private static final BigInteger BASE = BigInteger.valueOf(DIGITS.length());
   private static final int LONGEST = 40;
   private static final int PAYLOAD_BYTES = 21;
   private static final int BYTES = PAYLOAD_BYTES + 4;
@@ -27,9 +26,11 @@ public final class Address {
    * @throws IllegalArgumentException saying what is wrong, without the text: it may be a key
    */
   public static Address parse(String text) {
-    var bytes = decode(text);
-    var sum = Sha256.of(Sha256.of(Arrays.copyOf(bytes, PAYLOAD_BYTES)));
-    if (!Arrays.equals(sum, 0, BYTES - PAYLOAD_BYTES, bytes, PAYLOAD_BYTES, BYTES)) {
+    if (!isWellFormed(text)) {
+      throw new IllegalArgumentException("it is not a BSV address");
+    }
+    var bytes = Base58.decode(text);
+    if (!Arrays.equals(checksum(bytes), Arrays.copyOfRange(bytes, PAYLOAD_BYTES, BYTES))) {
       throw new IllegalArgumentException("its checksum is wrong: is it complete?");
     }
     if (bytes[0] != MAIN && bytes[0] != TEST) {
@@ -38,28 +39,21 @@ public final class Address {
     return new Address(text, bytes);
   }
 
-  private static byte[] decode(String text) {
-    if (text.length() > LONGEST || text.chars().anyMatch(c -> DIGITS.indexOf(c) < 0)) {
-      throw noAddress();
-    }
-    var number = BigInteger.ZERO;
-    for (int i = 0; i < text.length(); i++) {
-      number = number.multiply(BASE).add(BigInteger.valueOf(DIGITS.indexOf(text.charAt(i))));
-    }
-    // Each leading zero byte is a leading digit 1.
-    int zeros = (int) text.chars().takeWhile(c -> c == '1').count();
-    int length = Math.ceilDiv(number.bitLength(), Byte.SIZE);
-    if (zeros + length != BYTES) {
-      throw noAddress();
-    }
-    var bytes = new byte[BYTES];
-    var magnitude = number.toByteArray();
-    System.arraycopy(magnitude, magnitude.length - length, bytes, zeros, length);
-    return bytes;
+  /** The address of the 20 bytes of a public key's hash. */
+  public static Address of(byte[] hash, Network network) {
+    var bytes = ByteBuffer.allocate(BYTES).put(network == Network.TEST ? TEST : MAIN).put(hash);
+    bytes.put(checksum(bytes.array()));
+    return new Address(Base58.encode(bytes.array()), bytes.array());
   }
 
-  private static IllegalArgumentException noAddress() {
-    return new IllegalArgumentException("it is not a BSV address");
+  /** Whether the text has the digits and the length of an address. Its checksum may be wrong. */
+  public static boolean isWellFormed(String text) {
+    return text.length() <= LONGEST && Base58.isValid(text) && Base58.decode(text).length == BYTES;
+  }
+
+  private static byte[] checksum(byte[] bytes) {
+    var sum = Sha256.of(Sha256.of(Arrays.copyOf(bytes, PAYLOAD_BYTES)));
+    return Arrays.copyOf(sum, BYTES - PAYLOAD_BYTES);
   }
 
   public Network network() {

@@ -1,8 +1,8 @@
 package network.mandala.wallet.chain;
 
-import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.Optional;
+import network.mandala.accounting.money.Address;
 import network.mandala.accounting.money.Network;
 import network.mandala.accounting.money.PlayAddress;
 import network.mandala.identity.InvalidKey;
@@ -11,14 +11,8 @@ import network.mandala.identity.bsv.PaymentKeys;
 
 /** Where satoshis are sent: an address or a public key. */
 public final class Destination {
-  private static final String DIGITS = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
-  private static final BigInteger BASE = BigInteger.valueOf(DIGITS.length());
-  private static final int LONGEST = 40;
-  private static final int HASH = 20;
-  private static final int CHECK = 4;
-  private static final int BYTES = 1 + HASH + CHECK;
-  private static final int MAIN = 0x00;
-  private static final int TEST = 0x6f;
+  private static final int HASH_START = 3;
+  private static final int HASH_END = 23;
 
   private final byte[] script;
 
@@ -52,19 +46,8 @@ public final class Destination {
     if (play.isPresent()) {
       return play;
     }
-    var address = new byte[BYTES];
-    address[0] = (byte) (network == Network.TEST ? TEST : MAIN);
-    System.arraycopy(script, 3, address, 1, HASH);
-    var sum = Hash256.of(Arrays.copyOf(address, BYTES - CHECK));
-    System.arraycopy(sum, 0, address, BYTES - CHECK, CHECK);
-    var text = new StringBuilder();
-    for (var rest = new BigInteger(1, address); rest.signum() > 0; rest = rest.divide(BASE)) {
-      text.append(DIGITS.charAt(rest.mod(BASE).intValue()));
-    }
-    for (int i = 0; i < BYTES && address[i] == 0; i++) {
-      text.append(DIGITS.charAt(0));
-    }
-    return Optional.of(text.reverse().toString());
+    var hash = Arrays.copyOfRange(script, HASH_START, HASH_END);
+    return Optional.of(Address.of(hash, network).toString());
   }
 
   /** The locking script. */
@@ -72,50 +55,22 @@ public final class Destination {
     return script.clone();
   }
 
-  private static byte[] script(byte[] address, Network network) {
-    int version = Byte.toUnsignedInt(address[0]);
-    if (version != MAIN && version != TEST) {
-      throw new InvalidChainData("it is not a P2PKH address");
-    }
-    if (version != (network == Network.TEST ? TEST : MAIN)) {
+  private static byte[] script(Address address, Network network) {
+    if ((address.network() == Network.TEST) != (network == Network.TEST)) {
       throw new InvalidChainData("it is an address of the other network");
     }
-    return new ByteWriter()
-        .bytes(new byte[] {0x76, (byte) 0xa9, HASH})
-        .bytes(Arrays.copyOfRange(address, 1, 1 + HASH))
-        .bytes(new byte[] {(byte) 0x88, (byte) 0xac})
-        .toBytes();
+    return address.lockingScript();
   }
 
-  private static byte[] address(String text) {
-    if (text.isEmpty() || text.length() > LONGEST) {
+  private static Address address(String text) {
+    if (!Address.isWellFormed(text)) {
       throw new InvalidChainData("it is neither an address nor a public key");
     }
-    var number = BigInteger.ZERO;
-    for (char c : text.toCharArray()) {
-      int digit = DIGITS.indexOf(c);
-      if (digit < 0) {
-        throw new InvalidChainData("it is neither an address nor a public key");
-      }
-      number = number.multiply(BASE).add(BigInteger.valueOf(digit));
+    try {
+      return Address.parse(text);
+    } catch (IllegalArgumentException e) {
+      throw new InvalidChainData(e.getMessage());
     }
-    // Each leading zero byte is a leading digit 1, and no more of them.
-    int zeros = 0;
-    while (zeros < text.length() && text.charAt(zeros) == DIGITS.charAt(0)) {
-      zeros++;
-    }
-    int bytes = (number.bitLength() + Byte.SIZE - 1) / Byte.SIZE;
-    if (zeros + bytes != BYTES) {
-      throw new InvalidChainData("it is neither an address nor a public key");
-    }
-    var address = new byte[BYTES];
-    var magnitude = number.toByteArray();
-    System.arraycopy(magnitude, magnitude.length - bytes, address, zeros, bytes);
-    var sum = Hash256.of(Arrays.copyOf(address, BYTES - CHECK));
-    if (!Arrays.equals(sum, 0, CHECK, address, BYTES - CHECK, BYTES)) {
-      throw new InvalidChainData("its checksum is wrong: is it complete?");
-    }
-    return address;
   }
 
   @Override
