@@ -26,7 +26,6 @@ import network.mandala.ledger.database.LedgerUnavailable;
 import network.mandala.ledger.database.LedgerWait;
 import network.mandala.prometheus.PrometheusClient;
 import network.mandala.prometheus.PrometheusFault;
-import network.mandala.prometheus.PrometheusSettings;
 import network.mandala.runtime.HealthServer;
 import network.mandala.runtime.PeriodicTasks;
 import network.mandala.runtime.Running;
@@ -73,7 +72,7 @@ public final class BillingProcess implements Running {
     new JvmMemoryMetrics().bindTo(registry);
     var metrics = new BillingMetrics(registry);
 
-    prometheus = new PrometheusClient(settings(config.prometheus()), clock);
+    prometheus = new PrometheusClient(config.prometheus(), clock);
     registry.gauge(
         "mandala.billing.clock.skew.seconds", prometheus, one -> one.skewSeconds().orElse(0));
     var nodeKey = PrivateKey.parse(secrets.nodeKey());
@@ -161,17 +160,6 @@ public final class BillingProcess implements Running {
             .multipliedBy(TIMEOUTS_UNTIL_STALLED)
             .plus(config.windows().interval());
     return !ready || Duration.between(ticks.lastRound(), clock.instant()).compareTo(maxWait) < 0;
-  }
-
-  private static PrometheusSettings settings(BillingConfig.PrometheusServer server) {
-    return new PrometheusSettings(
-        server.url(),
-        server.caFile(),
-        server.tokenFile(),
-        server.tenantHeader(),
-        server.tenant(),
-        server.timeout(),
-        server.maxAnswerBytes());
   }
 
   /** The port of health and metrics. */

@@ -1,7 +1,6 @@
 package network.mandala.billing.config;
 
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +15,7 @@ import network.mandala.billing.alert.ProviderAlertSettings;
 import network.mandala.billing.pricing.PriceSettings;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.ledger.archiver.Archiver;
+import network.mandala.prometheus.PrometheusSettings;
 import network.mandala.runtime.config.ConfigProblems;
 import network.mandala.runtime.config.ConfigReader;
 
@@ -33,7 +33,7 @@ import network.mandala.runtime.config.ConfigReader;
  * @param pricing what each meter costs
  */
 public record BillingConfig(
-    PrometheusServer prometheus,
+    PrometheusSettings prometheus,
     Sources sources,
     Windows windows,
     String namespacePrefix,
@@ -50,24 +50,6 @@ public record BillingConfig(
   public static final Path FILE = Path.of("/etc/mandala/billing.yaml");
 
   private static final long HIGHEST_PRICE = 1L << 53;
-
-  /**
-   * The Prometheus server to query.
-   *
-   * @param url without {@code /api/v1/query}
-   * @param caFile CA bundle; null for the JDK's trust store
-   * @param tokenFile read for each query; null: none
-   * @param tenant what is sent in the tenant header; empty: no header
-   * @param timeout of one answer, until its last byte
-   */
-  public record PrometheusServer(
-      URI url,
-      Path caFile,
-      Path tokenFile,
-      String tenant,
-      String tenantHeader,
-      Duration timeout,
-      long maxAnswerBytes) {}
 
   /**
    * Label matchers of the scrapes that may be trusted, as between the braces of PromQL. A tenant's
@@ -187,14 +169,14 @@ public record BillingConfig(
     return interval;
   }
 
-  private static PrometheusServer readPrometheus(ConfigReader in) {
-    return new PrometheusServer(
+  private static PrometheusSettings readPrometheus(ConfigReader in) {
+    return new PrometheusSettings(
         in.uri(
             "prometheus.url", "URL of Prometheus or a compatible API, including any path prefix"),
         in.pathOrNull("prometheus.caFile", "CA bundle (PEM) to verify the server"),
         in.pathOrNull("prometheus.tokenFile", "file with a bearer token, read for each query"),
-        in.text("prometheus.tenant", "", "tenant ID to send, for example to Mimir"),
         in.text("prometheus.tenantHeader", "X-Scope-OrgID", "header for the tenant"),
+        in.text("prometheus.tenant", "", "tenant ID to send, for example to Mimir"),
         in.duration("prometheus.timeout", Duration.ofSeconds(60), "query timeout"),
         in.longBetween(
             "prometheus.maxAnswerBytes",
