@@ -15,8 +15,4 @@ final class ProjectArgument {
   LedgerProject in(LedgerAccess access) {
     return access.project(project);
   }
-
-  String name() {
-    return project;
-  }
 }

@@ -39,11 +39,6 @@ public enum DataPart {
         });
   }
 
-  public boolean isIn(Map<String, Object> spec) {
-    var holder = this == STORAGE ? spec : spec.get("databases");
-    return holder instanceof Map<?, ?> fields && fields.get(word()) != null;
-  }
-
   /** A spec with only this part. In a merge patch, null removes it. */
   public Map<String, Object> spec(@Nullable Object definition) {
     Map<String, Object> field = Collections.singletonMap(word(), definition);

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import network.mandala.registry.Digest;
 import network.mandala.registry.Manifest;
@@ -71,10 +70,7 @@ public final class ArtifactStore {
       Path folder, Set<String> without, Reference target, Limits limits, Progress progress)
       throws IOException {
     return push(
-        out -> SourceArchive.pack(folder, Map.of(), without, out, limits),
-        target,
-        progress,
-        List.of());
+        out -> SourceArchive.pack(folder, without, out, limits), target, progress, List.of());
   }
 
   /**

@@ -1,7 +1,6 @@
 package network.mandala.registry.artifact;
 
 import java.io.InputStream;
-import java.nio.file.Path;
 import java.util.function.Supplier;
 import network.mandala.registry.Descriptor;
 import network.mandala.registry.Digest;
@@ -43,20 +42,5 @@ public final class OutputStore {
             : repository;
     return OneLayer.push(
         registry, ARTIFACT_TYPE, new Descriptor(LAYER_TYPE, content, size), tagged);
-  }
-
-  /**
-   * Writes an output to {@code file}.
-   *
-   * @param maxBytes the most that is taken
-   * @throws network.mandala.registry.RegistryFault when the registry does not have it
-   */
-  public void pull(Reference artifact, Path file, long maxBytes, Progress progress) {
-    registry.pullBlob(
-        artifact.repository(),
-        OneLayer.contentOf(registry.manifest(artifact), LAYER_TYPE, artifact),
-        file,
-        maxBytes,
-        progress);
   }
 }

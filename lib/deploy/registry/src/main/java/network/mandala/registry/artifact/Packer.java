@@ -13,7 +13,6 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -40,7 +39,6 @@ final class Packer {
   /** Everything that is packed, by its path with slashes: the order of the archive. */
   private final SortedMap<String, Path> entries = new TreeMap<>();
 
-  private final SortedMap<String, byte[]> added;
   private final Set<String> without;
   private final Links links;
   private final UniquePaths book;
@@ -50,14 +48,12 @@ final class Packer {
   /**
    * @param without paths that are left out whatever the rules say
    */
-  Packer(Path folder, Map<String, byte[]> added, Set<String> without, Limits limits)
-      throws IOException {
+  Packer(Path folder, Set<String> without, Limits limits) throws IOException {
     if (!Files.isDirectory(folder)) {
       throw new SourceInvalid(
           quote(folder.toString()) + " is not a folder: name the folder that your program is in.");
     }
     this.folder = folder.toRealPath();
-    this.added = new TreeMap<>(added);
     this.without = without;
     this.limits = limits;
     this.links = new Links(limits);
@@ -69,11 +65,6 @@ final class Packer {
    * @param fast whether time counts more than size
    */
   Packed pack(OutputStream out, boolean fast) throws IOException {
-    for (var file : added.entrySet()) {
-      EntryPath.parse(file.getKey(), limits.pathBytes());
-      book.add(file.getKey(), Kind.FILE);
-      bytes += file.getValue().length;
-    }
     collect(folder, "");
     if (book.files() == 0) {
       throw new SourceInvalid("The folder " + quote(folder.toString()) + " has no files to pack.");
@@ -85,13 +76,6 @@ final class Packer {
       tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
       tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
       tar.setAddPaxHeadersForNonAsciiNames(true);
-      for (var file : added.entrySet()) {
-        var entry = new TarArchiveEntry(file.getKey());
-        entry.setSize(file.getValue().length);
-        begin(entry, PLAIN_MODE, tar);
-        tar.write(file.getValue());
-        tar.closeArchiveEntry();
-      }
       for (var entry : entries.entrySet()) {
         write(entry.getKey(), entry.getValue(), tar);
       }
@@ -112,8 +96,7 @@ final class Packer {
 
   private void collectOne(Path file, String path) throws IOException {
     var kind = Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
-    if (added.containsKey(path)
-        || without.contains(path)
+    if (without.contains(path)
         || ignored.leavesOut(path, kind.isDirectory())
         || isVirtualEnvironment(file, kind)
         || holdsPrivateKey(file, path, kind)) {

@@ -36,19 +36,17 @@ public final class SourceArchive {
    * @throws SourceRefused when the folder has a link that leads out of it, or exceeds the limits
    */
   public static Packed pack(Path folder, OutputStream out, Limits limits) throws IOException {
-    return pack(folder, Map.of(), Set.of(), out, limits);
+    return pack(folder, Set.of(), out, limits);
   }
 
   /**
-   * Packs {@code folder} as above, and files that are not in it.
+   * Packs {@code folder} as above.
    *
-   * @param added content by path; they come first, in place of what the folder has there
    * @param without paths that are left out whatever the rules say
    */
-  public static Packed pack(
-      Path folder, Map<String, byte[]> added, Set<String> without, OutputStream out, Limits limits)
+  public static Packed pack(Path folder, Set<String> without, OutputStream out, Limits limits)
       throws IOException {
-    return new Packer(folder, added, without, limits).pack(out, false);
+    return new Packer(folder, without, limits).pack(out, false);
   }
 
   /**
@@ -73,7 +71,7 @@ public final class SourceArchive {
 
   /** Packs {@code folder} as above, in less time and to more bytes. */
   static Packed packFast(Path folder, OutputStream out, Limits limits) throws IOException {
-    return new Packer(folder, Map.of(), Set.of(), limits).pack(out, true);
+    return new Packer(folder, Set.of(), limits).pack(out, true);
   }
 
   /**

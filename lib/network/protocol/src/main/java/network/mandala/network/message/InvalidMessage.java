@@ -1,7 +1,5 @@
 package network.mandala.network.message;
 
-import java.util.Locale;
-
 /** A message that is dropped. */
 public final class InvalidMessage extends Exception {
   private static final long serialVersionUID = 1L;
@@ -18,10 +16,6 @@ public final class InvalidMessage extends Exception {
     REPLAYED,
     /** Over a rate limit, or this peer was too busy to read it. */
     THROTTLED;
-
-    public String word() {
-      return name().toLowerCase(Locale.ROOT);
-    }
   }
 
   private final Reason reason;

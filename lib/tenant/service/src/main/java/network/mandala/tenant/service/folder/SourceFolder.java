@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -186,7 +185,7 @@ public record SourceFolder(Path folder, Set<String> without, String impliedManif
     var hash = Digest.sha256();
     Packed packed;
     try (var out = new DigestOutputStream(archive, hash)) {
-      packed = SourceArchive.pack(folder, Map.of(), without, out, limits);
+      packed = SourceArchive.pack(folder, without, out, limits);
     } catch (SourceRefused refused) {
       throw new TenantError(ErrorCode.INVALID, refused.getMessage(), refused);
     }
