@@ -84,9 +84,9 @@ final class ResourceImport {
           && !saved.label(LabelKeys.AGENT).isEmpty()) {
         var id =
             Collections.singletonMap(ObjectAnnotations.DATA_ID, volumes.dataId(saved).orElse(null));
-        FieldManager.CLI.merge(
+        FieldManager.CLI.annotate(
             client.persistentVolumeClaims().inNamespace(saved.namespace()).withName(saved.name()),
-            Map.of("metadata", Map.of("annotations", id)));
+            id);
       }
     }
   }
@@ -184,11 +184,9 @@ final class ResourceImport {
     if (saved.kind() == ResourceKind.AGENT
         && newUids.containsKey(saved.uid())
         && !renamed.equals(discarded)) {
-      FieldManager.CLI.merge(
+      FieldManager.CLI.annotate(
           client.resources(Agent.class).inNamespace(saved.namespace()).withName(saved.name()),
-          Map.of(
-              "metadata",
-              Map.of("annotations", Map.of(ResourceAnnotations.DISCARDED_CLAIMS, renamed))));
+          Map.of(ResourceAnnotations.DISCARDED_CLAIMS, renamed));
     }
   }
 

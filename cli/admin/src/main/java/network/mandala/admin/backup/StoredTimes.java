@@ -35,8 +35,7 @@ final class StoredTimes {
     var annotations =
         Map.of(ResourceAnnotations.RESTORED_AT, now.truncatedTo(ChronoUnit.SECONDS).toString());
     for (var project : client.resources(Project.class).list().getItems()) {
-      RESTORE.merge(
-          client.resource(project), Map.of("metadata", Map.of("annotations", annotations)));
+      RESTORE.annotate(client.resource(project), annotations);
     }
   }
 

@@ -192,9 +192,7 @@ record VolumeBackup(KubernetesClient client, String image, BackupFolder folder) 
     var claim =
         client.persistentVolumeClaims().inNamespace(volume.namespace()).withName(volume.claim());
     if (volume.dump()) {
-      FieldManager.CLI.merge(
-          claim,
-          Map.of("metadata", Map.of("annotations", Map.of(ObjectAnnotations.IMPORT_DUMP, "true"))));
+      FieldManager.CLI.annotate(claim, Map.of(ObjectAnnotations.IMPORT_DUMP, "true"));
     }
     try (var pod =
             start(

@@ -62,13 +62,9 @@ final class ThrowawayProjects {
   private void beat(String name) {
     while (Pause.sleep(beat) && !ended) {
       try {
-        FieldManager.CLI.merge(
+        FieldManager.CLI.annotate(
             client.resources(Project.class).withName(name),
-            Map.of(
-                "metadata",
-                Map.of(
-                    "annotations",
-                    Map.of(ResourceAnnotations.DOCTOR_HEARTBEAT, clock.instant().toString()))));
+            Map.of(ResourceAnnotations.DOCTOR_HEARTBEAT, clock.instant().toString()));
       } catch (KubernetesClientException reportedByTheChecks) {
         // The next beat tries again.
       }

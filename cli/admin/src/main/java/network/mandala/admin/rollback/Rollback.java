@@ -9,19 +9,21 @@ import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import network.mandala.admin.helm.HelmRevision;
-import network.mandala.admin.helm.InstalledDigest;
 import network.mandala.admin.preflight.ChartValues;
 import network.mandala.admin.rotation.WaitingPayments;
 import network.mandala.cli.console.Table;
 import network.mandala.cli.process.ProgramRunner;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Project;
 import network.mandala.http.Json;
+import network.mandala.kubernetes.FieldManager;
 import network.mandala.kubernetes.schema.Addition;
 import network.mandala.kubernetes.schema.CrdSchema;
 import network.mandala.terminal.Console;
@@ -186,7 +188,10 @@ public record Rollback(Checkout home, KubernetesClient client, String namespace,
   private void upgrade(HelmUpgrade helm, Plan plan, Duration timeout) {
     int to = plan.target().number();
     try {
-      InstalledDigest.clear(client, namespace);
+      // The next installation's apply would conflict with another manager's digest.
+      FieldManager.CLI.annotate(
+          client.namespaces().withName(namespace),
+          Collections.singletonMap(ObjectAnnotations.INSTALLED, null));
       plan.history().prepareUpgrade(client);
       helm.run("Rollback to " + to, timeout);
     } catch (Failure | KubernetesClientException e) {

@@ -107,6 +107,11 @@ public record FieldManager(String name) {
     return resource.patch(context(PatchType.JSON_MERGE).build(), Serialization.asJson(patch));
   }
 
+  /** Sets annotations by a merge patch. A null value removes one. */
+  public <T> T annotate(Resource<T> resource, Map<String, String> annotations) {
+    return merge(resource, Map.of("metadata", Map.of("annotations", annotations)));
+  }
+
   /** Sends a JSON patch (RFC 6902). */
   public <T> T patch(Resource<T> resource, String operations) {
     return resource.patch(context(PatchType.JSON).build(), operations);

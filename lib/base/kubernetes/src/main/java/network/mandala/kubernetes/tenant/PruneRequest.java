@@ -19,17 +19,10 @@ public final class PruneRequest {
   }
 
   public static void add(FieldManager manager, Resource<Project> project, Instant now) {
-    manager.merge(
-        project,
-        Map.of(
-            "metadata", Map.of("annotations", Map.of(ResourceAnnotations.PRUNE, now.toString()))));
+    manager.annotate(project, Map.of(ResourceAnnotations.PRUNE, now.toString()));
   }
 
   public static void remove(FieldManager manager, Resource<Project> project) {
-    manager.merge(
-        project,
-        Map.of(
-            "metadata",
-            Map.of("annotations", Collections.singletonMap(ResourceAnnotations.PRUNE, null))));
+    manager.annotate(project, Collections.singletonMap(ResourceAnnotations.PRUNE, null));
   }
 }

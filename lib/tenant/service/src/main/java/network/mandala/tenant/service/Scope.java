@@ -208,8 +208,7 @@ record Scope(
 
   /** Null removes one. */
   <T extends HasMetadata> T annotate(T object, Map<String, String> annotations) {
-    return manager.merge(
-        client.resource(object), Map.of("metadata", Map.of("annotations", annotations)));
+    return manager.annotate(client.resource(object), annotations);
   }
 
   ApplicationWriter applications() {
