@@ -1,6 +1,5 @@
 package network.mandala.cli.image;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -165,11 +164,7 @@ public final class RegistryAdministrator {
   }
 
   private static String encode(Map<String, ?> json) {
-    try {
-      return encode(Json.PLAIN.writeValueAsBytes(json));
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("strings and numbers can be written as JSON", e);
-    }
+    return encode(Json.bytes(json));
   }
 
   private static String encode(byte[] bytes) {

@@ -130,7 +130,7 @@ public final class Referrers {
     if (changed) {
       var index = Json.object().put("schemaVersion", 2).put("mediaType", Manifest.INDEX);
       index.set("manifests", listed);
-      registry.pushManifest(list, Manifest.INDEX, bytes(index));
+      registry.pushManifest(list, Manifest.INDEX, Json.bytes(index));
     }
   }
 
@@ -145,10 +145,6 @@ public final class Referrers {
         .putArray("layers")
         .add(new Descriptor(document.mediaType(), content, document.content().length).toJson());
     manifest.set("subject", Descriptor.of(subject).toJson());
-    return bytes(manifest);
-  }
-
-  private static byte[] bytes(ObjectNode node) {
-    return Json.bytes(node);
+    return Json.bytes(manifest);
   }
 }

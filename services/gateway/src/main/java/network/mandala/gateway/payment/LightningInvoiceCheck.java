@@ -15,6 +15,7 @@ import network.mandala.gateway.request.Refused;
 import network.mandala.http.HttpClients;
 import network.mandala.http.Json;
 import network.mandala.runtime.Backoff;
+import network.mandala.runtime.Pause;
 
 /** Asks a Lightning service whether a payment has settled. Fails closed. */
 final class LightningInvoiceCheck {
@@ -95,10 +96,6 @@ final class LightningInvoiceCheck {
   /** Backs off with jitter. */
   private static void pause(int attempt) {
     long max = BACKOFF.delay(attempt - 1).toMillis();
-    try {
-      Thread.sleep(ThreadLocalRandom.current().nextLong(max / 2, max + 1));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    Pause.sleep(Duration.ofMillis(ThreadLocalRandom.current().nextLong(max / 2, max + 1)));
   }
 }

@@ -53,7 +53,7 @@ public record Sbom(byte[] json, int packages) {
       image(components.addObject(), withoutSelector(base), baseDigest.get());
     }
     packages.all().forEach(found -> describe(components.addObject(), found));
-    return new Sbom(bytes(bom), packages.all().size());
+    return new Sbom(Json.bytes(bom), packages.all().size());
   }
 
   /**
@@ -71,7 +71,7 @@ public record Sbom(byte[] json, int packages) {
     component.putArray("hashes").addObject().put("alg", "SHA-256").put("content", sha256);
     var components = bom.putArray("components");
     packages.all().forEach(found -> describe(components.addObject(), found));
-    return new Sbom(bytes(bom), packages.all().size());
+    return new Sbom(Json.bytes(bom), packages.all().size());
   }
 
   private static ObjectNode document(String tool, String digest, Packages packages) {
@@ -136,9 +136,5 @@ public record Sbom(byte[] json, int packages) {
 
   private static byte[] seed(String digest, Packages packages) {
     return (digest + packages.all()).getBytes(StandardCharsets.UTF_8);
-  }
-
-  private static byte[] bytes(ObjectNode bom) {
-    return Json.bytes(bom);
   }
 }

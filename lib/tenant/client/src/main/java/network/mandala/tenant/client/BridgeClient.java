@@ -87,17 +87,17 @@ public final class BridgeClient implements AutoCloseable {
             "POST",
             target,
             Map.of("x-bsv-idempotency-key", UUID.randomUUID().toString()),
-            bytes(body),
+            Json.bytes(body),
             true));
   }
 
   /** Not said again after a broken connection: the bridge may have done it. */
   public JsonNode postOnce(String target, Object body) {
-    return succeeded(send("POST", target, Map.of(), bytes(body), false));
+    return succeeded(send("POST", target, Map.of(), Json.bytes(body), false));
   }
 
   public JsonNode put(String target, Object body) {
-    return succeeded(send("PUT", target, Map.of(), bytes(body), true));
+    return succeeded(send("PUT", target, Map.of(), Json.bytes(body), true));
   }
 
   public JsonNode delete(String target) {
@@ -192,10 +192,6 @@ public final class BridgeClient implements AutoCloseable {
       answer = client.send(method, target, headers, body, repeatable);
     }
     return answer;
-  }
-
-  private static byte[] bytes(Object body) {
-    return Json.bytes(body);
   }
 
   private JsonNode succeeded(BridgeConnection.Answer answer) {

@@ -2,6 +2,7 @@ package network.mandala.tenant.service.exec;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -65,7 +66,7 @@ public sealed interface ExecPod {
                           .formatted(name.get(), name(agent), others(newestFirst))));
     }
     return newestFirst.stream()
-        .filter(ExecPod::isReady)
+        .filter(Readiness::isPodReady)
         .findFirst()
         .<ExecPod>map(Found::new)
         .orElseGet(() -> without(agent, newestFirst));
@@ -122,13 +123,6 @@ public sealed interface ExecPod {
         && pod.getStatus().getContainerStatuses().stream()
             .anyMatch(
                 status -> status.getState() != null && status.getState().getRunning() != null);
-  }
-
-  private static boolean isReady(Pod pod) {
-    return pod.getStatus().getConditions().stream()
-        .anyMatch(
-            condition ->
-                condition.getType().equals("Ready") && condition.getStatus().equals("True"));
   }
 
   private static String name(io.fabric8.kubernetes.api.model.HasMetadata object) {
