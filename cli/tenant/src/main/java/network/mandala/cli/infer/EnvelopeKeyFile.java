@@ -1,16 +1,13 @@
 package network.mandala.cli.infer;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import network.mandala.identity.InvalidKey;
 import network.mandala.identity.fedai.EnvelopePrivateKey;
 import network.mandala.identity.fedai.KeyProfile;
 import network.mandala.terminal.Failure;
-import network.mandala.terminal.file.FileModes;
+import network.mandala.terminal.file.UserFiles;
 
 /** A key in a file of its own, for its owner only: nsec, PEM or 64 hexadecimal digits. */
 final class EnvelopeKeyFile {
@@ -32,34 +29,19 @@ final class EnvelopeKeyFile {
    * @param ofDigits what 64 hexadecimal digits are
    */
   EnvelopePrivateKey read(KeyProfile ofDigits) {
+    var ifMissing =
+        "there is no key file %s: make one with mandala signing-key gen --out %s"
+            .formatted(path, path);
+    var bytes = UserFiles.readKey(path, LONGEST, ifMissing);
     try {
-      FileModes.requirePrivate(path);
-      try (var in = Files.newInputStream(path)) {
-        var text = new String(in.readNBytes(LONGEST), StandardCharsets.US_ASCII);
-        return EnvelopePrivateKey.parse(text, ofDigits);
-      }
+      return EnvelopePrivateKey.parse(new String(bytes, StandardCharsets.US_ASCII), ofDigits);
     } catch (InvalidKey e) {
       throw new Failure("the file " + path + " has no key in it: " + e.getMessage(), e);
-    } catch (NoSuchFileException e) {
-      throw new Failure(
-          "there is no key file %s: make one with mandala signing-key gen --out %s"
-              .formatted(path, path),
-          e);
-    } catch (IOException e) {
-      throw new Failure("cannot read the key file " + path + ": " + e.getMessage(), e);
     }
   }
 
   /** Writes a new key; a file that is there already is never touched. */
   void write(EnvelopePrivateKey key) {
-    try {
-      Files.createDirectories(path.toAbsolutePath().getParent());
-      FileModes.createPrivate(
-          path, (key.export().strip() + "\n").getBytes(StandardCharsets.US_ASCII));
-    } catch (FileAlreadyExistsException e) {
-      throw new Failure("there is a file " + path + " already: it is not overwritten", e);
-    } catch (IOException e) {
-      throw new Failure("cannot make the key file " + path + ": " + e.getMessage(), e);
-    }
+    UserFiles.createKey(path, (key.export().strip() + "\n").getBytes(StandardCharsets.US_ASCII));
   }
 }

@@ -1,13 +1,12 @@
 package network.mandala.cli.spore;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
 import network.mandala.identity.spore.SbomAttestation;
 import network.mandala.terminal.Failure;
 import network.mandala.terminal.OutputOption;
+import network.mandala.terminal.file.UserFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -64,12 +63,7 @@ final class AttestCommand implements Runnable {
   }
 
   private byte[] read() {
-    try (var in = Files.newInputStream(sbom)) {
-      return in.readNBytes(SbomAttestation.MAX_SBOM_BYTES + 1);
-    } catch (NoSuchFileException e) {
-      throw new Failure("there is no file " + sbom + ": check --sbom", e);
-    } catch (IOException e) {
-      throw new Failure("cannot read " + sbom + ": " + e.getMessage(), e);
-    }
+    return UserFiles.read(
+        sbom, SbomAttestation.MAX_SBOM_BYTES, "there is no file " + sbom + ": check --sbom");
   }
 }

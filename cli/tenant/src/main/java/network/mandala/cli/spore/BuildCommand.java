@@ -1,8 +1,6 @@
 package network.mandala.cli.spore;
 
-import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.DateTimeException;
@@ -14,6 +12,7 @@ import network.mandala.identity.spore.SporeTime;
 import network.mandala.terminal.Console;
 import network.mandala.terminal.Failure;
 import network.mandala.terminal.OutputOption;
+import network.mandala.terminal.file.UserFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -98,20 +97,17 @@ public final class BuildCommand implements Runnable {
   }
 
   private SporeManifest draft() {
-    try (var in = Files.newInputStream(manifest)) {
-      var json = in.readNBytes(LARGEST_MANIFEST + 1);
-      if (json.length > LARGEST_MANIFEST) {
-        throw new Failure("the manifest " + manifest + " is larger than 1 MiB");
-      }
+    var ifMissing = "there is no manifest " + manifest + ": check --manifest";
+    var json = UserFiles.read(manifest, LARGEST_MANIFEST, ifMissing);
+    if (json.length > LARGEST_MANIFEST) {
+      throw new Failure("the manifest " + manifest + " is larger than 1 MiB");
+    }
+    try {
       var read = SporeManifest.parse(json);
       return read.at(time(read));
     } catch (InvalidSpore refused) {
       throw new Failure(
           "the manifest " + manifest + " is invalid. " + refused.getMessage(), refused);
-    } catch (NoSuchFileException e) {
-      throw new Failure("there is no manifest " + manifest + ": check --manifest", e);
-    } catch (IOException e) {
-      throw new Failure("cannot read " + manifest + ": " + e.getMessage(), e);
     }
   }
 

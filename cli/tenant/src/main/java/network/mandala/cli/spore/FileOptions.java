@@ -1,14 +1,12 @@
 package network.mandala.cli.spore;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import network.mandala.identity.spore.SporeFileRules;
 import network.mandala.terminal.Failure;
+import network.mandala.terminal.file.UserFiles;
 import picocli.CommandLine.Option;
 
 /** The option {@code --file}: local files that a spore reads. */
@@ -36,14 +34,8 @@ final class FileOptions {
     return contents;
   }
 
-  /** One byte beyond the limit is enough for the request to refuse it. */
   private static byte[] read(Path file) {
-    try (var in = Files.newInputStream(file)) {
-      return in.readNBytes(SporeFileRules.MAX_BYTES + 1);
-    } catch (NoSuchFileException e) {
-      throw new Failure("there is no file " + file + ": check --file", e);
-    } catch (IOException e) {
-      throw new Failure("cannot read " + file + ": " + e.getMessage(), e);
-    }
+    return UserFiles.read(
+        file, SporeFileRules.MAX_BYTES, "there is no file " + file + ": check --file");
   }
 }

@@ -2,12 +2,12 @@ package network.mandala.cli.spore;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import network.mandala.identity.spore.InvalidSbom;
 import network.mandala.identity.spore.SbomAttestation;
 import network.mandala.identity.spore.SporeSigner;
 import network.mandala.terminal.Failure;
+import network.mandala.terminal.file.UserFiles;
 
 /** The SBOM beside a bundle: as it is, and signed. */
 record SbomFiles(BundleFile bundle) {
@@ -30,18 +30,15 @@ record SbomFiles(BundleFile bundle) {
   /** Fails unless the bundle's signer has signed an SBOM for it. */
   void verify() {
     var file = path(Attachment.SIGNED_SBOM);
-    try (var in = Files.newInputStream(file)) {
-      SbomAttestation.verify(
-          in.readNBytes(SbomAttestation.MAX_BYTES + 1), bundle.digest(), bundle.spore().signer());
+    var ifMissing = "sbom: there is no " + file + ". Make it with 'mandala spore attest'";
+    var signed = UserFiles.read(file, SbomAttestation.MAX_BYTES, ifMissing);
+    try {
+      SbomAttestation.verify(signed, bundle.digest(), bundle.spore().signer());
     } catch (InvalidSbom e) {
       throw new Failure(
           "sbom: %s is invalid: %s. Sign it again with 'mandala spore attest'"
               .formatted(file, e.getMessage()),
           e);
-    } catch (NoSuchFileException e) {
-      throw new Failure("sbom: there is no " + file + ". Make it with 'mandala spore attest'", e);
-    } catch (IOException e) {
-      throw new Failure("cannot read " + file + ": " + e.getMessage(), e);
     }
   }
 
