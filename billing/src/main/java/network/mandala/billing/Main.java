@@ -4,6 +4,7 @@ import java.time.Clock;
 import network.mandala.billing.config.BillingConfig;
 import network.mandala.billing.config.LedgerSecrets;
 import network.mandala.runtime.Program;
+import network.mandala.runtime.config.ConfigReader;
 
 /** Runs billing. */
 public final class Main {
@@ -15,7 +16,7 @@ public final class Main {
         "Billing",
         environment -> {
           var file = Program.configuration(environment, BillingConfig.FILE);
-          var config = BillingConfig.load(file, environment);
+          var config = ConfigReader.load(file, environment, BillingConfig::read);
           return new BillingProcess(config, LedgerSecrets.read(config.ledger()), Clock.systemUTC());
         });
   }

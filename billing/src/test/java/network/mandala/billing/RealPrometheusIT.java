@@ -29,6 +29,7 @@ import network.mandala.identity.PrivateKey;
 import network.mandala.ledger.project.Contacts;
 import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.testing.MySqlServer;
+import network.mandala.runtime.config.ConfigReader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -118,7 +119,7 @@ class RealPrometheusIT {
                 "shop-1", "shop", NAMESPACE, "Shop", Network.MAIN, List.of(), Contacts.NONE));
     var key = PrivateKey.parse("02".repeat(32));
     var config =
-        BillingConfig.load(
+        ConfigReader.load(
             Files.writeString(
                 folder.resolve("billing.yaml"),
                 """
@@ -127,7 +128,8 @@ class RealPrometheusIT {
                 http: {port: 0}
                 """
                     .formatted(port)),
-            Map.of());
+            Map.of(),
+            BillingConfig::read);
     var settings = mysql.settings();
     var secrets =
         new LedgerSecrets(

@@ -12,6 +12,7 @@ import network.mandala.operator.config.OperatorConfig;
 import network.mandala.operator.reconcile.LeanSerialization;
 import network.mandala.runtime.PeriodicTasks;
 import network.mandala.runtime.Program;
+import network.mandala.runtime.config.ConfigReader;
 
 /** Runs the operator with {@code /etc/mandala/config.yaml}, or the file in MANDALA_CONFIG. */
 public final class Main {
@@ -27,7 +28,9 @@ public final class Main {
   }
 
   private static OperatorProcess create(Map<String, String> environment) throws IOException {
-    var config = OperatorConfig.load(Program.configuration(environment, CONFIG_FILE), environment);
+    var config =
+        ConfigReader.load(
+            Program.configuration(environment, CONFIG_FILE), environment, OperatorConfig::read);
     var clock = Clock.systemUTC();
     var fence = new LeaseFence(config.leaderElection(), clock);
     return OperatorProcess.create(

@@ -1,7 +1,5 @@
 package network.mandala.billing.config;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -16,7 +14,6 @@ import network.mandala.billing.pricing.PriceSettings;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.ledger.archiver.Archiver;
 import network.mandala.prometheus.PrometheusSettings;
-import network.mandala.runtime.config.ConfigProblems;
 import network.mandala.runtime.config.ConfigReader;
 
 /**
@@ -100,19 +97,6 @@ public record BillingConfig(
 
   /** Health and metrics; 0 takes any free port. */
   public record Http(int port) {}
-
-  /**
-   * Reads the file and the environment.
-   *
-   * @throws ConfigProblems when anything is missing, wrong or unknown
-   * @throws IOException when the file cannot be read
-   */
-  public static BillingConfig load(Path file, Map<String, String> environment) throws IOException {
-    var in = new ConfigReader(Files.readString(file), environment);
-    var config = read(in);
-    in.failIfAnyProblem();
-    return config;
-  }
 
   /** Per price unit of the meter, at the configured rate. */
   public Map<MeterItem, Millisatoshis> prices() {

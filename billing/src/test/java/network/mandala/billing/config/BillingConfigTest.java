@@ -54,7 +54,10 @@ class BillingConfigTest {
   @Test
   void readsWhatTheChartWrites() throws IOException {
     var config =
-        BillingConfig.load(Path.of("src", "test", "resources", "chart", "billing.yaml"), Map.of());
+        ConfigReader.load(
+            Path.of("src", "test", "resources", "chart", "billing.yaml"),
+            Map.of(),
+            BillingConfig::read);
 
     assertThat(config.prices()).containsKey(MeterItem.parse("cpu"));
     assertThat(config.ledger().folder()).isEqualTo(Path.of("/etc/mandala-ledger"));
@@ -108,6 +111,7 @@ class BillingConfigTest {
   }
 
   private BillingConfig load(String yaml) throws IOException {
-    return BillingConfig.load(Files.writeString(folder.resolve("billing.yaml"), yaml), Map.of());
+    return ConfigReader.load(
+        Files.writeString(folder.resolve("billing.yaml"), yaml), Map.of(), BillingConfig::read);
   }
 }

@@ -18,7 +18,7 @@ class ChartTest {
 
   @Test
   void writesAConfigurationThatIsRead() throws IOException {
-    var config = BillingConfig.load(FILE, Map.of());
+    var config = ConfigReader.load(FILE, Map.of(), BillingConfig::read);
 
     assertThat(config.prometheus().url().getHost()).isEqualTo("p.example.com");
     assertThat(config.prices()).isNotEmpty();

@@ -26,6 +26,7 @@ import network.mandala.fixtures.Ports;
 import network.mandala.fixtures.StubServer;
 import network.mandala.prometheus.PrometheusClient;
 import network.mandala.prometheus.PrometheusSettings;
+import network.mandala.runtime.config.ConfigReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,8 +60,10 @@ class UsedDiskIT {
     var url = URI.create("http://127.0.0.1:" + port);
     var yaml = "{prometheus: {url: '%s', operator: 'job=\"operator\"'}, billing: {disk: used}}";
     var config =
-        BillingConfig.load(
-            Files.writeString(folder.resolve("billing.yaml"), yaml.formatted(url)), Map.of());
+        ConfigReader.load(
+            Files.writeString(folder.resolve("billing.yaml"), yaml.formatted(url)),
+            Map.of(),
+            BillingConfig::read);
     var settings = new PrometheusSettings(url, null, null, "X", "", MINUTE, 1 << 20);
     try (var exporter = StubServer.start();
         var _ = startPrometheus(exporter, port);

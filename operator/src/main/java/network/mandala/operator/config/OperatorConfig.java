@@ -1,16 +1,13 @@
 package network.mandala.operator.config;
 
-import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import network.mandala.crds.project.Mail;
-import network.mandala.runtime.config.ConfigProblems;
 import network.mandala.runtime.config.ConfigReader;
 import network.mandala.webhook.WebhookConfig;
 
@@ -202,19 +199,6 @@ public record OperatorConfig(
 
   /** Ports of this process; 0 takes any free one. */
   public record Http(int port, int tokenPort) {}
-
-  /**
-   * Reads the file and the environment.
-   *
-   * @throws ConfigProblems when anything is missing, wrong or unknown
-   * @throws IOException when the file cannot be read
-   */
-  public static OperatorConfig load(Path file, Map<String, String> environment) throws IOException {
-    var in = new ConfigReader(Files.readString(file), environment);
-    var config = read(in);
-    in.failIfAnyProblem();
-    return config;
-  }
 
   /** Reads every key; problems stay in the reader. */
   public static OperatorConfig read(ConfigReader in) {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import network.mandala.runtime.config.ConfigProblems;
+import network.mandala.runtime.config.ConfigReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -122,6 +123,6 @@ class OperatorConfigTest {
   private OperatorConfig load(String yaml, Map<String, String> environment) throws Exception {
     var file = folder.resolve("config.yaml");
     Files.writeString(file, yaml);
-    return OperatorConfig.load(file, environment);
+    return ConfigReader.load(file, environment, OperatorConfig::read);
   }
 }

@@ -23,6 +23,7 @@ import network.mandala.operator.LeaseFence;
 import network.mandala.operator.OperatorProcess;
 import network.mandala.operator.config.OperatorConfig;
 import network.mandala.operator.reconcile.LeanSerialization;
+import network.mandala.runtime.config.ConfigReader;
 import org.awaitility.Awaitility;
 
 /**
@@ -144,7 +145,7 @@ public final class TestOperator implements AutoCloseable {
     environment.put("MANDALA_CONFIG_REGISTRY_KEY_FILE", folder.resolve("tls.key").toString());
     environment.put(
         "MANDALA_CONFIG_REGISTRY_CERTIFICATE_FILE", folder.resolve("tls.crt").toString());
-    return OperatorConfig.load(file, environment);
+    return ConfigReader.load(file, environment, OperatorConfig::read);
   }
 
   public OperatorProcess process() {

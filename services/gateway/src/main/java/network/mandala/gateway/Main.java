@@ -5,6 +5,7 @@ import network.mandala.gateway.config.GatewayConfig;
 import network.mandala.gateway.config.GatewaySecrets;
 import network.mandala.gateway.telemetry.Tracing;
 import network.mandala.runtime.Program;
+import network.mandala.runtime.config.ConfigReader;
 
 /** The gateway as a program; it runs until it is told to end. */
 public final class Main {
@@ -15,7 +16,7 @@ public final class Main {
         "The gateway",
         environment -> {
           var file = Program.configuration(environment, GatewayConfig.FILE);
-          var config = GatewayConfig.load(file, environment);
+          var config = ConfigReader.load(file, environment, GatewayConfig::read);
           var clock = Clock.systemUTC();
           return new GatewayProcess(
               config,

@@ -3,6 +3,7 @@ package network.mandala.market;
 import java.time.Clock;
 import network.mandala.kubernetes.KubernetesClients;
 import network.mandala.runtime.Program;
+import network.mandala.runtime.config.ConfigReader;
 
 /** The market as a program; it runs until it is told to end, or until {@code p2p} does. */
 public final class Main {
@@ -14,8 +15,10 @@ public final class Main {
         "The market",
         environment ->
             new MarketProcess(
-                MarketConfig.load(
-                    Program.configuration(environment, MarketConfig.FILE), environment),
+                ConfigReader.load(
+                    Program.configuration(environment, MarketConfig.FILE),
+                    environment,
+                    MarketConfig::read),
                 KubernetesClients.create(),
                 Clock.systemUTC(),
                 () -> System.exit(1)));

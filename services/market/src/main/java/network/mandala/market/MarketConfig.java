@@ -1,8 +1,6 @@
 package network.mandala.market;
 
-import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -43,13 +41,6 @@ record MarketConfig(
       List<String> announceAddresses,
       List<String> bootstrapPeers,
       int maxPeers) {}
-
-  static MarketConfig load(Path file, Map<String, String> environment) throws IOException {
-    var in = new ConfigReader(Files.readString(file), environment);
-    var config = read(in);
-    in.failIfAnyProblem();
-    return config;
-  }
 
   static MarketConfig read(ConfigReader in) {
     return new MarketConfig(

@@ -32,7 +32,7 @@ class MarketConfigTest {
 
   @Test
   void readsWhatTheChartWrites() throws IOException {
-    var config = MarketConfig.load(FILE, Map.of());
+    var config = ConfigReader.load(FILE, Map.of(), MarketConfig::read);
 
     assertThat(config.provider().name()).isEqualTo("a.example");
     assertThat(config.provider().gpus()).containsExactly("nvidia.com/gpu");
@@ -47,7 +47,7 @@ class MarketConfigTest {
     for (var name : new String[] {CUSTOMER.text(), CUSTOMER.publicKey().orElseThrow().hex()}) {
       var environment = Map.of("MANDALA_CONFIG_POLICY_PAYERS", "{%s: acme}".formatted(name));
 
-      assertThat(MarketConfig.load(FILE, environment).policy().payers())
+      assertThat(ConfigReader.load(FILE, environment, MarketConfig::read).policy().payers())
           .isEqualTo(Map.of(CUSTOMER, "acme"));
     }
   }
@@ -58,7 +58,10 @@ class MarketConfigTest {
     "NAME, 'two words', 'name: must be'"
   })
   void namesWhatIsWrong(String variable, String value, String message) {
-    assertThatThrownBy(() -> MarketConfig.load(FILE, Map.of("MANDALA_CONFIG_" + variable, value)))
+    assertThatThrownBy(
+            () ->
+                ConfigReader.load(
+                    FILE, Map.of("MANDALA_CONFIG_" + variable, value), MarketConfig::read))
         .hasMessageContaining(message);
   }
 }

@@ -26,6 +26,7 @@ import network.mandala.network.testing.Bodies;
 import network.mandala.network.testing.ProviderContract;
 import network.mandala.p2p.P2pProgram;
 import network.mandala.p2p.PeerId;
+import network.mandala.runtime.config.ConfigReader;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -162,7 +163,8 @@ class MarketInteroperationIT extends ProviderContract {
                 Files.writeString(folder.resolve("prices.json"), "{\"version\": 1}"),
                 bootstrap,
                 PROJECT);
-    return MarketConfig.load(Files.writeString(folder.resolve("market.yaml"), yaml), Map.of());
+    return ConfigReader.load(
+        Files.writeString(folder.resolve("market.yaml"), yaml), Map.of(), MarketConfig::read);
   }
 
   /** Of the three pods, only the first holds anything. */

@@ -21,6 +21,7 @@ import network.mandala.operator.chart.Helm;
 import network.mandala.operator.config.OperatorConfig;
 import network.mandala.operator.testing.TestOperator;
 import network.mandala.operator.testing.Writes;
+import network.mandala.runtime.config.ConfigReader;
 
 /**
  * Today's chart with a release's values. Its operator and its bridge run in this JVM, with the
@@ -76,7 +77,8 @@ final class Upgrade {
             "MANDALA_CONFIG_HTTP_PORT", "0",
             "MANDALA_CONFIG_HTTP_TOKEN_PORT", "0",
             "MANDALA_CONFIG_LEADER_ELECTION_ENABLED", "false");
-    var config = OperatorConfig.load(mount("mandala-operator", "config.yaml"), settings);
+    var config =
+        ConfigReader.load(mount("mandala-operator", "config.yaml"), settings, OperatorConfig::read);
     return TestOperator.start(api, config, Writes.unlimited(), clock);
   }
 

@@ -1,8 +1,6 @@
 package network.mandala.gateway.config;
 
-import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -27,7 +25,6 @@ import network.mandala.inference.RunnerAllowlist;
 import network.mandala.inference.client.RunnerApiKey;
 import network.mandala.inference.client.RunnerKind;
 import network.mandala.inference.client.RunnerSettings;
-import network.mandala.runtime.config.ConfigProblems;
 import network.mandala.runtime.config.ConfigReader;
 import network.mandala.runtime.http.HttpSettings;
 
@@ -74,19 +71,6 @@ public record GatewayConfig(
    * @param key the signing key: nsec, PEM or 64 hex digits
    */
   public record Secrets(Path ledger, int connections, Path key) {}
-
-  /**
-   * Reads the file and the environment.
-   *
-   * @throws ConfigProblems when anything is missing, wrong or unknown
-   * @throws IOException when the file cannot be read
-   */
-  public static GatewayConfig load(Path file, Map<String, String> environment) throws IOException {
-    var in = new ConfigReader(Files.readString(file), environment);
-    var config = read(in);
-    in.failIfAnyProblem();
-    return config;
-  }
 
   /** Leaves its problems in the reader. */
   public static GatewayConfig read(ConfigReader in) {

@@ -27,7 +27,7 @@ class GatewayConfigTest {
 
   @Test
   void theChartWritesAConfigurationThatIsRead() throws IOException {
-    var config = GatewayConfig.load(OF_CHART, Map.of());
+    var config = ConfigReader.load(OF_CHART, Map.of(), GatewayConfig::read);
 
     assertThat(config.heartbeat().endpoint()).isEqualTo(URI.create("https://infer.example.com"));
     assertThat(config.access().projects()).containsEntry("npub1a", "demo");
@@ -115,7 +115,8 @@ class GatewayConfigTest {
   }
 
   private GatewayConfig load(String yaml) throws IOException {
-    return GatewayConfig.load(Files.writeString(folder.resolve("gateway.yaml"), yaml), Map.of());
+    return ConfigReader.load(
+        Files.writeString(folder.resolve("gateway.yaml"), yaml), Map.of(), GatewayConfig::read);
   }
 
   @Test

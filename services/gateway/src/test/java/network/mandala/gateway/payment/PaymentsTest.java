@@ -13,6 +13,7 @@ import java.util.Map;
 import network.mandala.gateway.config.GatewayConfig;
 import network.mandala.gateway.request.Refused;
 import network.mandala.gateway.testing.Calls;
+import network.mandala.runtime.config.ConfigReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,7 +21,7 @@ class PaymentsTest {
   @Test
   void requiredPaymentNeedsAVerifier(@TempDir Path folder) throws IOException {
     var file = Files.writeString(folder.resolve("gateway.yaml"), "payment: {required: true}");
-    assertThatThrownBy(() -> GatewayConfig.load(file, Map.of()))
+    assertThatThrownBy(() -> ConfigReader.load(file, Map.of(), GatewayConfig::read))
         .hasMessageContaining("needs payment.verifyUrl");
   }
 

@@ -20,6 +20,7 @@ import network.mandala.gateway.config.GatewaySecrets;
 import network.mandala.gateway.telemetry.Tracing;
 import network.mandala.identity.fedai.EnvelopePrivateKey;
 import network.mandala.ledger.database.DatabaseSettings;
+import network.mandala.runtime.config.ConfigReader;
 
 /** A gateway as its program runs it, on free ports of this machine. */
 public final class PlayGateway implements AutoCloseable {
@@ -63,7 +64,7 @@ public final class PlayGateway implements AutoCloseable {
           file,
           "{http: {port: 0, drain: 0s}, health: {port: 0}, ledger: {folder: /unused}, node:"
               + " {keyFile: /unused}, limit: {}, router: {}, runner: {}}");
-      var config = GatewayConfig.load(file, environment);
+      var config = ConfigReader.load(file, environment, GatewayConfig::read);
       Files.delete(file);
       var process =
           new GatewayProcess(config, new GatewaySecrets(key, ledger), tracing, Clock.systemUTC());

@@ -1,7 +1,9 @@
 package network.mandala.runtime.config;
 
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,6 +55,20 @@ public final class ConfigReader {
             overrides.put(name, value);
           }
         });
+  }
+
+  /**
+   * Reads a configuration from its file and the environment.
+   *
+   * @throws ConfigProblems when anything is missing, wrong or unknown
+   */
+  public static <T> T load(
+      Path file, Map<String, String> environment, Function<ConfigReader, T> read)
+      throws IOException {
+    var in = new ConfigReader(Files.readString(file), environment);
+    var config = read.apply(in);
+    in.failIfAnyProblem();
+    return config;
   }
 
   /** A text that must be given. */
