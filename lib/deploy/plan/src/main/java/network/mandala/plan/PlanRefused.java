@@ -35,6 +35,18 @@ public final class PlanRefused extends RuntimeException {
     return new PlanRefused(Cause.INVALID, format.formatted(values));
   }
 
+  public static PlanRefused noStart(String format, Object... values) {
+    return new PlanRefused(Cause.NO_START, format.formatted(values));
+  }
+
+  public static PlanRefused noVersion(String format, Object... values) {
+    return new PlanRefused(Cause.NO_VERSION, format.formatted(values));
+  }
+
+  public static PlanRefused severalPrograms(String format, Object... values) {
+    return new PlanRefused(Cause.SEVERAL_PROGRAMS, format.formatted(values));
+  }
+
   public Cause why() {
     return why;
   }

@@ -56,10 +56,9 @@ public final class PlanFile {
         .text(path)
         .orElseThrow(
             () ->
-                new PlanRefused(
-                    PlanRefused.Cause.INVALID,
-                    path
-                        + " is not text, has more than 1 MiB, or is a link that leaves the source. Correct or remove it."));
+                PlanRefused.invalid(
+                    "%s is not text, has more than 1 MiB, or is a link that leaves the source. Correct or remove it.",
+                    path));
   }
 
   public static PlanFile parse(String path, String text) {

@@ -112,10 +112,9 @@ public final class PlanFileWriter {
       cause = refused;
     }
     var refusal =
-        new PlanRefused(
-            PlanRefused.Cause.INVALID,
-            path
-                + " is left as it is, since saving would not keep what it and the options state. Write the options into it by hand, or use one line for each key, without braces or aliases.");
+        PlanRefused.invalid(
+            "%s is left as it is, since saving would not keep what it and the options state. Write the options into it by hand, or use one line for each key, without braces or aliases.",
+            path);
     refusal.initCause(cause);
     throw refusal;
   }

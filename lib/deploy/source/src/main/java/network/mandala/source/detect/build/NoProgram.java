@@ -43,10 +43,9 @@ final class NoProgram {
       }
     }
     if (!folders.isEmpty()) {
-      return new PlanRefused(
-          Cause.SEVERAL_PROGRAMS,
-          "There is no program at the top of the folder, but there is one in %s: choose it with {DIRECTORY}."
-              .formatted(names(folders)));
+      return PlanRefused.severalPrograms(
+          "There is no program at the top of the folder, but there is one in %s: choose it with {DIRECTORY}.",
+          names(folders));
     }
     return new PlanRefused(
         Cause.NO_LANGUAGE,

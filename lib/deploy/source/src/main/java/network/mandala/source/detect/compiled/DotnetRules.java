@@ -36,9 +36,8 @@ public final class DotnetRules implements LanguageRules {
             .text(project)
             .orElseThrow(
                 () ->
-                    new PlanRefused(
-                        PlanRefused.Cause.NO_START,
-                        "There is no project file %s: name one with {ENTRY}.".formatted(project)));
+                    PlanRefused.noStart(
+                        "There is no project file %s: name one with {ENTRY}.", project));
     var assembly = first(ASSEMBLY, text).orElse(project.replaceAll(".*/|\\.\\w+$", ""));
     var build =
         request

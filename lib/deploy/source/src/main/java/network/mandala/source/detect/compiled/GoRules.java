@@ -1,7 +1,5 @@
 package network.mandala.source.detect.compiled;
 
-import static network.mandala.plan.PlanRefused.Cause.NO_START;
-
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -112,8 +110,7 @@ public final class GoRules implements LanguageRules {
         main(packages, request)
             .orElseThrow(
                 () ->
-                    new PlanRefused(
-                        NO_START,
+                    PlanRefused.noStart(
                         "No file of Go here has \"package main\" with a main function, so there is"
                             + " nothing to start. If the program is in another folder, set"
                             + " {DIRECTORY}."));
@@ -198,15 +195,12 @@ public final class GoRules implements LanguageRules {
     }
     String entry = folder(request.entry().get().value());
     if (packages.sources().stream().noneMatch(path -> folder(path).equals(entry))) {
-      throw new PlanRefused(
-          NO_START,
-          "%s names %s, where there is no Go file. Programs are in: %s."
-              .formatted(
-                  request.entry().get().from(),
-                  request.entry().get().value(),
-                  String.join(
-                      ", ",
-                      packages.mains().stream().map(one -> one.isEmpty() ? "." : one).toList())));
+      throw PlanRefused.noStart(
+          "%s names %s, where there is no Go file. Programs are in: %s.",
+          request.entry().get().from(),
+          request.entry().get().value(),
+          String.join(
+              ", ", packages.mains().stream().map(one -> one.isEmpty() ? "." : one).toList()));
     }
     return Optional.of(entry);
   }

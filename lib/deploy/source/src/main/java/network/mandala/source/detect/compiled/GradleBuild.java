@@ -1,8 +1,5 @@
 package network.mandala.source.detect.compiled;
 
-import static network.mandala.plan.PlanRefused.Cause.NO_START;
-import static network.mandala.plan.PlanRefused.Cause.NO_VERSION;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -99,10 +96,9 @@ final class GradleBuild {
     if (asked.isEmpty() && number >= FIRST_ON_JAVA.get(oldest)) {
       return new Found<>(oldest, WRAPPER);
     }
-    throw new PlanRefused(
-        NO_VERSION,
-        "%s names Gradle %s.%s, which does not run on Java %s. Run `./gradlew wrapper --gradle-version 9.1.0` and push again."
-            .formatted(WRAPPER, gradle.group(1), gradle.group(2), version.value()));
+    throw PlanRefused.noVersion(
+        "%s names Gradle %s.%s, which does not run on Java %s. Run `./gradlew wrapper --gradle-version 9.1.0` and push again.",
+        WRAPPER, gradle.group(1), gradle.group(2), version.value());
   }
 
   private boolean usesWrapper() {
@@ -201,11 +197,9 @@ final class GradleBuild {
       steps.add(Step.build(JavaBuild.keepProgram(folder + "/libs"), from));
       start = JavaBuild.JAVA + options + "-jar " + JavaBuild.JAR;
     } else {
-      throw new PlanRefused(
-          NO_START,
-          from
-              + " does not say which class starts the program. Add the plugin \"application\" with"
-              + " its mainClass, or set {COMMAND}.");
+      throw PlanRefused.noStart(
+          "%s does not say which class starts the program. Add the plugin \"application\" with its mainClass, or set {COMMAND}.",
+          from);
     }
     steps.add(
         Step.prune(

@@ -54,12 +54,7 @@ public final class HugoRules implements LanguageRules {
   @Override
   public BuildPlan plan(SourceFiles files, PlanRequest request) {
     String name = config(files).orElseThrow();
-    JsonNode config;
-    try {
-      config = DataFile.parse(name, files.text(name).orElse(""));
-    } catch (DataFile.Unreadable wrong) {
-      throw new PlanRefused(PlanRefused.Cause.INVALID, wrong.getMessage() + ".");
-    }
+    var config = DataFile.read(files, name);
     requireThemes(files, config, name);
     requireModules(files, config, name);
     var version = VERSION.matcher(files.text("netlify.toml").orElse(""));

@@ -1,7 +1,5 @@
 package network.mandala.source.detect.compiled;
 
-import static network.mandala.plan.PlanRefused.Cause.NO_START;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -93,8 +91,7 @@ final class MavenBuild {
       start = "-jar " + JavaBuild.JAR;
     } else {
       if (pom.contains("<packaging>war</packaging>")) {
-        throw new PlanRefused(
-            NO_START,
+        throw PlanRefused.noStart(
             "pom.xml makes a WAR for a server such as Tomcat, which is not there. Start one with"
                 + " {COMMAND}, or push a Dockerfile.");
       }
@@ -117,8 +114,7 @@ final class MavenBuild {
         : JavaSources.mainClass(own)
             .orElseThrow(
                 () ->
-                    new PlanRefused(
-                        NO_START,
+                    PlanRefused.noStart(
                         "No class here has a main method, and pom.xml names none. If the program is"
                             + " in a module, set {ENTRY} to its folder."));
   }
@@ -179,11 +175,9 @@ final class MavenBuild {
           .max(Comparator.comparing(String::length))
           .orElseThrow(
               () ->
-                  new PlanRefused(
-                      NO_START,
-                      "%s names %s, which is not a module of pom.xml. Modules are: %s."
-                          .formatted(
-                              request.entry().get().from(), entry, String.join(", ", modules))));
+                  PlanRefused.noStart(
+                      "%s names %s, which is not a module of pom.xml. Modules are: %s.",
+                      request.entry().get().from(), entry, String.join(", ", modules)));
     }
     return modules.stream()
         .filter(

@@ -49,9 +49,8 @@ public final class PhpRules implements LanguageRules {
   @Override
   public BuildPlan plan(SourceFiles files, PlanRequest request) {
     if (builderFor(files).isPresent()) {
-      throw new PlanRefused(
-          PlanRefused.Cause.INVALID,
-          "This PHP program needs packages: build it with {BUILDER} " + BUILDER + ".");
+      throw PlanRefused.invalid(
+          "This PHP program needs packages: build it with {BUILDER} %s.", BUILDER);
     }
     var command =
         request
@@ -68,8 +67,7 @@ public final class PhpRules implements LanguageRules {
                                     file)))
             .orElseThrow(
                 () ->
-                    new PlanRefused(
-                        PlanRefused.Cause.NO_START,
+                    PlanRefused.noStart(
                         "There is no index.php: say what starts the program with {COMMAND}."));
     return new BuildPlan(
         Language.PHP,

@@ -1,7 +1,5 @@
 package network.mandala.source.detect.compiled;
 
-import static network.mandala.plan.PlanRefused.Cause.NO_START;
-
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -192,8 +190,7 @@ public final class RubyRules implements LanguageRules {
         .map(file -> listening(gems, new Found<>("bundle exec ruby " + file, file)))
         .orElseThrow(
             () ->
-                new PlanRefused(
-                    NO_START,
+                PlanRefused.noStart(
                     "There is a Gemfile, but no Rails, config.ru, app.rb, server.rb or main.rb that"
                         + " would start something. Set {ENTRY} or {COMMAND}."));
   }

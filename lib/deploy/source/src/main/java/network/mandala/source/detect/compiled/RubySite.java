@@ -1,10 +1,8 @@
 package network.mandala.source.detect.compiled;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import network.mandala.plan.PlanRefused;
 import network.mandala.plan.Site;
 import network.mandala.source.SourceFiles;
 import network.mandala.source.detect.host.DataFile;
@@ -43,12 +41,7 @@ record RubySite(String build, Site site, List<String> gems) {
   }
 
   private static RubySite jekyll(SourceFiles files) {
-    JsonNode config;
-    try {
-      config = DataFile.parse(CONFIG, files.text(CONFIG).orElse(""));
-    } catch (DataFile.Unreadable wrong) {
-      throw new PlanRefused(PlanRefused.Cause.INVALID, wrong.getMessage() + ".");
-    }
+    var config = DataFile.read(files, CONFIG);
     String folder = config.path("destination").asText("_site").replaceFirst("^\\./", "");
     var gems = new ArrayList<>(List.of("jekyll"));
     if (config.hasNonNull("theme")) {

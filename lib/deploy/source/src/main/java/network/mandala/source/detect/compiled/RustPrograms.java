@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import network.mandala.plan.PlanRefused;
 import network.mandala.source.MemberMatcher;
 import network.mandala.source.SourceFiles;
 import network.mandala.source.detect.host.DataFile;
@@ -27,7 +26,7 @@ record RustPrograms(List<RustProgram> all, boolean chosen) {
   record RustProgram(String name, String crate, String folder) {}
 
   static RustPrograms of(SourceFiles files) {
-    JsonNode top = read(files, "Cargo.toml");
+    JsonNode top = DataFile.read(files, "Cargo.toml");
     var ofTop = programs(files, top, "");
     String usual = top.path("package").path("default-run").asText("");
     if (!ofTop.isEmpty()) {
@@ -35,7 +34,7 @@ record RustPrograms(List<RustProgram> all, boolean chosen) {
     }
     var ofMembers = new ArrayList<RustProgram>();
     for (String member : members(files, top)) {
-      ofMembers.addAll(programs(files, read(files, member + "/Cargo.toml"), member));
+      ofMembers.addAll(programs(files, DataFile.read(files, member + "/Cargo.toml"), member));
     }
     return new RustPrograms(inOrder(ofMembers, ""), ofMembers.size() == 1);
   }
@@ -88,14 +87,6 @@ record RustPrograms(List<RustProgram> all, boolean chosen) {
                 .thenComparing(one -> !one.name().equals(one.crate()))
                 .thenComparing(one -> Names.likelihood(one.name())))
         .toList();
-  }
-
-  private static JsonNode read(SourceFiles files, String path) {
-    try {
-      return DataFile.parse(path, files.text(path).orElse(""));
-    } catch (DataFile.Unreadable wrong) {
-      throw new PlanRefused(PlanRefused.Cause.INVALID, wrong.getMessage() + ".");
-    }
   }
 
   Optional<RustProgram> named(String name) {

@@ -1,7 +1,5 @@
 package network.mandala.source.detect.compiled;
 
-import static network.mandala.plan.PlanRefused.Cause.NO_START;
-
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -144,10 +142,9 @@ public final class RustRules implements LanguageRules {
                 name.equals("src/main.rs") ? programs.all().stream().findFirst() : Optional.empty())
         .or(
             () -> {
-              throw new PlanRefused(
-                  NO_START,
-                  "%s names %s, which Cargo.toml does not know. Programs are: %s."
-                      .formatted(request.entry().get().from(), entry, others(programs, null)));
+              throw PlanRefused.noStart(
+                  "%s names %s, which Cargo.toml does not know. Programs are: %s.",
+                  request.entry().get().from(), entry, others(programs, null));
             });
   }
 
@@ -192,8 +189,7 @@ public final class RustRules implements LanguageRules {
   }
 
   private static PlanRefused nothingToStart() {
-    return new PlanRefused(
-        NO_START,
+    return PlanRefused.noStart(
         "Cargo.toml describes a library: there is no src/main.rs, src/bin or [[bin]] to start. If"
             + " the program is in another folder, set {DIRECTORY}.");
   }

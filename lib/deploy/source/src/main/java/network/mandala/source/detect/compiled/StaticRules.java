@@ -73,17 +73,15 @@ public final class StaticRules implements LanguageRules {
         .map(folder -> site(files, folder, folder + "/" + PAGE))
         .orElseThrow(
             () ->
-                new PlanRefused(
-                    PlanRefused.Cause.NO_START,
-                    "There is no index.html, the page that visitors get first. Rename one of: %s."
-                        .formatted(
-                            String.join(
-                                ", ",
-                                files
-                                    .atTop()
-                                    .filter(name -> name.matches(".*\\.html?"))
-                                    .limit(5)
-                                    .toList()))));
+                PlanRefused.noStart(
+                    "There is no index.html, the page that visitors get first. Rename one of: %s.",
+                    String.join(
+                        ", ",
+                        files
+                            .atTop()
+                            .filter(name -> name.matches(".*\\.html?"))
+                            .limit(5)
+                            .toList())));
   }
 
   private static Site site(SourceFiles files, String folder, String from) {

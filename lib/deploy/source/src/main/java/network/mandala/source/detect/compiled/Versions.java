@@ -31,11 +31,9 @@ final class Versions {
         .map(version -> new Found<>(version, wanted.get().from()))
         .orElseThrow(
             () ->
-                new PlanRefused(
-                    PlanRefused.Cause.NO_VERSION,
-                    "%s asks for %s %s. The newest here is %s: set {VERSION}."
-                        .formatted(
-                            wanted.get().from(), language.title(), asked, versions.getLast())));
+                PlanRefused.noVersion(
+                    "%s asks for %s %s. The newest here is %s: set {VERSION}.",
+                    wanted.get().from(), language.title(), asked, versions.getLast()));
   }
 
   private static int number(String text, boolean oneNumber) {

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import network.mandala.http.JsonFault;
+import network.mandala.plan.PlanRefused;
+import network.mandala.source.SourceFiles;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
@@ -53,6 +55,15 @@ public final class DataFile {
     } catch (YamlEngineException | IllegalArgumentException wrong) {
       throw new Unreadable(
           name + ": " + String.valueOf(wrong.getMessage()).lines().findFirst().orElse(""));
+    }
+  }
+
+  /** Reads a file that a build depends on, and refuses one that is not of its format. */
+  public static JsonNode read(SourceFiles files, String path) {
+    try {
+      return parse(path, files.text(path).orElse(""));
+    } catch (Unreadable wrong) {
+      throw PlanRefused.invalid("%s.", wrong.getMessage());
     }
   }
 

@@ -126,8 +126,7 @@ record Deno(Project project, PlanRequest request) {
         .map(file -> file.map(name -> "deno run --allow-all " + name))
         .orElseThrow(
             () ->
-                new PlanRefused(
-                    PlanRefused.Cause.NO_START,
+                PlanRefused.noStart(
                     "deno.json has no start task, and there is no main.ts, server.ts or index.ts. Say what starts the program with {COMMAND}, or name its file with {ENTRY}."));
   }
 

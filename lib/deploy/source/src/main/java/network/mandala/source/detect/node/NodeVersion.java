@@ -200,9 +200,8 @@ record NodeVersion(Found<String> chosen, List<String> notes) {
   }
 
   private static PlanRefused refused(String problem) {
-    return new PlanRefused(
-        PlanRefused.Cause.NO_VERSION,
-        problem + ". There are " + String.join(", ", SERVED) + ": choose one with {VERSION}.");
+    return PlanRefused.noVersion(
+        "%s. There are %s: choose one with {VERSION}.", problem, String.join(", ", SERVED));
   }
 
   /**

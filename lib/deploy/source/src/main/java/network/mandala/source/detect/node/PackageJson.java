@@ -23,23 +23,18 @@ record PackageJson(JsonNode root) {
     }
     String text = files.text(NAME).orElse("");
     if (text.isBlank()) {
-      throw invalid("package.json is empty or no text.");
+      throw PlanRefused.invalid("package.json is empty or no text.");
     }
     try {
       JsonNode root = Json.PLAIN.readTree(text);
       if (!root.isObject()) {
-        throw invalid("package.json has to be an object, in braces.");
+        throw PlanRefused.invalid("package.json has to be an object, in braces.");
       }
       return new PackageJson(root);
     } catch (JsonProcessingException broken) {
-      throw invalid(
-          "package.json, line %d: %s."
-              .formatted(broken.getLocation().getLineNr(), JsonFault.words(broken)));
+      throw PlanRefused.invalid(
+          "package.json, line %d: %s.", broken.getLocation().getLineNr(), JsonFault.words(broken));
     }
-  }
-
-  private static PlanRefused invalid(String message) {
-    return new PlanRefused(PlanRefused.Cause.INVALID, message);
   }
 
   /** The text of a field, by its path. */

@@ -60,9 +60,8 @@ record ProgramFolder(Project root, PlanRequest request) {
   }
 
   private static PlanRefused several(List<String> folders) {
-    return new PlanRefused(
-        PlanRefused.Cause.SEVERAL_PROGRAMS,
-        "There are several programs in this workspace: %s. Say which one with {DIRECTORY}."
-            .formatted(String.join(", ", folders)));
+    return PlanRefused.severalPrograms(
+        "There are several programs in this workspace: %s. Say which one with {DIRECTORY}.",
+        String.join(", ", folders));
   }
 }

@@ -32,10 +32,9 @@ record StartCheck(Project project, Optional<Production> framework) {
       build.add("tsc");
       return new Start(start.forDevelopers(), build, start.command());
     }
-    throw new PlanRefused(
-        PlanRefused.Cause.NO_START,
-        "The program starts with \"%s\" (%s), which is not there, and no build script makes it.%s"
-            .formatted(file, start.command().from(), advice(file)));
+    throw PlanRefused.noStart(
+        "The program starts with \"%s\" (%s), which is not there, and no build script makes it.%s",
+        file, start.command().from(), advice(file));
   }
 
   /** Node.js runs the main of a folder that it is given: {@code node .} */

@@ -135,9 +135,8 @@ record StartFinder(Project project, PlanRequest request, Optional<Production> fr
                     "package.json names \"%s\" as main, which is not there, and ".formatted(main))
             .orElse("package.json has no start script and no main, and ")
             .concat(missing);
-    return new PlanRefused(
-        PlanRefused.Cause.NO_START,
-        looked + " Say what starts the program with {COMMAND}, or name its file with {ENTRY}.");
+    return PlanRefused.noStart(
+        "%s Say what starts the program with {COMMAND}, or name its file with {ENTRY}.", looked);
   }
 
   /**

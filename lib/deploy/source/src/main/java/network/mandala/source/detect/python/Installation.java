@@ -97,11 +97,9 @@ record Installation(
     }
     var conda = files.first("environment.yml", "environment.yaml");
     if (conda.isPresent()) {
-      throw new PlanRefused(
-          PlanRefused.Cause.INVALID,
-          conda.get()
-              + " is for conda, which is not here. Write the packages that the program needs into"
-              + " requirements.txt, by their names on PyPI.");
+      throw PlanRefused.invalid(
+          "%s is for conda, which is not here. Write the packages that the program needs into requirements.txt, by their names on PyPI.",
+          conda.get());
     }
     return files
         .atTop()

@@ -18,9 +18,8 @@ final class LangGraph {
     try {
       return Json.PLAIN.readTree(files.text(FILE).orElse("{}"));
     } catch (JacksonException e) {
-      throw new PlanRefused(
-          PlanRefused.Cause.INVALID,
-          FILE + " is not valid JSON in line " + e.getLocation().getLineNr() + ".");
+      throw PlanRefused.invalid(
+          "%s is not valid JSON in line %s.", FILE, e.getLocation().getLineNr());
     }
   }
 

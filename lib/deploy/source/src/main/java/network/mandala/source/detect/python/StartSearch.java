@@ -78,9 +78,7 @@ final class StartSearch {
   Start byEntry(Found<String> entry) {
     String path = entry.value().startsWith("./") ? entry.value().substring(2) : entry.value();
     if (!all.has(path)) {
-      throw new PlanRefused(
-          PlanRefused.Cause.NO_START,
-          "There is no " + path + ", which " + entry.from() + " names." + there());
+      throw PlanRefused.noStart("There is no %s, which %s names.%s", path, entry.from(), there());
     }
     return server(path).orElseGet(() -> plain(path));
   }
@@ -202,11 +200,9 @@ final class StartSearch {
             .filter(path -> path.chars().filter(c -> c == '/').count() == depth)
             .toList();
     if (top.size() > 1) {
-      throw new PlanRefused(
-          PlanRefused.Cause.SEVERAL_PROGRAMS,
-          "Several files could start the program: "
-              + String.join(", ", top.subList(0, Math.min(top.size(), 5)))
-              + ". Name one with {ENTRY}.");
+      throw PlanRefused.severalPrograms(
+          "Several files could start the program: %s. Name one with {ENTRY}.",
+          String.join(", ", top.subList(0, Math.min(top.size(), 5))));
     }
     return server(top.getFirst());
   }

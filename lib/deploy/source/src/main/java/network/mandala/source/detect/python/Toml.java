@@ -23,13 +23,9 @@ final class Toml {
       return MAPPER.readTree(text.get());
     } catch (JacksonException e) {
       var place = e.getLocation();
-      throw new PlanRefused(
-          PlanRefused.Cause.INVALID,
-          path
-              + " is not valid TOML"
-              + (place == null ? "" : " in line " + place.getLineNr())
-              + ": "
-              + e.getOriginalMessage());
+      throw PlanRefused.invalid(
+          "%s is not valid TOML%s: %s",
+          path, (place == null ? "" : " in line " + place.getLineNr()), e.getOriginalMessage());
     }
   }
 }

@@ -30,13 +30,10 @@ record VersionChoice(Found<String> version, List<String> notes) {
       return exact(request.version().get())
           .orElseThrow(
               () ->
-                  new PlanRefused(
-                      PlanRefused.Cause.NO_VERSION,
-                      "\""
-                          + request.version().get().value()
-                          + "\" is not a version of Python: {VERSION} is one of "
-                          + String.join(", ", Language.PYTHON.versions())
-                          + "."));
+                  PlanRefused.noVersion(
+                      "\"%s\" is not a version of Python: {VERSION} is one of %s.",
+                      request.version().get().value(),
+                      String.join(", ", Language.PYTHON.versions())));
     }
     return Stream.<Supplier<Optional<VersionChoice>>>of(
             () -> firstLine(files, ".python-version").flatMap(VersionChoice::exact),
@@ -141,14 +138,11 @@ record VersionChoice(Found<String> version, List<String> notes) {
           new VersionChoice(new Found<>(Language.PYTHON.usualVersion(), wanted.from()), List.of()));
     }
     if (major != 3) {
-      throw new PlanRefused(
-          PlanRefused.Cause.NO_VERSION,
-          wanted.from()
-              + " asks for Python "
-              + wanted.value().replaceFirst("^python-", "")
-              + ". There are "
-              + String.join(", ", Language.PYTHON.versions())
-              + ": name one of them with {VERSION}.");
+      throw PlanRefused.noVersion(
+          "%s asks for Python %s. There are %s: name one of them with {VERSION}.",
+          wanted.from(),
+          wanted.value().replaceFirst("^python-", ""),
+          String.join(", ", Language.PYTHON.versions()));
     }
     String version = "3." + minor;
     List<String> versions = Language.PYTHON.versions();
