@@ -130,4 +130,11 @@ public record PlanRequest(
             .map(Language.DOCKER::equals)
             .orElse(entry.isEmpty() && buildCommand.isEmpty() && version.isEmpty());
   }
+
+  /** Returns the step of the build command. A blank one has none. */
+  public Optional<Step> buildStep() {
+    return buildCommand
+        .filter(build -> !build.value().isBlank())
+        .map(build -> Step.build(build.value(), build.from()));
+  }
 }

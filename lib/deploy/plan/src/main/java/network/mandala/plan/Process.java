@@ -19,4 +19,8 @@ public record Process(String name, String command, boolean listens, String from)
   public static Process worker(Found<String> command) {
     return new Process(WORKER, command.value(), false, command.from());
   }
+
+  public Process withCommand(String other) {
+    return new Process(name, other, listens, from);
+  }
 }

@@ -2,8 +2,10 @@ package network.mandala.source;
 
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import network.mandala.plan.Found;
 
 /** What can be known of a folder without running anything of it. */
 public interface SourceFiles {
@@ -20,6 +22,19 @@ public interface SourceFiles {
    * lock file of Node.js: 16 MiB).
    */
   Optional<String> text(String path);
+
+  /** Tells whether the file is there and the pattern is found in it. */
+  default boolean contains(String path, Pattern pattern) {
+    return text(path).filter(pattern.asPredicate()).isPresent();
+  }
+
+  /** Returns the first group of the pattern's first match in the file. */
+  default Optional<Found<String>> find(String path, Pattern pattern) {
+    return text(path)
+        .map(pattern::matcher)
+        .filter(Matcher::find)
+        .map(found -> new Found<>(found.group(1), path));
+  }
 
   default boolean has(String path) {
     return paths().contains(path);

@@ -18,4 +18,14 @@ public final class SourcePaths {
     }
     return String.join("/", parts);
   }
+
+  /** Returns what follows the last slash. */
+  public static String name(String path) {
+    return path.substring(path.lastIndexOf('/') + 1);
+  }
+
+  /** Returns what stands before the last slash, which is empty at the top. */
+  public static String folder(String path) {
+    return path.substring(0, Math.max(0, path.lastIndexOf('/')));
+  }
 }

@@ -190,7 +190,6 @@ final class SavedEntries {
   }
 
   private static boolean isPrivateFile(String path) {
-    return DOTENV.matcher(path).find()
-        && !EXAMPLE.matcher(path.substring(path.lastIndexOf('/') + 1)).find();
+    return DOTENV.matcher(path).find() && !EXAMPLE.matcher(SourcePaths.name(path)).find();
   }
 }

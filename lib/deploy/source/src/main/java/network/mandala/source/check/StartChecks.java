@@ -69,7 +69,7 @@ record StartChecks(Application application, Facts facts, Facts.Builder result) {
    * command names the file.
    */
   private boolean isSupplied(ServiceFacts service, DockerfileFacts dockerfile, String path) {
-    var name = path.substring(path.lastIndexOf('/') + 1);
+    var name = SourcePaths.name(path);
     var context = application.filesOf(service);
     var candidates =
         context.paths().stream()

@@ -54,7 +54,7 @@ public record CopiedSource(List<String> paths) {
         for (var word : words.subList(1, words.size() - 1)) {
           var from = SourcePaths.resolve("", word);
           if (from.equals(path) && context.has(path) && words.getLast().matches(".*[/.]")) {
-            place = Optional.of(within(to, path.substring(path.lastIndexOf('/') + 1)));
+            place = Optional.of(within(to, SourcePaths.name(path)));
           } else if (from.isEmpty() || (path + "/").startsWith(from + "/")) {
             place = Optional.of(within(to, "./" + path.substring(from.length())));
           }

@@ -71,7 +71,7 @@ public final class FileData {
             .toLowerCase(Locale.ROOT);
     boolean inCode =
         code.find(USES_SQLITE, "sqlite", "SQLite", "Sqlite").findAny().isPresent()
-            || files.text(".env.example").filter(USES_SQLITE.asPredicate()).isPresent();
+            || files.contains(".env.example", USES_SQLITE);
     return PACKAGES.stream()
         .filter(row -> lists.contains(row.get(1)) || (inCode && row.get(1).equals("sqlite")));
   }

@@ -11,7 +11,6 @@ import network.mandala.plan.Found;
 import network.mandala.plan.Language;
 import network.mandala.plan.PlanRefused;
 import network.mandala.plan.PlanRequest;
-import network.mandala.plan.Process;
 import network.mandala.plan.Site;
 import network.mandala.plan.Step;
 import network.mandala.source.SourceFiles;
@@ -114,7 +113,7 @@ public final class BuildPlanner {
     for (var rules : candidates) {
       if (refusal != null
           && rules.language() == Language.STATIC
-          && files.text("index.html").filter(UNBUILT.asPredicate()).isPresent()) {
+          && files.contains("index.html", UNBUILT)) {
         continue;
       }
       try {
@@ -149,7 +148,11 @@ public final class BuildPlanner {
         .command()
         .map(Found::value)
         .flatMap(BuildPlanner::languageOfCommand)
-        .or(() -> startsByScript(files) ? Optional.of(Language.NODE) : Optional.empty());
+        .or(
+            () ->
+                files.contains("package.json", START_SCRIPT)
+                    ? Optional.of(Language.NODE)
+                    : Optional.empty());
   }
 
   private static List<Rules> first(Optional<Language> language, List<Rules> rules) {
@@ -181,10 +184,6 @@ public final class BuildPlanner {
           Language.RUST,
           Pattern.compile("cargo"));
 
-  private static boolean startsByScript(SourceFiles files) {
-    return files.text("package.json").filter(text -> START_SCRIPT.matcher(text).find()).isPresent();
-  }
-
   private static BuildPlan with(HostFacts host, PlanRequest request, BuildPlan plan) {
     var processes = new ArrayList<>(host.afterRelease(plan.processes()));
     if (request.command().isEmpty() && request.entry().isEmpty() && host.processes().size() > 0) {
@@ -193,7 +192,7 @@ public final class BuildPlanner {
       if (!processes.isEmpty()) {
         var found = processes.getFirst();
         processes.clear();
-        processes.add(new Process(first.name(), found.command(), first.listens(), first.from()));
+        processes.add(first.withCommand(found.command()));
       }
       processes.addAll(host.processes().subList(1, host.processes().size()));
     }
@@ -215,12 +214,8 @@ public final class BuildPlanner {
   /** A program that installs nothing and asks for no version runs on whichever the provider has. */
   private static Optional<Found<String>> version(BuildPlan plan) {
     return plan.steps().isEmpty() && plan.language() != Language.PHP
-        ? plan.version().filter(BuildPlanner::isAskedFor)
+        ? plan.version().filter(Found::wasSaid)
         : plan.version();
-  }
-
-  private static boolean isAskedFor(Found<String> version) {
-    return !version.from().equals(Found.DEFAULT);
   }
 
   private static Optional<Site> site(HostFacts host, BuildPlan plan) {
@@ -254,11 +249,8 @@ public final class BuildPlanner {
         plan.processes().stream()
             .map(
                 process ->
-                    new Process(
-                        process.name(),
-                        change + "exec " + process.command().replaceFirst("^exec +", ""),
-                        process.listens(),
-                        process.from()))
+                    process.withCommand(
+                        change + "exec " + process.command().replaceFirst("^exec +", "")))
             .toList(),
         plan.site()
             .map(

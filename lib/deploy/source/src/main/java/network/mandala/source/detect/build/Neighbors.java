@@ -38,12 +38,8 @@ public final class Neighbors {
       return false;
     }
     var program = source.in(directory);
-    return MANIFESTS.stream().anyMatch(name -> matches(program, name, ABOVE))
+    return MANIFESTS.stream().anyMatch(name -> program.contains(name, ABOVE))
         || WORKSPACES.stream().anyMatch(source::has)
-        || MANIFESTS.stream().anyMatch(name -> matches(source, name, WORKSPACE));
-  }
-
-  private static boolean matches(SourceFiles files, String name, Pattern pattern) {
-    return files.text(name).filter(text -> pattern.matcher(text).find()).isPresent();
+        || MANIFESTS.stream().anyMatch(name -> source.contains(name, WORKSPACE));
   }
 }

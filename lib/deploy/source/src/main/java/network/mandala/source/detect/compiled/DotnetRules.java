@@ -95,7 +95,7 @@ public final class DotnetRules implements LanguageRules {
                 path ->
                     path.matches(".*\\.[cf]sproj")
                         && !path.matches("(?i)(.*[/.])?tests?[/.].*")
-                        && files.text(path).filter(PROGRAM.asPredicate()).isPresent())
+                        && files.contains(path, PROGRAM))
             .toList();
     if (programs.size() != 1) {
       throw new PlanRefused(

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import network.mandala.plan.Found;
 import network.mandala.source.SourceFiles;
+import network.mandala.source.SourcePaths;
 
 /**
  * The packages of a Go module that become programs.
@@ -50,16 +52,11 @@ record GoPackages(String module, List<String> mains, List<String> sources) {
       }
       sources.add(path);
       if (MAIN_PACKAGE.matcher(text).find() && MAIN_FUNCTION.matcher(text).find()) {
-        mains.add(folder(path));
+        mains.add(SourcePaths.folder(path));
       }
     }
-    String module = module(files);
+    String module = files.find("go.mod", MODULE).map(Found::value).orElse("app");
     return new GoPackages(module, inOrder(mains, module), List.copyOf(sources));
-  }
-
-  private static String module(SourceFiles files) {
-    var line = MODULE.matcher(files.text("go.mod").orElse(""));
-    return line.find() ? line.group(1) : "app";
   }
 
   private static List<String> inOrder(Set<String> mains, String module) {
@@ -76,19 +73,15 @@ record GoPackages(String module, List<String> mains, List<String> sources) {
   }
 
   private static int likelihood(String main, String module) {
-    String name = main.substring(main.lastIndexOf('/') + 1);
+    String name = SourcePaths.name(main);
     if (name.equals(module)) {
       return 0;
     }
     return Names.likelihood(name) + 1;
   }
 
-  private static String folder(String path) {
-    return path.substring(0, Math.max(0, path.lastIndexOf('/')));
-  }
-
   /** What the compiler calls the program of a package. */
   String program(String main) {
-    return main.isEmpty() ? module : main.substring(main.lastIndexOf('/') + 1);
+    return main.isEmpty() ? module : SourcePaths.name(main);
   }
 }

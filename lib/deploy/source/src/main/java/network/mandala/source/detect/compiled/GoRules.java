@@ -52,12 +52,11 @@ public final class GoRules implements LanguageRules {
     var steps = new ArrayList<Step>();
     var packageManager = install(files, steps);
     var notes = new ArrayList<String>();
-    Found<String> command;
-    if (request.command().isPresent()) {
-      command = startedBy(request.command().get(), files, packages, request, steps);
-    } else {
-      command = usual(packages, request, steps, notes);
-    }
+    var command =
+        request
+            .command()
+            .map(given -> startedBy(given, files, packages, request, steps))
+            .orElseGet(() -> usual(packages, request, steps, notes));
     String main = main(packages, request).orElse("");
     var listening = Listening.in(files, sourcesOf(main, packages), PORT);
     notes.addAll(listening.notes());
@@ -132,14 +131,10 @@ public final class GoRules implements LanguageRules {
       GoPackages packages,
       PlanRequest request,
       List<Step> steps) {
-    var ownBuild = request.buildCommand();
-    if (ownBuild.isPresent()) {
-      if (!ownBuild.get().value().isBlank()) {
-        steps.add(Step.build(ownBuild.get().value(), ownBuild.get().from()));
-      }
-      if (ownBuild.get().value().isBlank() || COMPILER.matcher(ownBuild.get().value()).find()) {
-        return command;
-      }
+    request.buildStep().ifPresent(steps::add);
+    var ownBuild = request.buildCommand().map(Found::value);
+    if (ownBuild.filter(build -> build.isBlank() || COMPILER.matcher(build).find()).isPresent()) {
+      return command;
     }
     var run = RUN.matcher(command.value());
     if (run.find()) {
@@ -158,18 +153,13 @@ public final class GoRules implements LanguageRules {
       String name = path.substring(path.lastIndexOf('/') + 1);
       String folder =
           program.contains("/") ? path.substring(0, path.length() - name.length()) : "/deps/bin/";
-      boolean known = packages.mains().stream().anyMatch(one -> packages.program(one).equals(name));
-      if (known && !folder.isEmpty()) {
+      var known =
+          packages.mains().stream().filter(one -> packages.program(one).equals(name)).findFirst();
+      if (known.isPresent() && !folder.isEmpty()) {
         // Other processes look for theirs in the same place.
         builds.add(build(folder, packages.mains().toArray(String[]::new)));
-      } else if (known) {
-        builds.add(
-            build(
-                name,
-                packages.mains().stream()
-                    .filter(one -> packages.program(one).equals(name))
-                    .findFirst()
-                    .orElseThrow()));
+      } else if (known.isPresent()) {
+        builds.add(build(name, known.get()));
       } else if (program.contains("/")) {
         builds.add(build(folder + name, main));
       }

@@ -13,6 +13,7 @@ import network.mandala.plan.PlanRefused;
 import network.mandala.plan.PlanRequest;
 import network.mandala.plan.Step;
 import network.mandala.source.SourceFiles;
+import network.mandala.source.SourcePaths;
 
 /** Programs that Gradle builds. */
 final class GradleBuild {
@@ -215,10 +216,7 @@ final class GradleBuild {
     if (request.entry().isPresent()) {
       String entry =
           request.entry().get().value().replaceFirst("^\\./", "").replaceFirst("/+$", "");
-      return modules.stream()
-          .filter(module -> entry.equals(module) || entry.startsWith(module + "/"))
-          .max(Comparator.comparing(String::length))
-          .orElse("");
+      return JavaBuild.moduleOf(entry, modules).orElse("");
     }
     if (files.hasFolder("src")) {
       return "";
@@ -226,8 +224,7 @@ final class GradleBuild {
     return modules.stream()
         .min(
             Comparator.comparing((String module) -> !startsProgram(script(module)))
-                .thenComparing(
-                    module -> Names.likelihood(module.substring(module.lastIndexOf('/') + 1))))
+                .thenComparing(module -> Names.likelihood(SourcePaths.name(module))))
         .orElse("");
   }
 

@@ -1,6 +1,8 @@
 package network.mandala.source.detect.compiled;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import network.mandala.plan.Found;
 import network.mandala.plan.Step;
 
@@ -24,5 +26,12 @@ record JavaBuild(Found<String> tool, List<Step> steps, Found<String> start) {
   static String keepProgram(String folder) {
     return "cp \"$(ls -S %s/*.jar %s/*.war 2>/dev/null | grep -Ev -- '-(sources|javadoc|tests|plain)\\.jar$' | head -n 1)\" %s"
         .formatted(folder, folder, JAR);
+  }
+
+  /** Returns the innermost module that has the entry. */
+  static Optional<String> moduleOf(String entry, List<String> modules) {
+    return modules.stream()
+        .filter(module -> entry.equals(module) || entry.startsWith(module + "/"))
+        .max(Comparator.comparing(String::length));
   }
 }

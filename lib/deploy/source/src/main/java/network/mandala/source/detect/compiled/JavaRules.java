@@ -112,22 +112,13 @@ public final class JavaRules implements LanguageRules {
       return usual;
     }
     var steps = new ArrayList<Step>(ownStart ? List.of() : usual);
-    var own = request.buildCommand().get();
-    if (!own.value().isBlank()) {
-      steps.addFirst(Step.build(own.value(), own.from()));
-    }
+    request.buildStep().ifPresent(steps::addFirst);
     return steps;
   }
 
   private static Optional<Found<String>> versionFile(SourceFiles files) {
     return VERSION_FILES.entrySet().stream()
-        .flatMap(
-            file -> {
-              var version = file.getValue().matcher(files.text(file.getKey()).orElse(""));
-              return version.find()
-                  ? Stream.of(new Found<>(version.group(1), file.getKey()))
-                  : Stream.empty();
-            })
+        .flatMap(file -> files.find(file.getKey(), file.getValue()).stream())
         .findFirst();
   }
 }

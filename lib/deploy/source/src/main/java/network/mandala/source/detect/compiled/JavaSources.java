@@ -25,7 +25,7 @@ final class JavaSources {
   /** The class that starts the program, by the usual names if there are several. */
   static Optional<String> mainClass(SourceFiles files) {
     return paths(files).stream()
-        .filter(path -> MAIN.matcher(files.text(path).orElse("")).find())
+        .filter(path -> files.contains(path, MAIN))
         .min(Comparator.comparing(JavaSources::likelihood).thenComparing(Comparator.naturalOrder()))
         .map(path -> className(path, files.text(path).orElse("")));
   }

@@ -12,6 +12,7 @@ import network.mandala.plan.PlanRefused;
 import network.mandala.plan.PlanRequest;
 import network.mandala.plan.Step;
 import network.mandala.source.SourceFiles;
+import network.mandala.source.SourcePaths;
 
 /** Programs that Maven builds. */
 final class MavenBuild {
@@ -144,7 +145,6 @@ final class MavenBuild {
     return " -Dmaven.compiler.source=%s -Dmaven.compiler.target=%s".formatted(version, version);
   }
 
-  /** The folder of the module that is the program; empty: the top. */
   /** Says which module was taken where several make a program. */
   List<String> notes(PlanRequest request) {
     var modules = modules("", top);
@@ -165,14 +165,13 @@ final class MavenBuild {
                 .formatted(POM, String.join(", ", programs), module(request)));
   }
 
+  /** The folder of the module that is the program; empty: the top. */
   private String module(PlanRequest request) {
     var modules = modules("", top);
     if (request.entry().isPresent()) {
       String entry =
           request.entry().get().value().replaceFirst("^\\./", "").replaceFirst("/+$", "");
-      return modules.stream()
-          .filter(module -> entry.equals(module) || entry.startsWith(module + "/"))
-          .max(Comparator.comparing(String::length))
+      return JavaBuild.moduleOf(entry, modules)
           .orElseThrow(
               () ->
                   PlanRefused.noStart(
@@ -187,8 +186,7 @@ final class MavenBuild {
         .min(
             Comparator.comparing(
                     (String module) -> !MAKES_PROGRAM.matcher(pom(files, module)).find())
-                .thenComparing(
-                    module -> Names.likelihood(module.substring(module.lastIndexOf('/') + 1))))
+                .thenComparing(module -> Names.likelihood(SourcePaths.name(module))))
         .orElse("");
   }
 }

@@ -121,7 +121,9 @@ public final class RubyRules implements LanguageRules {
         site.map(RubySite::site),
         site.isPresent() ? Map.of() : environment,
         listening.port(),
-        rails ? healthCheck(files) : Optional.empty(),
+        rails
+            ? files.find("config/routes.rb", HEALTH).map(route -> route.map("/"::concat))
+            : Optional.empty(),
         notes);
   }
 
@@ -216,7 +218,7 @@ public final class RubyRules implements LanguageRules {
     return files
         .atTop()
         .filter(path -> path.endsWith(".rb") && !path.equals("gems.rb"))
-        .filter(path -> SINATRA.matcher(files.text(path).orElse("")).find())
+        .filter(path -> files.contains(path, SINATRA))
         .findFirst();
   }
 
@@ -226,24 +228,11 @@ public final class RubyRules implements LanguageRules {
         .toList();
   }
 
-  private static Optional<Found<String>> healthCheck(SourceFiles files) {
-    var route = HEALTH.matcher(files.text("config/routes.rb").orElse(""));
-    return route.find()
-        ? Optional.of(new Found<>("/" + route.group(1), "config/routes.rb"))
-        : Optional.empty();
-  }
-
   private static Optional<Found<String>> versionFile(SourceFiles files) {
-    var line =
-        Pattern.compile("(?m)^\\s*ruby\\s+(\\S+)").matcher(files.text(".tool-versions").orElse(""));
     return files
         .text(".ruby-version")
         .map(text -> new Found<>(text.strip(), ".ruby-version"))
         .filter(version -> version.value().matches("(?:ruby-)?\\d.*"))
-        .or(
-            () ->
-                line.find()
-                    ? Optional.of(new Found<>(line.group(1), ".tool-versions"))
-                    : Optional.empty());
+        .or(() -> files.find(".tool-versions", Pattern.compile("(?m)^\\s*ruby\\s+(\\S+)")));
   }
 }

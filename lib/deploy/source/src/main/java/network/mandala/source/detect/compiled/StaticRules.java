@@ -87,11 +87,10 @@ public final class StaticRules implements LanguageRules {
   private static Site site(SourceFiles files, String folder, String from) {
     var own = files.in(folder);
     boolean redirects =
-        ALL_TO_PAGE.matcher(files.text(STATICFILE).orElse("")).find()
-            || ALL_TO_PAGE.matcher(own.text("_redirects").orElse("")).find();
+        files.contains(STATICFILE, ALL_TO_PAGE) || own.contains("_redirects", ALL_TO_PAGE);
     boolean onePage =
         own.paths().stream().filter(path -> path.endsWith(".html")).count() == 1
-            && EMPTY_PAGE.matcher(own.text(PAGE).orElse("")).find();
+            && own.contains(PAGE, EMPTY_PAGE);
     return new Site(folder, redirects || onePage, from);
   }
 }

@@ -236,7 +236,7 @@ public final class ComposeMounts {
         && isWithin(source, service.directory.value())
         && (project.files().has(source) || project.files().hasFolder(source))
         && copied().has(inContext(source))
-        && target.endsWith(source.substring(source.lastIndexOf('/') + 1));
+        && target.endsWith(SourcePaths.name(source));
   }
 
   private boolean imageHasAt(String source, String target) {
@@ -244,10 +244,7 @@ public final class ComposeMounts {
     return imageHas(source, target)
         && !project.files().isLeftOut(source)
         && !source.matches(".*\\.env(\\..*)?")
-        && !context
-            .text(".dockerignore")
-            .orElse("")
-            .contains(source.substring(source.lastIndexOf('/') + 1))
+        && !context.text(".dockerignore").orElse("").contains(SourcePaths.name(source))
         && CopiedSource.placeOf(
                 context,
                 DevelopmentSettings.dockerfileOf(project, service)

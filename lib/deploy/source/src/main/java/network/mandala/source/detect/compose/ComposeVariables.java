@@ -63,7 +63,7 @@ record ComposeVariables(ReaderInput input, Facts.Builder found) implements Varia
   @Override
   public Optional<String> exampleOf(String path) {
     var folder = ComposePaths.folderOf(path);
-    var name = path.substring(path.lastIndexOf('/') + 1);
+    var name = SourcePaths.name(path);
     return Stream.of("example", "sample", "template", "dist", "default", "TEMPLATE")
         .flatMap(
             word ->

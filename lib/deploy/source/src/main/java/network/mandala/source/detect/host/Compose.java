@@ -46,12 +46,9 @@ final class Compose {
 
   /** A list holds the words of one command. */
   private static String command(JsonNode command) {
-    if (!command.isArray()) {
-      return command.asText("");
-    }
-    var words = new ArrayList<String>();
-    command.forEach(word -> words.add(word.asText()));
-    return CommandLine.quoted(words);
+    return command.isArray()
+        ? CommandLine.quoted(command.valueStream().map(JsonNode::asText).toList())
+        : command.asText("");
   }
 
   /** A port is written as 3000, 8080:3000, 127.0.0.1:8080:3000/tcp, or as an object. */

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.StreamSupport;
+import java.util.stream.Stream;
 import network.mandala.plan.Found;
 import network.mandala.plan.Process;
 
@@ -28,13 +28,12 @@ final class FactsBuilder {
   /** Several commands are run in turn. */
   static String command(JsonNode node) {
     var commands =
-        (node.isArray() ? StreamSupport.stream(node.spliterator(), false).toList() : List.of(node))
-            .stream()
-                .map(one -> one.isObject() ? one.path("cmd") : one)
-                .filter(JsonNode::isTextual)
-                .map(one -> one.textValue().strip())
-                .filter(one -> !one.isEmpty())
-                .toList();
+        (node.isArray() ? node.valueStream() : Stream.of(node))
+            .map(one -> one.isObject() ? one.path("cmd") : one)
+            .filter(JsonNode::isTextual)
+            .map(one -> one.textValue().strip())
+            .filter(one -> !one.isEmpty())
+            .toList();
     return commands.isEmpty() ? "" : CommandLine.inTurn(commands);
   }
 

@@ -30,9 +30,7 @@ final class Fly {
 
   private static void processes(JsonNode file, JsonNode service, FactsBuilder facts) {
     var commands = new LinkedHashMap<String, String>();
-    file.path("processes")
-        .properties()
-        .forEach(named -> commands.put(named.getKey(), named.getValue().asText("")));
+    file.path("processes").forEachEntry((name, command) -> commands.put(name, command.asText("")));
     if (commands.isEmpty()) {
       // The entrypoint, when there is one, is part of the image that Fly started.
       var command = file.at("/experimental/cmd");

@@ -10,9 +10,7 @@ final class Heroku {
   /** heroku.yml. */
   static HostFacts manifest(JsonNode file, String from) {
     var commands = new LinkedHashMap<String, String>();
-    file.path("run")
-        .properties()
-        .forEach(process -> commands.put(process.getKey(), command(process.getValue())));
+    file.path("run").forEachEntry((name, process) -> commands.put(name, command(process)));
     commands.values().removeIf(String::isEmpty);
     return new FactsBuilder(from)
         .processes(commands)

@@ -39,8 +39,7 @@ public record HostFacts(
     }
     var all = new ArrayList<>(found);
     var first = all.getFirst();
-    String command = CommandLine.before(release.get().value(), first.command());
-    all.set(0, new Process(first.name(), command, first.listens(), first.from()));
+    all.set(0, first.withCommand(CommandLine.before(release.get().value(), first.command())));
     return all;
   }
 

@@ -3,6 +3,7 @@ package network.mandala.source.detect.host;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import network.mandala.plan.Process;
 
 /** The files of Railway and of its two builders, Railpack and Nixpacks. */
@@ -66,14 +67,9 @@ final class Railway {
   }
 
   private static List<String> commands(JsonNode list) {
-    var commands = new ArrayList<String>();
-    list.forEach(
-        one -> {
-          String command = FactsBuilder.command(one);
-          if (!command.isEmpty()) {
-            commands.add(command);
-          }
-        });
-    return commands;
+    return list.valueStream()
+        .map(FactsBuilder::command)
+        .filter(command -> !command.isEmpty())
+        .collect(Collectors.toCollection(ArrayList::new));
   }
 }

@@ -47,9 +47,8 @@ final class Angular {
     folder = SourceText.normalize(folder.isEmpty() ? "dist/" + project.getKey() : folder);
     boolean apart = build.path("builder").asText().endsWith(":application");
     boolean server =
-        options.path("ssr").isObject() || options.path("ssr").asBoolean()
-            ? !options.path("outputMode").asText().equals("static")
-            : false;
+        (options.path("ssr").isObject() || options.path("ssr").asBoolean())
+            && !options.path("outputMode").asText().equals("static");
     return apart && server
         ? Production.server("node " + folder + "/server/server.mjs", FILE, "ng build")
         : Production.pages(

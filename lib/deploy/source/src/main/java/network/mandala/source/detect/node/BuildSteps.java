@@ -104,8 +104,7 @@ record BuildSteps(
 
   List<Step> build() {
     if (request.buildCommand().isPresent()) {
-      var asked = request.buildCommand().get();
-      return asked.value().isBlank() ? List.of() : List.of(Step.build(asked.value(), asked.from()));
+      return request.buildStep().stream().toList();
     }
     var steps = new ArrayList<Step>();
     script(project)

@@ -132,10 +132,7 @@ record Deno(Project project, PlanRequest request) {
 
   private Optional<Step> build(JsonNode tasks, String from) {
     if (request.buildCommand().isPresent()) {
-      return request
-          .buildCommand()
-          .filter(asked -> !asked.value().isBlank())
-          .map(asked -> Step.build(asked.value(), asked.from()));
+      return request.buildStep();
     }
     return task(tasks, "build")
         .map(text -> Step.build("DENO_DIR=" + FOLDER + " deno task build", from));

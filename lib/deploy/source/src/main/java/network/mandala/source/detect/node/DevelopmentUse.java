@@ -55,11 +55,8 @@ final class DevelopmentUse {
         return true;
       }
     }
-    return word(command, "next") && configurationImports(project, development);
-  }
-
-  private static boolean word(String command, String word) {
-    return new CommandLine(command).program().equals(word);
+    return new CommandLine(command).program().equals("next")
+        && configurationImports(project, development);
   }
 
   /** Next.js reads its configuration again when it starts. */

@@ -47,11 +47,8 @@ record FoldersWithPackages(Project project, String text) {
             + "\n"
             + project.json().script("install").orElse("");
     return Pattern.compile(
-            "(?m)^.*\\b"
-                + name
-                + "\\b.*\\b(install|ci|i|yarn)\\b|\\b(install|ci|i)\\b.*\\b"
-                + name
-                + "\\b")
+            "(?m)^.*\\b%1$s\\b.*\\b(install|ci|i|yarn)\\b|\\b(install|ci|i)\\b.*\\b%1$s\\b"
+                .formatted(name))
         .matcher(scripts)
         .find();
   }

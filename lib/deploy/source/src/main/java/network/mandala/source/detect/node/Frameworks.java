@@ -192,7 +192,7 @@ final class Frameworks {
     var files = project.files();
     return files
         .first("wrangler.jsonc", "wrangler.json", "wrangler.toml")
-        .filter(name -> files.text(name).filter(MAIN_OF_WRANGLER.asPredicate()).isPresent())
+        .filter(name -> files.contains(name, MAIN_OF_WRANGLER))
         .filter(name -> !SourceCode.listens(project))
         .map(
             name ->

@@ -1,6 +1,5 @@
 package network.mandala.source.detect.node;
 
-import java.util.ArrayList;
 import java.util.List;
 import network.mandala.plan.Step;
 
@@ -60,7 +59,6 @@ record Installation(PackageManagerChoice chosen, boolean development) {
 
   /** Takes away what only the build needed. */
   List<Step> prune() {
-    var steps = new ArrayList<Step>();
     String command =
         switch (chosen.manager()) {
           case NPM -> "npm prune --omit=dev --ignore-scripts";
@@ -74,9 +72,6 @@ record Installation(PackageManagerChoice chosen, boolean development) {
           case BUN -> "rm -rf node_modules && bun install --production";
           case DENO -> "";
         };
-    if (!command.isEmpty()) {
-      steps.add(Step.prune(command, PackageJson.NAME));
-    }
-    return steps;
+    return command.isEmpty() ? List.of() : List.of(Step.prune(command, PackageJson.NAME));
   }
 }

@@ -6,9 +6,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -47,6 +45,11 @@ record NodeVersion(Found<String> chosen, List<String> notes) {
           "lithium");
 
   private static final Pattern NUMBER = Pattern.compile("(\\d+)(?:\\.(\\d+))?(?:\\.(\\d+))?");
+  private static final Pattern TOOL_VERSIONS = Pattern.compile("(?m)^\\s*node(?:js)?\\s+(\\S+)");
+  private static final Pattern MISE =
+      Pattern.compile(
+          "(?m)^\\s*\"?node(?:js)?\"?\\s*=\\s*(?:\\{\\s*version\\s*=\\s*)?[\\[\\s]*[\"']([^\"']+)");
+
   static final String LOCK_FILE = "package-lock.json";
 
   static NodeVersion of(Project project, PlanRequest request) {
@@ -118,20 +121,15 @@ record NodeVersion(Found<String> chosen, List<String> notes) {
   private static List<Found<String>> wishes(Project project) {
     var files = project.files();
     var wishes = new ArrayList<Found<String>>();
-    var readers =
-        Map.<String, Function<String, Optional<String>>>of(
-            ".nvmrc", NodeVersion::firstLine,
-            ".node-version", NodeVersion::firstLine,
-            ".tool-versions", text -> match(text, "(?m)^\\s*node(?:js)?\\s+(\\S+)"),
-            "mise.toml", NodeVersion::tool,
-            ".mise.toml", NodeVersion::tool);
-    for (String name :
-        List.of(".nvmrc", ".node-version", ".tool-versions", "mise.toml", ".mise.toml")) {
+    for (String name : List.of(".nvmrc", ".node-version")) {
       files
           .text(name)
-          .flatMap(readers.get(name))
+          .flatMap(NodeVersion::firstLine)
           .ifPresent(text -> wishes.add(new Found<>(text, name)));
     }
+    files.find(".tool-versions", TOOL_VERSIONS).ifPresent(wishes::add);
+    files.find("mise.toml", MISE).ifPresent(wishes::add);
+    files.find(".mise.toml", MISE).ifPresent(wishes::add);
     for (String field : List.of("volta", "engines")) {
       project
           .json()
@@ -146,17 +144,6 @@ record NodeVersion(Found<String> chosen, List<String> notes) {
         .map(line -> line.replaceFirst("#.*", "").strip())
         .filter(line -> !line.isEmpty())
         .findFirst();
-  }
-
-  private static Optional<String> tool(String text) {
-    return match(
-        text,
-        "(?m)^\\s*\"?node(?:js)?\"?\\s*=\\s*(?:\\{\\s*version\\s*=\\s*)?[\\[\\s]*[\"']([^\"']+)");
-  }
-
-  private static Optional<String> match(String text, String pattern) {
-    Matcher found = Pattern.compile(pattern).matcher(text);
-    return found.find() ? Optional.of(found.group(1)) : Optional.empty();
   }
 
   private static NodeVersion choose(Found<String> wish) {

@@ -141,29 +141,19 @@ record PackageManagerChoice(
 
   private static String usualVersion(SourceFiles files, PackageManager manager) {
     return switch (manager) {
-      case NPM -> "";
-      case YARN -> USUAL_YARN;
-      case YARN_BERRY -> {
-        Matcher path = YARN_PATH.matcher(files.text(".yarnrc.yml").orElse(""));
-        yield path.find() ? path.group(1) : USUAL_BERRY;
-      }
+      case YARN_BERRY -> files.find(".yarnrc.yml", YARN_PATH).map(Found::value).orElse(USUAL_BERRY);
       case PNPM -> pnpmVersion(files);
-      case BUN -> USUAL_BUN;
-      case DENO -> USUAL_DENO;
+      case NPM, YARN, BUN, DENO -> usual(manager).version();
     };
   }
 
   private static String pnpmVersion(SourceFiles files) {
     String usual = pnpmOfFiles(files);
     // It ends when package.json names another one.
-    return PackageJson.read(files)
-        .text("engines", "pnpm")
-        .map(
-            range ->
-                Stream.concat(Stream.of(usual), ALL_PNPM.stream())
-                    .filter(version -> isIn(version, range))
-                    .findFirst()
-                    .orElse(usual))
+    var range = PackageJson.read(files).text("engines", "pnpm");
+    return Stream.concat(Stream.of(usual), ALL_PNPM.stream())
+        .filter(version -> range.isEmpty() || isIn(version, range.get()))
+        .findFirst()
         .orElse(usual);
   }
 
@@ -177,16 +167,13 @@ record PackageManagerChoice(
 
   /** Each format of its lock file is read by one major version. */
   private static String pnpmOfFiles(SourceFiles files) {
-    Matcher format = LOCK_VERSION.matcher(files.text("pnpm-lock.yaml").orElse(""));
-    if (format.find()) {
-      switch (format.group(1)) {
-        case "5":
-          // Version 6, which wrote the older ones, does not run with today's Node.js.
-          return "7.33.7";
-        case "6":
-          return "8.15.9";
-        default:
-      }
+    var format = files.find("pnpm-lock.yaml", LOCK_VERSION).map(Found::value).orElse("");
+    if (format.equals("5")) {
+      // Version 6, which wrote the older ones, does not run with today's Node.js.
+      return "7.33.7";
+    }
+    if (format.equals("6")) {
+      return "8.15.9";
     }
     // Before version 10 a file without packages was an error.
     boolean onlySettings =

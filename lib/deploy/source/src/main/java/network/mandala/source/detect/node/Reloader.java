@@ -1,5 +1,7 @@
 package network.mandala.source.detect.node;
 
+import static java.util.function.Predicate.not;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +56,9 @@ final class Reloader {
         switch (name) {
           case "tsx" ->
               arguments.remove("watch")
-                  ? "tsx " + join(withoutFlags(arguments, List.of("--clear-screen=false")))
+                  ? "tsx "
+                      + join(
+                          arguments.stream().filter(not("--clear-screen=false"::equals)).toList())
                   : "";
           case "node", "bun" -> {
             var kept =
@@ -108,10 +112,6 @@ final class Reloader {
           .orElse("");
     }
     return kept.size() == 1 ? FileRunner.command(project, kept.getFirst()) : "node " + join(kept);
-  }
-
-  private static List<String> withoutFlags(List<String> words, List<String> flags) {
-    return words.stream().filter(word -> !flags.contains(word)).toList();
   }
 
   private static String join(List<String> words) {

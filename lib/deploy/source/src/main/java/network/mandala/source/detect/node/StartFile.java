@@ -87,8 +87,7 @@ final class StartFile {
         files
             .atTop()
             .filter(file -> CODE.matcher(file).matches() && !ASIDE.matcher(file).matches())
-            .filter(
-                file -> files.text(file).filter(text -> SERVER.matcher(text).find()).isPresent())
+            .filter(file -> files.contains(file, SERVER))
             .toList();
     return fitting.size() == 1
         ? Optional.of(new Found<>(fitting.getFirst(), fitting.getFirst()))

@@ -22,7 +22,7 @@ record Call(String target, String arguments) {
   /** The text of an argument that is given by name. */
   Optional<String> argument(String name) {
     var beginning = Pattern.compile("(?s)" + name + "\\s*=(?!=)\\s*(.*)");
-    return split().stream()
+    return splitAtTop(arguments).stream()
         .map(beginning::matcher)
         .filter(java.util.regex.Matcher::matches)
         .map(found -> found.group(1).strip())
@@ -31,7 +31,7 @@ record Call(String target, String arguments) {
 
   /** The text of an argument that is given by its place, from 0. */
   Optional<String> argument(int place) {
-    var all = split();
+    var all = splitAtTop(arguments);
     return place < all.size() && all.stream().limit(place + 1L).noneMatch(Call::isNamed)
         ? Optional.of(all.get(place))
         : Optional.empty();
@@ -39,10 +39,6 @@ record Call(String target, String arguments) {
 
   private static boolean isNamed(String argument) {
     return NAMED.matcher(argument).matches();
-  }
-
-  private List<String> split() {
-    return splitAtTop(arguments);
   }
 
   /** Parts between commas that stand in no parentheses and in no string. */

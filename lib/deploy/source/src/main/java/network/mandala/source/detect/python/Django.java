@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.plan.Step;
 import network.mandala.source.SourceFiles;
+import network.mandala.source.SourcePaths;
 import network.mandala.text.ShellWords;
 
 /** Programs with a manage.py. */
@@ -38,7 +40,7 @@ final class Django {
 
   private Django(SourceFiles all, PythonFiles files, String manage) {
     this.files = files;
-    this.folder = PythonFiles.folder(manage);
+    this.folder = SourcePaths.folder(manage);
     this.settings =
         all.paths().stream()
             .filter(path -> path.startsWith(folder) && SETTINGS_FILE.matcher(path).matches())
@@ -201,14 +203,12 @@ final class Django {
         .map(found -> found.group(1) == null ? found.group(2) : found.group(1))
         .filter(name -> !secrets.contains(name))
         .ifPresent(secrets::add);
-    var command = new StringBuilder();
-    secrets.forEach(name -> command.append(name).append("=only-for-the-build "));
-    command
-        .append("python ")
-        .append(folder.isEmpty() ? "" : folder + "/")
-        .append("manage.py collectstatic --noinput")
-        .append(
-            " || echo 'The static files could not be collected. The build goes on without them.'");
-    return List.of(Step.build(command.toString(), "manage.py"));
+    var variables =
+        secrets.stream().map(name -> name + "=only-for-the-build ").collect(Collectors.joining());
+    var command =
+        "%spython %smanage.py collectstatic --noinput || echo 'The static files could not be collected. The build goes on without them.'";
+    return List.of(
+        Step.build(
+            command.formatted(variables, folder.isEmpty() ? "" : folder + "/"), "manage.py"));
   }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import network.mandala.plan.Found;
 
 /** A command that a person or a file names. */
@@ -72,12 +73,8 @@ final class GivenCommand {
       return Optional.of(found.group("path").replaceFirst("^\\./", "")).filter(files::has);
     }
     String path = found.group("module").replace('.', '/');
-    return List.of(
-            path + ".py",
-            path + "/__main__.py",
-            "src/" + path + ".py",
-            "src/" + path + "/__main__.py")
-        .stream()
+    return Stream.of("", "src/")
+        .flatMap(root -> Stream.of(root + path + ".py", root + path + "/__main__.py"))
         .filter(files::has)
         .findFirst();
   }

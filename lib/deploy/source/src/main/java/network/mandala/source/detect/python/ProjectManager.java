@@ -20,14 +20,8 @@ final class ProjectManager {
 
   /** Tries what the lock says; when it does not fit any more, the newest versions that do. */
   private static String orNewer(String locked, String lock, String project, String otherwise) {
-    return locked
-        + " || { echo '"
-        + lock
-        + " does not fit "
-        + project
-        + ": newer versions may be installed now.'; "
-        + otherwise
-        + "; }";
+    return "%s || { echo '%s does not fit %s: newer versions may be installed now.'; %s; }"
+        .formatted(locked, lock, project, otherwise);
   }
 
   static Installation uv(JsonNode project) {

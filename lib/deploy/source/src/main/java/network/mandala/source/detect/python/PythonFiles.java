@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import network.mandala.source.SourceFiles;
+import network.mandala.source.SourcePaths;
 
 /** The files of Python in a folder, and which of them import which. */
 final class PythonFiles {
@@ -116,13 +117,14 @@ final class PythonFiles {
         .filter(root -> hasName(path, root))
         .min(Comparator.comparingLong(root -> missing(all, root, path)))
         .map(root -> new Module(root, name(path, root)))
-        .orElseGet(() -> new Module(folder(path), name(path, folder(path))));
+        .orElseGet(
+            () -> new Module(SourcePaths.folder(path), name(path, SourcePaths.folder(path))));
   }
 
   /** Whether a file finds what it imports when it is started by its path. */
   boolean runsByPath(String path) {
     var all = withImports(file(path));
-    String own = folder(path);
+    String own = SourcePaths.folder(path);
     return missing(all, own, path) <= missing(all, module(path).root(), path);
   }
 
@@ -137,7 +139,7 @@ final class PythonFiles {
             .filter(top -> !isAt(root, top) && roots.stream().anyMatch(other -> isAt(other, top)))
             .count();
     // "from . import x" needs a package around the file.
-    boolean inPackage = !folder(path).equals(root);
+    boolean inPackage = !SourcePaths.folder(path).equals(root);
     return missing
         + (inPackage || file(path).imports().stream().noneMatch(one -> one.dots() > 0) ? 0 : 1);
   }
@@ -175,15 +177,10 @@ final class PythonFiles {
     return module.endsWith(".__init__") ? module.substring(0, module.length() - 9) : module;
   }
 
-  static String folder(String path) {
-    int slash = path.lastIndexOf('/');
-    return slash < 0 ? "" : path.substring(0, slash);
-  }
-
   private static String above(String path, int dots) {
-    String folder = folder(path);
+    String folder = SourcePaths.folder(path);
     for (int i = 1; i < dots; i++) {
-      folder = folder(folder);
+      folder = SourcePaths.folder(folder);
     }
     return folder;
   }

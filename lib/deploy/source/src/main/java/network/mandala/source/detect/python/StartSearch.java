@@ -14,6 +14,7 @@ import network.mandala.plan.Found;
 import network.mandala.plan.PlanRefused;
 import network.mandala.plan.Process;
 import network.mandala.source.SourceFiles;
+import network.mandala.source.SourcePaths;
 
 /** Finds what starts a program. */
 final class StartSearch {
@@ -88,7 +89,7 @@ final class StartSearch {
     Stream<String> packages =
         files.paths().stream()
             .filter(path -> path.matches("(src/)?[^/]+/__(init|main)__\\.py"))
-            .map(PythonFiles::folder);
+            .map(SourcePaths::folder);
     Stream.concat(Stream.of("", "src", "app", "api"), packages)
         .map(folder -> folder.isEmpty() ? "" : folder + "/")
         .forEach(
@@ -304,14 +305,9 @@ final class StartSearch {
   private static Optional<Start> startOfScript(SourceFiles all, PythonFiles files) {
     JsonNode project = Toml.read(all, "pyproject.toml");
     Map<String, String> scripts = new LinkedHashMap<>();
-    List.of(
-            project.path("project").path("scripts"),
-            project.path("tool").path("poetry").path("scripts"))
-        .forEach(
-            table ->
-                table
-                    .properties()
-                    .forEach(one -> scripts.put(one.getKey(), one.getValue().asText())));
+    for (var table : List.of("/project/scripts", "/tool/poetry/scripts")) {
+      project.at(table).forEachEntry((name, target) -> scripts.put(name, target.asText()));
+    }
     Optional<String> name =
         scripts.size() == 1
             ? scripts.keySet().stream().findFirst()
@@ -330,9 +326,8 @@ final class StartSearch {
 
   private static Optional<PythonFile> fileOfScript(String target, PythonFiles files) {
     String path = target.split(":", 2)[0].strip().replace('.', '/');
-    return List.of("", "src/").stream()
-        .flatMap(
-            root -> List.of(path + ".py", path + "/__init__.py").stream().map(end -> root + end))
+    return Stream.of("", "src/")
+        .flatMap(root -> Stream.of(root + path + ".py", root + path + "/__init__.py"))
         .filter(files::has)
         .map(files::file)
         .findFirst();

@@ -37,11 +37,8 @@ final class Starting {
     var variable = listening.port().variable().filter(name -> !name.equals("PORT"));
     if (variable.isPresent()) {
       command =
-          "export "
-              + variable.get()
-              + "=$PORT; "
-              + (command.startsWith("export") ? "" : "exec ")
-              + command;
+          "export %s=$PORT; %s%s"
+              .formatted(variable.get(), command.startsWith("export") ? "" : "exec ", command);
     }
     var start = Start.of(command, file.path()).at(fixed(listening.port(), listening.file().path()));
     return Optional.of(

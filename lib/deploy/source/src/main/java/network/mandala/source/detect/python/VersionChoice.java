@@ -38,7 +38,7 @@ record VersionChoice(Found<String> version, List<String> notes) {
     return Stream.<Supplier<Optional<VersionChoice>>>of(
             () -> firstLine(files, ".python-version").flatMap(VersionChoice::exact),
             () -> firstLine(files, "runtime.txt").flatMap(VersionChoice::exact),
-            () -> toolVersions(files).flatMap(VersionChoice::exact),
+            () -> files.find(".tool-versions", TOOL_VERSIONS).flatMap(VersionChoice::exact),
             () -> mise(files).flatMap(VersionChoice::exact),
             () -> pipfile(files).flatMap(VersionChoice::exact),
             () -> Space.of(files).flatMap(Space::pythonVersion).flatMap(VersionChoice::exact),
@@ -72,14 +72,6 @@ record VersionChoice(Found<String> version, List<String> notes) {
         .map(line -> new Found<>(line, path));
   }
 
-  private static Optional<Found<String>> toolVersions(SourceFiles files) {
-    return files
-        .text(".tool-versions")
-        .map(TOOL_VERSIONS::matcher)
-        .filter(Matcher::find)
-        .map(line -> new Found<>(line.group(1), ".tool-versions"));
-  }
-
   private static Optional<Found<String>> mise(SourceFiles files) {
     return files
         .first("mise.toml", ".mise.toml", ".config/mise.toml", "mise/config.toml")
@@ -104,12 +96,8 @@ record VersionChoice(Found<String> version, List<String> notes) {
 
   private static Optional<Found<String>> allowed(SourceFiles files) {
     JsonNode project = Toml.read(files, "pyproject.toml");
-    return text(project.path("project").path("requires-python"), "pyproject.toml")
-        .or(
-            () ->
-                text(
-                    project.path("tool").path("poetry").path("dependencies").path("python"),
-                    "pyproject.toml"));
+    return text(project.at("/project/requires-python"), "pyproject.toml")
+        .or(() -> text(project.at("/tool/poetry/dependencies/python"), "pyproject.toml"));
   }
 
   private static VersionChoice newest(Found<String> wanted) {
@@ -159,12 +147,7 @@ record VersionChoice(Found<String> version, List<String> notes) {
     return new VersionChoice(
         new Found<>(version, wanted.from()),
         List.of(
-            "There is no image of Python "
-                + wanted.value()
-                + ", which "
-                + wanted.from()
-                + " asks for: "
-                + version
-                + " is used."));
+            "There is no image of Python %s, which %s asks for: %s is used."
+                .formatted(wanted.value(), wanted.from(), version)));
   }
 }

@@ -31,12 +31,8 @@ enum WebServer {
   /** Nothing happens when a dependency of the program has brought it. */
   Step installation() {
     return Step.install(
-        "python -c 'import "
-            + packageName
-            + "' 2>/dev/null || pip install "
-            + packageName
-            + "=="
-            + version,
+        "python -c 'import %1$s' 2>/dev/null || pip install %1$s==%2$s"
+            .formatted(packageName, version),
         "the web server " + packageName);
   }
 }

@@ -157,7 +157,7 @@ public record ImageChoice(Application application, Constraints constraints) {
     return StartObstacles.in(
                 application.filesOf(service), ServiceBuilds.start(application, service, image))
             .isEmpty()
-        || application.files().text(path).filter(OTHER_USER.asPredicate()).isPresent();
+        || application.files().contains(path, OTHER_USER);
   }
 
   /** Another Dockerfile makes the same program if it has the same ports and volumes. */

@@ -51,8 +51,7 @@ public final class ServiceAddresses {
                 .filter(_ -> value.origin() != Origin.STATED)
                 .ifPresent(address -> found.put(name, Found.guessed(address, value.from()))));
     // Auth.js trusts no Host header in production.
-    if (main.isBuilt()
-        && source.filesOf(main).text("package.json").filter(AUTH_JS.asPredicate()).isPresent()) {
+    if (main.isBuilt() && source.filesOf(main).contains("package.json", AUTH_JS)) {
       Map.of("NEXTAUTH_URL", Facts.reference("MANDALA_ORIGIN"), "AUTH_TRUST_HOST", "true")
           .forEach(
               (name, value) -> {

@@ -130,10 +130,7 @@ public final class Volumes {
         // A volume would hide later versions of what the source has there.
         .filter(
             folder ->
-                context
-                    .in(folder.value().substring(folder.value().lastIndexOf('/') + 1))
-                    .paths()
-                    .stream()
+                context.in(SourcePaths.name(folder.value())).paths().stream()
                     .allMatch(file -> file.matches("\\..*|.*\\.(db|sqlite3?)(-\\w+)?")))
         .limit(MOST_FOLDERS)
         .forEach(

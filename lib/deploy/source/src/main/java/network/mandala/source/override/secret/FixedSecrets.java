@@ -104,8 +104,7 @@ public final class FixedSecrets {
 
   private static Optional<String> inDocuments(Application application) {
     return InstallGuides.documents(application).stream()
-        .filter(
-            path -> application.files().text(path).filter(DEFAULT_LOGIN.asPredicate()).isPresent())
+        .filter(path -> application.files().contains(path, DEFAULT_LOGIN))
         .findFirst();
   }
 
