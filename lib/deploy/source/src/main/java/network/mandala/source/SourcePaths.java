@@ -28,4 +28,9 @@ public final class SourcePaths {
   public static String folder(String path) {
     return path.substring(0, Math.max(0, path.lastIndexOf('/')));
   }
+
+  /** Resolves a path of an image, which may be absolute. The result has no slash at its start. */
+  public static String within(String folder, String path) {
+    return resolve(path.startsWith("/") ? "" : folder, path);
+  }
 }

@@ -178,15 +178,11 @@ final class SavedEntries {
             .filter(SavedEntries::isPrivateFile)
             .sorted(Comparator.comparing(String::length))
             .limit(MOST_DOTENV_FILES)
-            .flatMap(path -> valuesIn(application, path));
+            .flatMap(path -> application.dotenv(path, _ -> {}).values().stream());
     return Stream.concat(ofDotenv, read.ofEnvFiles().stream().map(Map.Entry::getValue))
         .filter(value -> value.length() >= SHORTEST_PRIVATE_VALUE)
         .map(value -> TextNode.valueOf(value).toString().replaceAll("^\"|\"$", ""))
         .collect(Collectors.toSet());
-  }
-
-  private static Stream<String> valuesIn(Application application, String path) {
-    return application.dotenv(path, _ -> {}).values().stream();
   }
 
   private static boolean isPrivateFile(String path) {

@@ -217,9 +217,7 @@ record DataChecks(
                 Engine.ofUrl(url.value().group(1))
                     .filter(engine -> !(keepsSqlite && engine.isSql()))
                     .filter(engine -> given.names().noneMatch(engine::isAddress))
-                    .filter(
-                        engine ->
-                            facts.databases().stream().noneMatch(one -> one.engine() == engine))
+                    .filter(engine -> !facts.hasDatabase(engine))
                     .ifPresent(engine -> expected.putIfAbsent(engine, url.from())));
     expected.forEach(
         (engine, path) ->
@@ -296,7 +294,7 @@ record DataChecks(
   }
 
   private boolean isReached(ServiceFacts service, Engine engine) {
-    return facts.databases().stream().anyMatch(database -> database.engine() == engine)
+    return facts.hasDatabase(engine)
         || application.given().names().anyMatch(engine::isAddress)
         || service.environment().keySet().stream()
             .filter(engine::isAddress)

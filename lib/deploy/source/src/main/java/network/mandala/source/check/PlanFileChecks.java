@@ -122,14 +122,12 @@ public final class PlanFileChecks {
     }
     return Optional.of(
         Notice.note(
-            "%s overrules the source in %s%s. Remove a line to follow the source again."
-                .formatted(
-                    file.path(),
-                    String.join(
-                        ", ", differences.subList(0, Math.min(MOST_NAMED, differences.size()))),
-                    differences.size() > MOST_NAMED
-                        ? " and %d more".formatted(differences.size() - MOST_NAMED)
-                        : "")));
+            "%s overrules the source in %s%s. Remove a line to follow the source again.",
+            file.path(),
+            String.join(", ", differences.subList(0, Math.min(MOST_NAMED, differences.size()))),
+            differences.size() > MOST_NAMED
+                ? " and %d more".formatted(differences.size() - MOST_NAMED)
+                : ""));
   }
 
   /** A variable's value may be private, so only the others are shown. */

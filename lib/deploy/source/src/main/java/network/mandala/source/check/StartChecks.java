@@ -76,7 +76,7 @@ record StartChecks(Application application, Facts facts, Facts.Builder result) {
             .filter(file -> ("/" + file).endsWith("/" + name))
             .filter(file -> BuildGaps.pushed(application, service, file).findAny().isPresent())
             .toList();
-    var wanted = "/" + SourcePaths.resolve(path.startsWith("/") ? "" : dockerfile.home(), path);
+    var wanted = "/" + SourcePaths.within(dockerfile.home(), path);
     return service.pod().value().toString().contains(name)
         || (!dockerfile.image().start().contains(path)
             && service.volumes().values().stream()

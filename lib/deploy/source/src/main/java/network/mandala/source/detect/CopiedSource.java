@@ -48,24 +48,20 @@ public record CopiedSource(List<String> paths) {
         home = "";
         place = Optional.empty();
       } else if (instruction.equals("WORKDIR")) {
-        home = within(home, words.getLast());
+        home = SourcePaths.within(home, words.getLast());
       } else if (instruction.matches("COPY|ADD") && !line.contains("--from")) {
-        var to = within(home, words.getLast());
+        var to = SourcePaths.within(home, words.getLast());
         for (var word : words.subList(1, words.size() - 1)) {
           var from = SourcePaths.resolve("", word);
           if (from.equals(path) && context.has(path) && words.getLast().matches(".*[/.]")) {
-            place = Optional.of(within(to, SourcePaths.name(path)));
+            place = Optional.of(SourcePaths.within(to, SourcePaths.name(path)));
           } else if (from.isEmpty() || (path + "/").startsWith(from + "/")) {
-            place = Optional.of(within(to, "./" + path.substring(from.length())));
+            place = Optional.of(SourcePaths.within(to, "./" + path.substring(from.length())));
           }
         }
       }
     }
     return place.map(found -> "/" + found);
-  }
-
-  private static String within(String folder, String path) {
-    return SourcePaths.resolve(path.startsWith("/") ? "" : folder, path);
   }
 
   public static boolean isCode(String file) {

@@ -50,6 +50,14 @@ public record Facts(
     return withServices(services.stream().map(change).toList());
   }
 
+  public Facts editServices(Consumer<ServiceFacts.Builder> change) {
+    return mapServices(service -> service.with(change));
+  }
+
+  public boolean hasDatabase(Engine engine) {
+    return databases.stream().anyMatch(database -> database.engine() == engine);
+  }
+
   public Facts withMain(Consumer<ServiceFacts.Builder> change) {
     return mapServices(service -> service.isMain() ? service.with(change) : service);
   }

@@ -112,17 +112,18 @@ public record Overrides(Application application, Constraints constraints) {
     var facts = expected.addDatabaseOfParts(expected.add(named));
     facts = ServiceAddresses.setOwn(application, facts);
     facts = StatedServices.applyOptions(application, facts);
-    facts = DatabaseWiring.applyStated(application, facts);
+    facts = StatedServices.applyDatabases(application, facts);
     facts = DatabaseWiring.connectAll(application, facts, constraints);
     return ServiceAddresses.connect(facts);
   }
 
   /** Afterward each built service has its build plan. Databases decide where migrations run. */
   private Facts planBuilds(Facts connected) {
-    var facts = ServiceBuilds.moveMigrations(application, connected);
-    facts = new ImageChoice(application, constraints).choose(facts);
-    new ImageChoice(application, constraints).requireSameChoices(facts);
-    return ServiceBuilds.plan(application, constraints, facts);
+    var builds = new ServiceBuilds(application, constraints);
+    var images = new ImageChoice(application, constraints);
+    var facts = images.choose(builds.moveMigrations(connected));
+    images.requireSameChoices(facts);
+    return builds.plan(facts);
   }
 
   /** Afterward volumes, memory and ports are known, and the plan file has had the last word. */

@@ -6,11 +6,13 @@ import java.util.List;
 import java.util.stream.Stream;
 import network.mandala.plan.AgentFields;
 import network.mandala.plan.ApplicationPlan;
+import network.mandala.plan.Found;
 import network.mandala.plan.Notice;
 import network.mandala.plan.PlanRefused;
 import network.mandala.source.detect.Constraints;
 import network.mandala.source.detect.Engine;
 import network.mandala.source.detect.Facts;
+import network.mandala.source.detect.ServiceFacts;
 import network.mandala.source.detect.compose.InstallGuides;
 import network.mandala.source.detect.description.Description;
 import network.mandala.source.detect.variable.ExampleVariables;
@@ -20,34 +22,33 @@ import network.mandala.source.override.stated.StatedVariables;
 
 /** Holds an application to the example that it has served by, when its documents are edited. */
 public record ServedGuide(Application application, Constraints constraints) {
+  /** Chooses the way to run the application that is nearest to the deployed one. */
+  Facts choose(Description description) {
+    var way =
+        description.isDocument()
+            ? check(Collections.min(description.ways(), Comparator.comparingLong(this::distance)))
+            : description.ways().getFirst();
+    return way.withNotices(description.leftOut());
+  }
+
   /** Counts what an example would change. It is zero before the application has served. */
   private long distance(Facts shown) {
-    return variables(shown).filter(this::isNew).count() + dropped(shown).count();
+    return added(shown).count() + dropped(shown).count();
   }
 
   /** Returns the deployed databases that neither this example nor anything else asks for. */
   private Stream<Engine> dropped(Facts shown) {
     return Stream.of(Engine.values())
-        .filter(
-            engine ->
-                constraints.served()
-                    && constraints.databases().contains(engine)
-                    && !isStated(engine))
-        .filter(
-            engine -> shown.databases().stream().noneMatch(database -> database.engine() == engine))
-        .filter(
-            engine ->
-                shown.services().stream()
-                    .flatMap(
-                        service ->
-                            ExampleVariables.read(application, service)
-                                .variables()
-                                .values()
-                                .stream())
-                    .noneMatch(
-                        found ->
-                            found.value() instanceof ExampleVariables.DatabaseUrl url
-                                && url.engine() == engine));
+        .filter(engine -> constraints.served() && constraints.databases().contains(engine))
+        .filter(engine -> !isStated(engine) && !shown.hasDatabase(engine))
+        .filter(engine -> shown.services().stream().noneMatch(service -> expects(service, engine)));
+  }
+
+  private boolean expects(ServiceFacts service, Engine engine) {
+    return ExampleVariables.read(application, service).variables().values().stream()
+        .map(Found::value)
+        .anyMatch(
+            value -> value instanceof ExampleVariables.DatabaseUrl url && url.engine() == engine);
   }
 
   private boolean isStated(Engine engine) {
@@ -79,7 +80,7 @@ public record ServedGuide(Application application, Constraints constraints) {
                     "%s no longer shows the %s database, so the program may not find its data."
                         .formatted(path, engine.word()),
                     "Restore the earlier example, or state the database and its variable in mandala-app.yaml."));
-    var added = variables(shown).filter(this::isNew).toList();
+    var added = added(shown).toList();
     if (!added.isEmpty()) {
       result.warn(
           "%s sets variables that %s has served without: %s."
@@ -135,40 +136,21 @@ public record ServedGuide(Application application, Constraints constraints) {
         .filter(name -> !given.gives(name) && !constraints.generated().contains(name));
   }
 
-  /**
-   * Returns those of the main service that would reach its Agent, and none before it has served.
-   */
-  private Stream<String> variables(Facts shown) {
-    var given = application.given();
+  /** Returns the variables that the main service would get, and that it has served without. */
+  private Stream<String> added(Facts shown) {
     return shown.services().stream()
-        .filter(
-            service ->
-                constraints.served()
-                    && constraints.earlier() != null
-                    && service.name().equals(constraints.mainService()))
+        .filter(service -> service.name().equals(constraints.mainService()))
         .flatMap(
             service ->
                 service.environment().keySet().stream()
                     .filter(name -> !StatedVariables.of(application, shown, service).decides(name)))
-        .filter(name -> !name.equals("PORT") && !given.gives(name));
+        .filter(name -> !name.equals("PORT") && !application.given().gives(name) && isNew(name));
   }
 
   /** The owner of a database has its standard variables without a line in its spec. */
   private boolean isNew(String name) {
     return constraints.ranWithout(application.name(), name)
-        && Stream.of(Engine.values())
-            .noneMatch(
-                engine ->
-                    constraints.databases().contains(engine)
-                        && engine.standardNames().contains(name));
-  }
-
-  /** Chooses the way to run the application that is nearest to the deployed one. */
-  Facts choose(Description description) {
-    var way =
-        description.isDocument()
-            ? check(Collections.min(description.ways(), Comparator.comparingLong(this::distance)))
-            : description.ways().getFirst();
-    return way.withNotices(description.leftOut());
+        && constraints.databases().stream()
+            .noneMatch(engine -> engine.standardNames().contains(name));
   }
 }

@@ -27,9 +27,8 @@ public final class DatabaseWiring {
     for (var database : facts.databases()) {
       result = add(application, result, database, constraints);
     }
-    return result.mapServices(
-        service ->
-            service.with(edit -> edit.environment.values().removeIf(DatabaseWiring::leadsNowhere)));
+    return result.editServices(
+        edit -> edit.environment.values().removeIf(DatabaseWiring::leadsNowhere));
   }
 
   /** It led to a database that was not added. */
@@ -128,24 +127,6 @@ public final class DatabaseWiring {
         || facts.services().stream()
             .anyMatch(
                 service -> Engine.ofUrl(service.variable(name)).filter(engine::equals).isPresent());
-  }
-
-  /** Adds and removes the databases that the plan file names. */
-  public static Facts applyStated(Application application, Facts facts) {
-    var result = facts.toBuilder();
-    var stated = application.stated().entries("databases");
-    for (var engine : Engine.values()) {
-      var wanted = stated.get(engine.word());
-      if (wanted == null) {
-        continue;
-      }
-      if (wanted.value().asBoolean()) {
-        result.addDatabase(wanted.with(engine));
-      } else if (!application.options().databases().contains(engine.word())) {
-        result.databases.removeIf(database -> database.engine() == engine);
-      }
-    }
-    return result.build();
   }
 
   /** Whether the person wants it, even if they give an address too. */

@@ -112,13 +112,12 @@ record LanguageBuild(
       return;
     } else if (request.command().isPresent()) {
       notices.add(
-          Notice.note(
-              "Left out: the migration '%s'. Run it with {RELEASE}.".formatted(migration.value())));
+          Notice.note("Left out: the migration '%s'. Run it with {RELEASE}.", migration.value()));
     } else {
       notices.add(
           Notice.note(
-              "No database server is known, so each pod runs '%s' before it starts. {RELEASE} changes that."
-                  .formatted(migration.value())));
+              "No database server is known, so each pod runs '%s' before it starts. {RELEASE} changes that.",
+              migration.value()));
       edit.beforeStart = migration;
     }
   }
@@ -152,8 +151,7 @@ record LanguageBuild(
     var builder = edit.buildPlan.packageManager().orElseThrow();
     notices.add(
         Notice.note(
-            "PHP with packages is built by %s. {BUILDER} names another builder."
-                .formatted(builder.value())));
+            "PHP with packages is built by %s. {BUILDER} names another builder.", builder.value()));
     PhpRules.commandAtBuilder(files())
         .filter(_ -> edit.command.value().isEmpty())
         .ifPresent(command -> edit.command = Found.guessed(command, builder.from()));

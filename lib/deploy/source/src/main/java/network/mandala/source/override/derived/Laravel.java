@@ -1,6 +1,5 @@
 package network.mandala.source.override.derived;
 
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.mandala.plan.Found;
@@ -20,10 +19,8 @@ public final class Laravel {
   static String usualDatabase(SourceFiles files) {
     return files
         .first("config/database.php", "app/Config/database.php")
-        .flatMap(files::text)
-        .map(CONNECTION::matcher)
-        .filter(Matcher::find)
-        .map(found -> found.group(1))
+        .flatMap(path -> files.find(path, CONNECTION))
+        .map(Found::value)
         .orElse("");
   }
 

@@ -68,18 +68,14 @@ public final class ServiceAddresses {
    */
   public static Facts connect(Facts facts) {
     var all = facts.services();
-    return facts.mapServices(
-        service ->
-            service.with(
-                edit -> {
-                  all.forEach(caller -> addCalledPorts(edit, caller));
-                  all.forEach(other -> connect(edit, other));
-                  edit.rewriteVariables(
-                      (name, value) ->
-                          name.endsWith("ALLOWED_HOSTS") && value.contains("localhost")
-                              ? "*"
-                              : value);
-                }));
+    return facts.editServices(
+        edit -> {
+          all.forEach(caller -> addCalledPorts(edit, caller));
+          all.forEach(other -> connect(edit, other));
+          edit.rewriteVariables(
+              (name, value) ->
+                  name.endsWith("ALLOWED_HOSTS") && value.contains("localhost") ? "*" : value);
+        });
   }
 
   /** A service listens where others call it. */

@@ -27,22 +27,20 @@ import network.mandala.source.override.stated.StatedServices;
 import network.mandala.source.planfile.ServiceKey;
 
 /** Plans how each service is built and started, and adds the main program's further processes. */
-public final class ServiceBuilds {
+public record ServiceBuilds(Application application, Constraints constraints) {
   private static final List<String> BUILD_SCRIPTS = List.of("prebuild", "build", "postbuild");
 
-  private ServiceBuilds() {}
-
-  public static Facts plan(Application application, Constraints constraints, Facts facts) {
+  public Facts plan(Facts facts) {
     var result = facts.toBuilder();
     var main = facts.main();
     var database = DatabaseServer.of(application, facts);
 
     var request = StatedBuild.ofMain(application, main);
-    var first = plan(application, constraints, main, request, database);
+    var first = plan(main, request, database);
     result.notices.addAll(first.notices());
     if (facts.services().stream()
         .allMatch(service -> service.isMain() || service.role() == ServiceFacts.Role.ADDED)) {
-      processes(application, first).stream()
+      processes(first).stream()
           .filter(
               process ->
                   facts.services().stream()
@@ -67,8 +65,6 @@ public final class ServiceBuilds {
                   : service.isBuiltLike(main) ? application.request() : PlanRequest.NONE;
           var planned =
               plan(
-                  application,
-                  constraints,
                   service,
                   StatedBuild.ofOther(application, service, forOthers(inherited)),
                   database);
@@ -78,12 +74,7 @@ public final class ServiceBuilds {
     return result.build();
   }
 
-  private static PlannedBuild plan(
-      Application application,
-      Constraints constraints,
-      ServiceFacts service,
-      PlanRequest asked,
-      DatabaseServer database) {
+  private PlannedBuild plan(ServiceFacts service, PlanRequest asked, DatabaseServer database) {
     if (!service.isBuilt()) {
       return new PlannedBuild(service, List.of(), List.of());
     }
@@ -163,7 +154,7 @@ public final class ServiceBuilds {
   /**
    * Takes a migration out of a package's build script, or warns of it: builds reach no database.
    */
-  public static Facts moveMigrations(Application application, Facts facts) {
+  public Facts moveMigrations(Facts facts) {
     if (!application.readsFiles()
         || facts.services().stream().allMatch(service -> service.databases().isEmpty())) {
       return facts;
@@ -174,13 +165,12 @@ public final class ServiceBuilds {
             service.isBuilt()
                     && !service.buildCommand().wasSaid()
                     && application.request().buildCommand().isEmpty()
-                ? moveMigration(application, service, result)
+                ? moveMigration(service, result)
                 : service);
     return result.build();
   }
 
-  private static ServiceFacts moveMigration(
-      Application application, ServiceFacts service, Facts.Builder result) {
+  private ServiceFacts moveMigration(ServiceFacts service, Facts.Builder result) {
     var directory = service.directory().value();
     var files = application.files().in(directory);
     var scripts = Migrations.scripts(files);
@@ -232,7 +222,7 @@ public final class ServiceBuilds {
   }
 
   /** A start that the file states corrects one process, and the program keeps its others. */
-  private static List<Process> processes(Application application, PlannedBuild main) {
+  private List<Process> processes(PlannedBuild main) {
     var service = main.service();
     var options = application.request();
     if (!service.name().isEmpty()

@@ -69,7 +69,7 @@ public final class Volumes {
             entry -> {
               var given = entry.getKey();
               var volume = entry.getValue();
-              var folder = "/" + SourcePaths.resolve(given.startsWith("/") ? "" : home, given);
+              var folder = "/" + SourcePaths.within(home, given);
               // An option wins over the file's false.
               if (unwanted.contains(folder) && volume.origin() != Origin.STATED) {
                 return;
@@ -185,10 +185,6 @@ public final class Volumes {
         .map(
             folder ->
                 Found.guessed(
-                    "/"
-                        + SourcePaths.resolve(
-                            folder.value().startsWith("/") ? "" : dockerfile.home(),
-                            folder.value()),
-                    folder.from()));
+                    "/" + SourcePaths.within(dockerfile.home(), folder.value()), folder.from()));
   }
 }

@@ -41,9 +41,7 @@ public final class GeneratedSecrets {
             .toList();
     generated.forEach(secret -> result.required.remove(secret.value()));
     var main = facts.main();
-    return result
-        .build()
-        .mapServices(service -> service.with(edit -> share(edit, generated, main)));
+    return result.build().editServices(edit -> share(edit, generated, main));
   }
 
   /**
@@ -60,14 +58,11 @@ public final class GeneratedSecrets {
           && !value.contains(Facts.reference(name))
           && !application.given().gives(name)) {
         result =
-            result.mapServices(
-                service ->
-                    service.with(
-                        edit -> {
-                          edit.generated.remove(name);
-                          edit.rewriteVariables(
-                              (_, text) -> text.replace(main.reference(name), value));
-                        }));
+            result.editServices(
+                edit -> {
+                  edit.generated.remove(name);
+                  edit.rewriteVariables((_, text) -> text.replace(main.reference(name), value));
+                });
       }
     }
     return result;
@@ -123,13 +118,10 @@ public final class GeneratedSecrets {
         });
     return result
         .build()
-        .mapServices(
-            service ->
-                service.with(
-                    edit ->
-                        stated.forEach(
-                            (name, kind) ->
-                                applyStated(edit, facts, name, kind.map(JsonNode::asText)))));
+        .editServices(
+            edit ->
+                stated.forEach(
+                    (name, kind) -> applyStated(edit, facts, name, kind.map(JsonNode::asText))));
   }
 
   private static void applyStated(

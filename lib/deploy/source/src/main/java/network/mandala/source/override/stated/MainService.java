@@ -98,8 +98,7 @@ public final class MainService {
     var main = PlanFile.keyOf(constraints.mainService());
     if (constraints.served()
         && application.stated().removes(main)
-        && facts.services().stream()
-            .anyMatch(service -> PlanFile.keyOf(service.name()).equals(main))) {
+        && StatedServices.keys(facts).contains(main)) {
       throw PlanRefused.invalid(
           "%s: %s is the main service of the deployed %s, and another would get its address and its data. Keep it, or push under a new name.",
           application.stated().entries("services").get(main).from(), main, application.name());

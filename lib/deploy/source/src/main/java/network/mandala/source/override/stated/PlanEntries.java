@@ -13,6 +13,7 @@ import network.mandala.plan.Found;
 import network.mandala.plan.Language;
 import network.mandala.plan.PlanLines;
 import network.mandala.plan.ServicePlan;
+import network.mandala.plan.ServicePlan.Volume;
 import network.mandala.source.SourcePaths;
 import network.mandala.source.planfile.Entry;
 import network.mandala.source.planfile.PlanFile;
@@ -32,47 +33,34 @@ public final class PlanEntries {
   public static List<Entry> of(ApplicationPlan plan, String folder) {
     var entries = new ArrayList<Entry>();
     for (var service : plan.services()) {
-      service
-          .databases()
-          .forEach(
-              database ->
-                  entries.add(
-                      Entry.of(database.with(true), "databases", database.value().engine())));
-      service
-          .variables()
-          .generated()
-          .forEach(name -> entries.add(Entry.of(name.with("generated"), "secrets", name.value())));
+      for (var database : service.databases()) {
+        entries.add(Entry.of(database.with(true), "databases", database.value().engine()));
+      }
+      for (var name : service.variables().generated()) {
+        entries.add(Entry.of(name.with("generated"), "secrets", name.value()));
+      }
     }
-    plan.missing()
-        .forEach(
-            name ->
-                entries.add(
-                    Entry.of(Found.read("required", "the source's files"), "secrets", name)));
+    for (var name : plan.missing()) {
+      entries.add(Entry.of(Found.read("required", "the source's files"), "secrets", name));
+    }
     for (var service : plan.services()) {
       var name = PlanFile.keyOf(service.nameInFile());
       values(service, plan, folder)
           .forEach((key, value) -> entries.add(Entry.of(value, "services", name, key.word())));
-      service
-          .storage()
-          .volumes()
-          .forEach(
-              volume ->
-                  entries.add(
-                      Entry.of(
-                          volume.with(true),
-                          "services",
-                          name,
-                          ServiceKey.VOLUMES.word(),
-                          volume.value().folder())));
-      service
-          .variables()
-          .values()
-          .forEach(
-              (variable, value) ->
-                  entries.add(
-                      Entry.of(value, "services", name, ServiceKey.VARIABLES.word(), variable)));
+      for (var volume : service.storage().volumes()) {
+        entries.add(volume(name, volume.map(Volume::folder)));
+      }
+      for (var variable : service.variables().values().entrySet()) {
+        var key = ServiceKey.VARIABLES.word();
+        entries.add(Entry.of(variable.getValue(), "services", name, key, variable.getKey()));
+      }
     }
     return entries;
+  }
+
+  private static Entry volume(String service, Found<String> folder) {
+    return Entry.of(
+        folder.with(true), "services", service, ServiceKey.VOLUMES.word(), folder.value());
   }
 
   private static Map<ServiceKey, Found<?>> values(
@@ -201,25 +189,14 @@ public final class PlanEntries {
     if (choice.from() != null && !choice.from().equals("auto")) {
       entries.add(Entry.of(Found.stated(choice.from(), "{FROM}"), "from"));
     }
-    choice
-        .databases()
-        .forEach(
-            engine -> entries.add(Entry.of(Found.stated(true, "{DATABASE}"), "databases", engine)));
+    for (var engine : choice.databases()) {
+      entries.add(Entry.of(Found.stated(true, "{DATABASE}"), "databases", engine));
+    }
     options.forEach(
         (key, found) ->
             entries.add(
                 Entry.of(Found.stated(found.value(), found.from()), "services", main, key.word())));
-    choice
-        .volumes()
-        .forEach(
-            folder ->
-                entries.add(
-                    Entry.of(
-                        Found.stated(true, "{VOLUME}"),
-                        "services",
-                        main,
-                        ServiceKey.VOLUMES.word(),
-                        folder)));
+    choice.volumes().forEach(folder -> entries.add(volume(main, Found.stated(folder, "{VOLUME}"))));
     return entries;
   }
 

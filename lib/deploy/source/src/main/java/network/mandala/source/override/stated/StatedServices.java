@@ -11,16 +11,12 @@ import network.mandala.plan.ServicePlan.Volume;
 import network.mandala.source.detect.Engine;
 import network.mandala.source.detect.Facts;
 import network.mandala.source.detect.ServiceFacts;
+import network.mandala.source.detect.compose.ComposeService;
 import network.mandala.source.planfile.PlanFile;
 import network.mandala.source.planfile.ServiceKey;
 
-/**
- * Adds, changes and removes services as the plan file and the options state, before anything is
- * derived.
- */
+/** Adds, changes and removes services and databases as the plan file and the options state. */
 public final class StatedServices {
-  /** The user of most images that have one. */
-  private static final int USUAL_USER = 1000;
 
   private StatedServices() {}
 
@@ -39,8 +35,7 @@ public final class StatedServices {
           result.notices.removeIf(notice -> notice.id().startsWith(name + "/"));
         }
       } else if ((file.states(name, ServiceKey.IMAGE) || file.states(name, ServiceKey.DIRECTORY))
-          && facts.services().stream()
-              .noneMatch(service -> PlanFile.keyOf(service.name()).equals(name))) {
+          && !keys(facts).contains(name)) {
         apply(application, added(name, file)).ifPresent(result.services::add);
         result.note("%s adds the service %s.", file.path(), name);
       }
@@ -144,7 +139,7 @@ public final class StatedServices {
   private static void complete(ServiceFacts.Builder service) {
     boolean isBuilt = service.image.value().isEmpty();
     if (service.image.origin() == Origin.STATED && service.user.value() == 0) {
-      service.user = Found.byDefault(USUAL_USER);
+      service.user = Found.byDefault(ComposeService.USUAL_USER);
     }
     if (isBuilt && service.release.origin() == Origin.STATED && service.release.value().isBlank()) {
       // Without a command, the builder would find the migration again.
@@ -215,7 +210,7 @@ public final class StatedServices {
    */
   public static void requireKnown(Application application, Facts facts) {
     var file = application.stated();
-    var keys = facts.services().stream().map(service -> PlanFile.keyOf(service.name())).toList();
+    var keys = keys(facts);
     file.entries("services")
         .forEach(
             (name, settings) -> {
@@ -224,5 +219,28 @@ public final class StatedServices {
               }
             });
     file.text("main").ifPresent(main -> PlanFile.requireService(main, keys));
+  }
+
+  /** Adds and removes the databases that the plan file names. */
+  public static Facts applyDatabases(Application application, Facts facts) {
+    var result = facts.toBuilder();
+    var stated = application.stated().entries("databases");
+    for (var engine : Engine.values()) {
+      var wanted = stated.get(engine.word());
+      if (wanted == null) {
+        continue;
+      }
+      if (wanted.value().asBoolean()) {
+        result.addDatabase(wanted.with(engine));
+      } else if (!application.options().databases().contains(engine.word())) {
+        result.databases.removeIf(database -> database.engine() == engine);
+      }
+    }
+    return result.build();
+  }
+
+  /** Returns the services' names as the plan file writes them. */
+  static List<String> keys(Facts facts) {
+    return facts.services().stream().map(service -> PlanFile.keyOf(service.name())).toList();
   }
 }

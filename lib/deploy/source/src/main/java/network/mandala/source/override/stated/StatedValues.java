@@ -122,9 +122,9 @@ public final class StatedValues {
 
   private static void needs(ServiceFacts.Builder service, Found<List<String>> names, Facts facts) {
     service.needs.clear();
-    var keys = facts.services().stream().map(other -> PlanFile.keyOf(other.name())).toList();
+
     for (var name : names.value()) {
-      var key = PlanFile.requireService(names.with(name), keys);
+      var key = PlanFile.requireService(names.with(name), StatedServices.keys(facts));
       service.need(names.with(find(facts, key).orElseThrow().name()));
     }
   }
