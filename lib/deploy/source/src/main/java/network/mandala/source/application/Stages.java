@@ -6,7 +6,7 @@ import network.mandala.source.check.Checks;
 import network.mandala.source.check.PlanFileChecks;
 import network.mandala.source.detect.Constraints;
 import network.mandala.source.detect.Facts;
-import network.mandala.source.detect.description.Description;
+import network.mandala.source.detect.description.DescriptionReader;
 import network.mandala.source.override.Overrides;
 import network.mandala.source.override.stated.Application;
 import network.mandala.source.planfile.PlanFile;
@@ -26,7 +26,7 @@ final class Stages {
     var overrides = new Overrides(application, constraints);
     var checks = new Checks(application, constraints);
 
-    var read = overrides.chooseWay(Description.read(overrides.readerInput()));
+    var read = overrides.chooseWay(DescriptionReader.read(overrides.readerInput()));
     var facts = overrides.planServices(read);
     facts = facts.withNotices(checks.ofServices(facts));
     facts = overrides.planSecrets(facts);

@@ -64,7 +64,7 @@ class StagesTest {
             "detect/compose/ComposeReader",
             "detect/compose/MountedFiles",
             "detect/compose/PassedOverFile",
-            "detect/description/Description",
+            "detect/description/DescriptionReader",
             "detect/description/RenderReader");
   }
 

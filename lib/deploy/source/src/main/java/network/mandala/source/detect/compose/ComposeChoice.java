@@ -11,6 +11,7 @@ import network.mandala.plan.PlanRefused;
 import network.mandala.source.SourcePaths;
 import network.mandala.source.detect.ChoiceMark;
 import network.mandala.source.detect.ComposeSearch;
+import network.mandala.source.detect.Description;
 import network.mandala.source.detect.Facts;
 import network.mandala.source.detect.KnownImages;
 import network.mandala.source.detect.ReaderInput;
@@ -24,9 +25,9 @@ public record ComposeChoice(ReaderInput input) {
    * Returns the ways to run the program, the best first. Without one, the only entry has no
    * service.
    */
-  public List<Facts> read() {
+  public Description read() {
     if (!input.hasThirdRules() || !input.constraints().allowsCompose()) {
-      return List.of(byName());
+      return Description.ofFile(byName());
     }
     var usual = ComposeSearch.usual(input);
     var forDevelopers =
@@ -46,27 +47,28 @@ public record ComposeChoice(ReaderInput input) {
                                         .filter(ComposeChoice::isPublished)
                                         .toList())));
     if (forProduction.isPresent()) {
-      return forProduction.get().stream()
-          .map(
-              way ->
-                  way.mapServices(
-                      service -> ChoiceMark.PLANNED_FROM.set(service, service.published().from())))
-          .toList();
+      var ways =
+          forProduction.get().ways().stream().map(way -> way.mapServices(ComposeChoice::marked));
+      return new Description(ways.toList(), forProduction.get().isDocument(), List.of());
     }
     var named = byName();
     if (serves(named) || (usual.isPresent() && !named.services().isEmpty())) {
-      return List.of(named);
+      return Description.ofFile(named);
     }
     return ofGuides(InstallGuides.find(input))
         .or(() -> firstThatServes(ComposeSearch.variants(input)))
         .or(() -> firstThatServes(ComposeSearch.samples(input)))
-        .orElse(List.of(named));
+        .orElse(Description.ofFile(named));
+  }
+
+  private static ServiceFacts marked(ServiceFacts service) {
+    return ChoiceMark.PLANNED_FROM.set(service, service.published().from());
   }
 
   private record Example(Facts facts, boolean keepsData) {}
 
   /** Returns the ways that documents show and that can run here, the best first. */
-  public Optional<List<Facts>> ofGuides(List<Found<ObjectNode>> shown) {
+  public Optional<Description> ofGuides(List<Found<ObjectNode>> shown) {
     var ways =
         shown.stream()
             .filter(
@@ -84,14 +86,14 @@ public record ComposeChoice(ReaderInput input) {
                         example -> example.facts().notices().stream().anyMatch(Notice::stops)))
             .map(Example::facts)
             .toList();
-    return Optional.of(ways).filter(_ -> !ways.isEmpty());
+    return Optional.of(new Description(ways, true, List.of())).filter(_ -> !ways.isEmpty());
   }
 
   private static boolean isPublished(Found<ObjectNode> shown) {
     return shown.value().findValuesAsText("image").stream().anyMatch(KnownImages::isInRegistry);
   }
 
-  private Optional<List<Facts>> firstThatServes(List<String> paths) {
+  private Optional<Description> firstThatServes(List<String> paths) {
     return paths.stream()
         .filter(
             path ->
@@ -103,7 +105,7 @@ public record ComposeChoice(ReaderInput input) {
                     .isPresent())
         .flatMap(path -> attempt(path, () -> ComposeReader.read(input, List.of(path))).stream())
         .findFirst()
-        .map(List::of);
+        .map(Description::ofFile);
   }
 
   /** An application that has served follows only a file that has its main service. */

@@ -2,10 +2,10 @@ package network.mandala.source.detect.description;
 
 import java.util.List;
 import network.mandala.plan.Found;
-import network.mandala.plan.Notice;
 import network.mandala.plan.PlanRefused;
 import network.mandala.source.detect.ComposeSearch;
 import network.mandala.source.detect.Constraints;
+import network.mandala.source.detect.Description;
 import network.mandala.source.detect.Facts;
 import network.mandala.source.detect.ReaderInput;
 import network.mandala.source.detect.ServiceFacts;
@@ -13,23 +13,13 @@ import network.mandala.source.detect.compose.ComposeChoice;
 import network.mandala.source.detect.compose.ComposeReader;
 import network.mandala.source.detect.compose.InstallGuides;
 
-/**
- * What the file that describes an application says. It is the result of the stage detect.
- *
- * @param ways the best first; only documents may show more than one. Each has a service.
- * @param leftOut the notices that follow those of the chosen way
- */
-public record Description(List<Facts> ways, List<Notice> leftOut) {
+/** Chooses the file that describes an application, and has its reader read it. */
+public final class DescriptionReader {
+  private DescriptionReader() {}
 
-  /** Tells whether the ways are the examples of a document, which its authors may change freely. */
-  public boolean isDocument() {
-    return InstallGuides.isDocument(ways.getFirst().services().getFirst().published().from());
-  }
-
-  /** Chooses the file, and has its reader read it. */
   public static Description read(ReaderInput input) {
     if (!input.readsFiles()) {
-      return of(programOnly(input));
+      return Description.ofFile(programOnly(input).build());
     }
     var files =
         input.stated().files().isEmpty()
@@ -41,16 +31,17 @@ public record Description(List<Facts> ways, List<Notice> leftOut) {
     var choice = new ComposeChoice(input);
     var found = new Facts.Builder();
     if (files.isEmpty()) {
-      var ways = choice.read();
-      if (!ways.getFirst().services().isEmpty()) {
-        return new Description(ways, List.of());
+      var compose = choice.read();
+      var best = compose.ways().getFirst();
+      if (!best.services().isEmpty()) {
+        return compose;
       }
-      warnOfLostService(input.constraints(), found.addAll(ways.getFirst()));
+      warnOfLostService(input.constraints(), found.addAll(best));
     } else {
       var file = files.getFirst();
       if (InstallGuides.isDocument(file)) {
         return new Description(
-            ofDocument(input, file), choice.passedOverFor(file).stream().toList());
+            ofDocument(input, file).ways(), true, choice.passedOverFor(file).stream().toList());
       }
       if (file.matches("(.*/)?render[^/]*")) {
         found.addAll(RenderReader.read(input, file));
@@ -67,11 +58,7 @@ public record Description(List<Facts> ways, List<Notice> leftOut) {
       hosts.databases().forEach(database -> found.addDatabase(database.implies(database.engine())));
       found.services.add(program(input).build().join(hosts.services().getFirst()));
     }
-    return of(found);
-  }
-
-  private static Description of(Facts.Builder only) {
-    return new Description(List.of(only.build()), List.of());
+    return Description.ofFile(found.build());
   }
 
   private static Facts.Builder programOnly(ReaderInput input) {
@@ -87,7 +74,7 @@ public record Description(List<Facts> ways, List<Notice> leftOut) {
     return found;
   }
 
-  private static List<Facts> ofDocument(ReaderInput input, String file) {
+  private static Description ofDocument(ReaderInput input, String file) {
     if (!input.hasThirdRules()) {
       throw PlanRefused.invalid(
           "This application has served since before documents such as %s were read. Name a Compose file with {FROM}, or deploy it under a new name.",
