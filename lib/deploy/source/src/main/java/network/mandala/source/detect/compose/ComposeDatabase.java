@@ -116,7 +116,7 @@ record ComposeDatabase(ComposeProject project, String name) {
   }
 
   private Engine engine() {
-    return Engine.ofImage(project.service(name).path("image").asText()).orElseThrow();
+    return Engine.ofImage(project.image(name)).orElseThrow();
   }
 
   private static boolean onlyStartsReplicaSet(String script) {

@@ -93,7 +93,7 @@ record ComposeExposure(
   /** A document shows how to run such a server for the client on one's own machine. */
   private boolean isLocalMcpServer(ServiceFacts service) {
     return InstallGuides.isDocument(project.path())
-        && project.service(service.name()).path("image").asText().matches(".*\\bmcp\\b.*");
+        && project.image(service.name()).matches(".*\\bmcp\\b.*");
   }
 
   private boolean isBacking(ServiceFacts service, List<ServiceFacts> all) {
@@ -120,17 +120,12 @@ record ComposeExposure(
   /** Only a browser on the author's machine could use such an address of another service. */
   private static boolean isCalledByBrowsers(ServiceFacts service, ServiceFacts other) {
     return !other.name().equals(service.name())
-        && other.environment().values().stream()
+        && service.localPorts().stream()
+            .map(port -> "https?://localhost:%s(/.*)?".formatted(Pattern.quote(port)))
             .anyMatch(
-                value ->
-                    service.localPorts().stream()
-                        .anyMatch(
-                            port ->
-                                value
-                                    .value()
-                                    .matches(
-                                        "https?://localhost:%s(/.*)?"
-                                            .formatted(Pattern.quote(port)))));
+                url ->
+                    other.environment().values().stream()
+                        .anyMatch(own -> own.value().matches(url)));
   }
 
   /** Only an agent's first push closes it, so that the person's later choice stays. */

@@ -292,13 +292,10 @@ public final class ComposeMounts {
     var users = new HashMap<String, Set<String>>();
     var owners = new LinkedHashMap<String, String>();
     for (var service : project.found().services) {
-      project
-          .service(service.name())
-          .path("volumes")
-          .findValuesAsText("source")
-          .forEach(
-              source ->
-                  users.computeIfAbsent(source, _ -> new LinkedHashSet<>()).add(service.name()));
+      for (var source :
+          project.service(service.name()).path("volumes").findValuesAsText("source")) {
+        users.computeIfAbsent(source, _ -> new LinkedHashSet<>()).add(service.name());
+      }
       service
           .volumes()
           .values()

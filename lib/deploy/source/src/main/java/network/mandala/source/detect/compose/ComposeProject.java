@@ -2,10 +2,10 @@ package network.mandala.source.detect.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,6 +16,7 @@ import network.mandala.source.SourceFiles;
 import network.mandala.source.detect.Addresses;
 import network.mandala.source.detect.Facts;
 import network.mandala.source.detect.GivenVariables;
+import network.mandala.source.detect.KnownImages;
 import network.mandala.source.detect.ReaderInput;
 import network.mandala.source.detect.compose.model.ComposeFile;
 import network.mandala.source.detect.compose.model.ComposeModel;
@@ -129,6 +130,14 @@ public record ComposeProject(
     return model.services().valueStream();
   }
 
+  String image(String name) {
+    return service(name).path("image").asText();
+  }
+
+  boolean isBuilt(String name) {
+    return service(name).has("build");
+  }
+
   JsonNode service(String name) {
     return model.services().path(name);
   }
@@ -211,30 +220,17 @@ public record ComposeProject(
             .valueStream()
             .flatMap(service -> words(service, "links").stream())
             .map(link -> List.of(link.split(":", 2)))
-            .collect(
-                Collectors.groupingBy(
-                    List::getFirst, Collectors.mapping(List::getLast, Collectors.toList())));
+            .collect(Collectors.groupingBy(List::getFirst));
     var hosts = new TreeMap<String, List<String>>();
-    model
-        .services()
-        .forEachEntry(
-            (name, service) ->
-                hosts.put(
-                    name,
-                    Stream.of(
-                            Stream.of(
-                                name,
-                                service.path("container_name").asText(),
-                                service.path("hostname").asText()),
-                            service
-                                .path("networks")
-                                .valueStream()
-                                .flatMap(network -> words(network, "aliases").stream()),
-                            linked.getOrDefault(name, List.of()).stream())
-                        .flatMap(Function.identity())
-                        .filter(host -> !host.isEmpty())
-                        .distinct()
-                        .toList()));
+    for (var entry : model.services().properties()) {
+      var service = entry.getValue();
+      var names = new ArrayList<>(List.of(entry.getKey()));
+      names.add(service.path("container_name").asText());
+      names.add(service.path("hostname").asText());
+      service.path("networks").forEach(network -> names.addAll(words(network, "aliases")));
+      linked.getOrDefault(entry.getKey(), List.of()).forEach(link -> names.add(link.getLast()));
+      hosts.put(entry.getKey(), names.stream().filter(host -> !host.isEmpty()).distinct().toList());
+    }
     return hosts;
   }
 
@@ -282,5 +278,9 @@ public record ComposeProject(
     files().in(source).paths().stream()
         .limit(MOST_FILES_OF_A_MOUNT)
         .forEach(file -> texts.put(target + "/" + file, files().in(source).text(file).orElse("?")));
+  }
+
+  boolean isPublishedProgram(String name) {
+    return service(name).has("ports") && !KnownImages.isBacking(image(name));
   }
 }

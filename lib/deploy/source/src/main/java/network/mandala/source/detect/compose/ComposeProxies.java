@@ -9,7 +9,6 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.mandala.source.detect.Engine;
-import network.mandala.source.detect.KnownImages;
 
 /**
  * A proxy that only passes requests on to one service is replaced by that service's URL. One that
@@ -43,16 +42,7 @@ final class ComposeProxies {
     var programs = roles.named(ComposeRoles.Role.PROGRAM);
     roles.named(ComposeRoles.Role.PROXY).forEach(name -> read(name, programs));
     programs.stream().filter(this::hasLoginInLabels).forEach(guarded::add);
-    if (programs.stream()
-            .filter(
-                name ->
-                    project
-                        .service(name)
-                        .path("labels")
-                        .toString()
-                        .contains("traefik.http.routers"))
-            .count()
-        > 1) {
+    if (programs.stream().filter(this::hasRouter).count() > 1) {
       programs.stream().filter(this::isRoutedByPath).forEach(name -> reportPaths(name, "labels"));
     }
   }
@@ -147,12 +137,7 @@ final class ComposeProxies {
     return constraints.served()
         ? name.equals(constraints.mainService())
         : project.service(name).has("ports")
-            && programs.stream()
-                .map(project::service)
-                .noneMatch(
-                    program ->
-                        program.has("ports")
-                            && !KnownImages.isBacking(program.path("image").asText()));
+            && programs.stream().noneMatch(project::isPublishedProgram);
   }
 
   private boolean isNamedIn(String settings, String program) {
@@ -164,6 +149,10 @@ final class ComposeProxies {
                         "(?:://%1$s(?![\\w.-])|[\\s\"']%1$s:\\d)".formatted(Pattern.quote(host)))
                     .matcher(settings)
                     .find());
+  }
+
+  private boolean hasRouter(String program) {
+    return project.service(program).path("labels").toString().contains("traefik.http.routers");
   }
 
   private boolean isRoutedByPath(String program) {

@@ -64,10 +64,10 @@ public final class ComposeReader {
     var programs = roles.named(Role.PROGRAM);
     var own = new PublishedImage(project, programs);
     var built = own.services();
+    boolean buildsNothing = built.isEmpty() && programs.stream().noneMatch(project::isBuilt);
     if (programs.isEmpty()
         || isForDevelopment(programs)
-        || (built.isEmpty()
-            && programs.stream().noneMatch(name -> project.service(name).has("build"))
+        || (buildsNothing
             && (project.input().hasProgram() || onlySupports(programs))
             && !own.hasParts()
             && !isNamed())) {
@@ -75,9 +75,7 @@ public final class ComposeReader {
       nothing.notices.add(PassedOverFile.notice(project, "it does not run this program"));
       return nothing.build();
     }
-    if (built.isEmpty()
-        && programs.stream().noneMatch(name -> project.service(name).has("build"))
-        && own.hasParts()) {
+    if (buildsNothing && own.hasParts()) {
       project.warn(
           "%s runs published images, and not the code that you push.".formatted(project.path()),
           "To build this source, give its services a build key, or name another file with {FROM}.");
@@ -131,7 +129,7 @@ public final class ComposeReader {
     return input.hasThirdRules()
         && !ComposeSearch.dockerfiles(input, input.folder()).isEmpty()
         && programs.stream()
-            .map(name -> project.service(name).path("image").asText())
+            .map(project::image)
             .allMatch(image -> KnownImages.isBacking(image) || KnownImages.isBase(image));
   }
 
@@ -144,28 +142,21 @@ public final class ComposeReader {
   private List<String> running(List<String> programs, List<String> built, List<String> proxies) {
     var kept = new LinkedHashSet<String>();
     var own =
-        programs.stream()
-            .filter(name -> project.service(name).has("build") || built.contains(name))
-            .toList();
-    boolean isUnpublished = own.stream().noneMatch(this::isPublishedProgram);
+        programs.stream().filter(name -> project.isBuilt(name) || built.contains(name)).toList();
+    boolean isUnpublished = own.stream().noneMatch(project::isPublishedProgram);
     for (var name : programs) {
       if (own.isEmpty()
           || own.contains(name)
           || !project.input().hasProgram()
           || (!project.hasEarlierRules()
               && (isNamed()
-                  || (isUnpublished && isPublishedProgram(name))
+                  || (isUnpublished && project.isPublishedProgram(name))
                   || own.stream().anyMatch(program -> project.uses(name, program))
                   || (programs.size() <= MOST_SEARCHED && isNamedInSource(name))))) {
         keep(name, programs, kept);
       }
     }
     return Stream.concat(programs.stream().filter(kept::contains), proxies.stream()).toList();
-  }
-
-  private boolean isPublishedProgram(String name) {
-    var service = project.service(name);
-    return service.has("ports") && !KnownImages.isBacking(service.path("image").asText());
   }
 
   private boolean isNamedInSource(String name) {

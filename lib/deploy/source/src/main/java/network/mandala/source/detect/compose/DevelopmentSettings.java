@@ -64,15 +64,9 @@ record DevelopmentSettings(ComposeProject project, ServiceFacts.Builder service)
     }
     var stages = new HashMap<String, String>();
     var last = "";
-    var from =
-        FROM.matcher(
-            project
-                .files()
-                .first(
-                    service.dockerfile().value(),
-                    SourcePaths.resolve(service.directory().value(), "Dockerfile"))
-                .flatMap(project.files()::text)
-                .orElse(""));
+    var usual = SourcePaths.resolve(service.directory().value(), "Dockerfile");
+    var path = project.files().first(service.dockerfile().value(), usual);
+    var from = FROM.matcher(path.flatMap(project.files()::text).orElse(""));
     while (from.find()) {
       last = stages.getOrDefault(from.group(1), from.group(1));
       stages.put(from.group(2), last);

@@ -23,63 +23,37 @@ final class DockerRun {
   private static final Pattern BLANK =
       Pattern.compile("\\$\\([^()]{0,200}\\)|`[^`]{1,200}`|<[^<>]{1,80}>");
   private static final Map<String, String> SHORT =
-      Map.of(
-          "-p",
-          "--publish",
-          "-v",
-          "--volume",
-          "-e",
-          "--env",
-          "-u",
-          "--user",
-          "-w",
-          "--workdir",
-          "-m",
-          "--memory",
-          "--net",
-          "--network");
+      Map.ofEntries(
+          Map.entry("-p", "--publish"),
+          Map.entry("-v", "--volume"),
+          Map.entry("-e", "--env"),
+          Map.entry("-u", "--user"),
+          Map.entry("-w", "--workdir"),
+          Map.entry("-m", "--memory"),
+          Map.entry("--net", "--network"));
   private static final Map<String, String> LISTS =
-      Map.of(
-          "--publish",
-          "ports",
-          "--volume",
-          "volumes",
-          "--env",
-          "environment",
-          "--cap-add",
-          "cap_add",
-          "--cap-drop",
-          "cap_drop",
-          "--add-host",
-          "extra_hosts",
-          "--device",
-          "devices",
-          "--security-opt",
-          "security_opt",
-          "--tmpfs",
-          "tmpfs",
-          "--expose",
-          "expose");
+      Map.ofEntries(
+          Map.entry("--publish", "ports"),
+          Map.entry("--volume", "volumes"),
+          Map.entry("--env", "environment"),
+          Map.entry("--cap-add", "cap_add"),
+          Map.entry("--cap-drop", "cap_drop"),
+          Map.entry("--add-host", "extra_hosts"),
+          Map.entry("--device", "devices"),
+          Map.entry("--security-opt", "security_opt"),
+          Map.entry("--tmpfs", "tmpfs"),
+          Map.entry("--expose", "expose"));
   private static final Map<String, String> VALUES =
-      Map.of(
-          "--user",
-          "user",
-          "--workdir",
-          "working_dir",
-          "--memory",
-          "mem_limit",
-          "--entrypoint",
-          "entrypoint",
-          "--shm-size",
-          "shm_size",
-          "--ipc",
-          "ipc",
-          "--gpus",
-          "gpus",
-          "--cpus",
-          "cpus",
-          "--pid",
-          "pid");
+      Map.ofEntries(
+          Map.entry("--user", "user"),
+          Map.entry("--workdir", "working_dir"),
+          Map.entry("--memory", "mem_limit"),
+          Map.entry("--entrypoint", "entrypoint"),
+          Map.entry("--shm-size", "shm_size"),
+          Map.entry("--ipc", "ipc"),
+          Map.entry("--gpus", "gpus"),
+          Map.entry("--cpus", "cpus"),
+          Map.entry("--pid", "pid"));
 
   private DockerRun() {}
 

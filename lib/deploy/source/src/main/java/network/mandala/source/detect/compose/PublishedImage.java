@@ -24,7 +24,7 @@ public record PublishedImage(ComposeProject project, List<String> programs) {
   }
 
   private List<String> readyMade() {
-    return programs.stream().filter(name -> !project.service(name).has("build")).toList();
+    return programs.stream().filter(name -> !project.isBuilt(name)).toList();
   }
 
   /** Those with the name of the source's package, or else the only one that can be it. */
@@ -36,7 +36,9 @@ public record PublishedImage(ComposeProject project, List<String> programs) {
     var names = ProjectNames.of(input);
     var readyMade = readyMade();
     var named =
-        readyMade.stream().filter(name -> names.has(Engine.imageName(image(name)))).toList();
+        readyMade.stream()
+            .filter(name -> names.has(Engine.imageName(project.image(name))))
+            .toList();
     if (!named.isEmpty() || readyMade.size() < programs.size()) {
       return named;
     }
@@ -44,12 +46,17 @@ public record PublishedImage(ComposeProject project, List<String> programs) {
         readyMade.stream()
             .filter(
                 name -> project.service(name).has("ports") || project.service(name).has("expose"))
-            .filter(name -> !KnownImages.isBacking(image(name)) && !KnownImages.isBase(image(name)))
+            .filter(
+                name ->
+                    !KnownImages.isBacking(project.image(name))
+                        && !KnownImages.isBase(project.image(name)))
             .filter(this::fitsDockerfile)
-            .map(this::image)
+            .map(project::image)
             .distinct()
             .toList();
-    return readyMade.stream().filter(name -> published.equals(List.of(image(name)))).toList();
+    return readyMade.stream()
+        .filter(name -> published.equals(List.of(project.image(name))))
+        .toList();
   }
 
   /** Its key {@code build}. */
@@ -63,7 +70,7 @@ public record PublishedImage(ComposeProject project, List<String> programs) {
             .filter(_ -> project.input().stated().request().allowsDockerfile())
             .map(" with %s"::formatted)
             .orElse(""),
-        image(name));
+        project.image(name));
     if (dockerfile
         .filter(path -> path.equals(SourcePaths.resolve(folder, "Dockerfile")))
         .isEmpty()) {
@@ -175,7 +182,7 @@ public record PublishedImage(ComposeProject project, List<String> programs) {
     var names = ProjectNames.of(input);
     var parts =
         readyMade().stream()
-            .map(this::image)
+            .map(project::image)
             .filter(KnownImages::isInRegistry)
             .filter(names::isPart)
             .distinct()
@@ -188,9 +195,5 @@ public record PublishedImage(ComposeProject project, List<String> programs) {
   public static boolean isAboutBuildOf(String service, Notice notice) {
     return notice.text().startsWith("The service %s is built from".formatted(service))
         || notice.text().startsWith(service + " has a mount at");
-  }
-
-  private String image(String name) {
-    return project.service(name).path("image").asText();
   }
 }

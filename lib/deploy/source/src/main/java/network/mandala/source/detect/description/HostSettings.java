@@ -158,17 +158,15 @@ public final class HostSettings {
   }
 
   private Optional<Found<JsonNode>> load(String... names) {
-    return source
-        .find(names)
-        .flatMap(
-            path -> {
-              try {
-                return Optional.ofNullable(DataFile.parse(path, source.text(path)))
-                    .map(file -> Found.read(file, path));
-              } catch (DataFile.Unreadable e) {
-                found.note("%s. The file is not used.", e.getMessage());
-                return Optional.empty();
-              }
-            });
+    return source.find(names).flatMap(this::parse);
+  }
+
+  private Optional<Found<JsonNode>> parse(String path) {
+    try {
+      return Optional.of(Found.read(DataFile.parse(path, source.text(path)), path));
+    } catch (DataFile.Unreadable e) {
+      found.note("%s. The file is not used.", e.getMessage());
+      return Optional.empty();
+    }
   }
 }

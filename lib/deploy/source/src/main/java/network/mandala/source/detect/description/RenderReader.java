@@ -88,9 +88,11 @@ final class RenderReader {
   }
 
   private boolean moveMigration(ServiceFacts.Builder service) {
-    var migration =
-        BuildMigration.of(input.files().in(service.directory.value()), service.buildCommand.value())
-            .filter(_ -> !found.databases.isEmpty());
+    if (found.databases.isEmpty()) {
+      return false;
+    }
+    var files = input.files().in(service.directory.value());
+    var migration = BuildMigration.of(files, service.buildCommand.value());
     migration.ifPresent(
         split -> {
           var release = service.release.value();
@@ -101,10 +103,7 @@ final class RenderReader {
               "'%s' runs as the release command of %s, since a build reaches no database.",
               split.migration(), service.name);
         });
-    if (migration.isEmpty()
-        && !found.databases.isEmpty()
-        && BuildMigration.isIn(
-            input.files().in(service.directory.value()), service.buildCommand.value())) {
+    if (migration.isEmpty() && BuildMigration.isIn(files, service.buildCommand.value())) {
       found.warn(
           "The build command of %s migrates, and a build reaches no database."
               .formatted(service.name),

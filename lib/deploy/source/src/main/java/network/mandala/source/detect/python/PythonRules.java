@@ -128,15 +128,11 @@ public final class PythonRules implements LanguageRules {
       if (tool.equals("uv")) {
         steps.add(Step.install("pip install uv", "the start command"));
         environment.putAll(
-            Map.of(
-                "UV_NO_SYNC",
-                "1",
-                "UV_PROJECT_ENVIRONMENT",
-                "/deps",
-                "UV_PYTHON",
-                "/deps/bin/python3",
-                "UV_CACHE_DIR",
-                "/tmp/uv"));
+            Map.ofEntries(
+                Map.entry("UV_NO_SYNC", "1"),
+                Map.entry("UV_PROJECT_ENVIRONMENT", "/deps"),
+                Map.entry("UV_PYTHON", "/deps/bin/python3"),
+                Map.entry("UV_CACHE_DIR", "/tmp/uv")));
       } else {
         // Apart, so that its own dependencies replace none of the program's.
         steps.add(
