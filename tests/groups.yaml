@@ -150,7 +150,7 @@ groups:
   - name: console
     about: A newcomer and the provider in Chromium, with axe, passkeys and a wallet; a journey in Firefox
     minutes: 26
-    sources: [services/console, services/bridge, lib/tenant/api, lib/tenant/service,
+    sources: [services/console, services/bridge, lib/money/wallet, lib/tenant/api, lib/tenant/service,
       docs/README.md, docs/concepts.md, docs/concepts.svg, docs/tenants/console.md, docs/reference/credentials.md]
     prepare: [cluster/packages.sh chromium firefox=firefox-esr]
     script: services/console/test.sh

@@ -121,7 +121,12 @@ class MonitoringIT {
     var literal = Pattern.compile("\"((?:mandala|node)[._][a-z._]+)\"");
     for (var module :
         List.of(
-            "operator", "billing", "services/activator", "services/bridge", "services/gateway")) {
+            "operator",
+            "billing",
+            "lib/money/wallet",
+            "services/activator",
+            "services/bridge",
+            "services/gateway")) {
       try (var files = Files.walk(Path.of("..", module, "src/main/java"))) {
         for (var file : files.filter(Files::isRegularFile).toList()) {
           literal

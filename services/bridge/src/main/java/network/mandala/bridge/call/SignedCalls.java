@@ -22,6 +22,7 @@ import network.mandala.accounting.receipt.CallReceipt;
 import network.mandala.bridge.access.Answers;
 import network.mandala.bridge.auth.Caller;
 import network.mandala.bridge.limit.Limits;
+import network.mandala.bridge.payment.PaymentEndpoints;
 import network.mandala.identity.InvalidKey;
 import network.mandala.identity.PublicKey;
 import network.mandala.runtime.http.Refusal;
@@ -77,7 +78,7 @@ public record SignedCalls(
   private Held admit(HoldBySignature message, Caller caller) {
     var call = message.call();
     var identity = caller.identity();
-    var payment = message.request().headers().get(WalletPayments.HEADER);
+    var payment = message.request().headers().get(PaymentEndpoints.HEADER);
     if (refusedKeys.contains(identity.hex())) {
       throw CallRefusals.of(403, "ERR_KEY_REFUSED", "The provider does not serve this key");
     }

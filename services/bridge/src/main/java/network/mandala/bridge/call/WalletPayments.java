@@ -26,7 +26,6 @@ import network.mandala.wallet.payment.TopUps;
  */
 public record WalletPayments(
     TopUps topUps, Projects projects, Predicate<PublicKey> testPayers, CallHolds holds) {
-  static final String HEADER = "x-bsv-payment";
   private static final int NOT_OFFERED = 501;
 
   /** What a prefix is issued for, so that it stays valid when the price changes. */
