@@ -66,7 +66,7 @@ class ApiPageTest {
 
     %s
 
-    `/v2/openapi.json` has the full schema, including each route's errors.
+    `/v2/openapi.json` has the full schema.
 
     ## Routes
 

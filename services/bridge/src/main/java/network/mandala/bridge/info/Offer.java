@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import network.mandala.crds.price.Estimate;
+import network.mandala.tenant.api.schema.DateTime;
 import network.mandala.tenant.api.schema.Omittable;
 import network.mandala.tenant.api.view.ModelView;
 import network.mandala.tenant.service.folder.Template;
@@ -48,7 +49,7 @@ public record Offer(
   /** A price list in the format of {@code PriceListJson}. */
   record OfferedPrices(
       long version,
-      String effectiveFrom,
+      @DateTime String effectiveFrom,
       @JsonPropertyDescription(
               "Millisatoshis by item: `cpu` per core and hour, `memory` and `disk` per GiB and hour, `network` per GiB.")
           Map<String, Long> prices,

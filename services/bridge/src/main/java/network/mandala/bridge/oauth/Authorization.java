@@ -9,9 +9,9 @@ import com.nimbusds.oauth2.sdk.ResponseMode;
 import com.nimbusds.oauth2.sdk.Scope;
 import com.nimbusds.oauth2.sdk.id.Issuer;
 import java.net.URI;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import network.mandala.tenant.api.request.TenantRole;
 
 /**
@@ -22,8 +22,11 @@ import network.mandala.tenant.api.request.TenantRole;
 public record Authorization(
     AuthorizationRequest request, String clientName, String resource, Issuer issuer) {
   /** The roles of a grant for the bridge's MCP server, from the lowest. */
-  private static final List<TenantRole> ROLES =
-      List.of(TenantRole.VIEWER, TenantRole.DEPLOYER, TenantRole.ADMIN);
+  public enum GrantRole {
+    VIEWER,
+    DEPLOYER,
+    ADMIN
+  }
 
   /** The host that publishes the client's metadata document, if it has one. */
   public Optional<String> clientHost() {
@@ -43,7 +46,8 @@ public record Authorization(
   /** The lowest role among the scopes. Other scopes are ignored. */
   public TenantRole suggestedRole() {
     var scope = Objects.requireNonNullElseGet(request.getScope(), Scope::new);
-    return ROLES.stream()
+    return Stream.of(GrantRole.values())
+        .map(role -> TenantRole.valueOf(role.name()))
         .filter(role -> scope.contains(role.toString()))
         .findFirst()
         .orElse(TenantRole.DEPLOYER);

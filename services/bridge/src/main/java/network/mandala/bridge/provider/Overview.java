@@ -2,6 +2,7 @@ package network.mandala.bridge.provider;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.util.List;
+import network.mandala.tenant.api.schema.DateTime;
 import network.mandala.tenant.api.schema.Omittable;
 
 /** The installation at a glance. */
@@ -18,6 +19,6 @@ public record Overview(
   public record Backup(
       @JsonPropertyDescription("A cron expression. Without one, the whole object is absent.")
           String schedule,
-      @Omittable String lastStartedAt,
-      @Omittable String lastSucceededAt) {}
+      @Omittable @DateTime String lastStartedAt,
+      @Omittable @DateTime String lastSucceededAt) {}
 }

@@ -15,6 +15,7 @@ import network.mandala.crds.project.ProjectStatus;
 import network.mandala.http.Json;
 import network.mandala.kubernetes.tenant.ProjectAddress;
 import network.mandala.ledger.account.Funds;
+import network.mandala.tenant.api.schema.DateTime;
 import network.mandala.tenant.api.schema.Omittable;
 
 /** A project as the provider sees it. What is unknown or does not apply is null. */
@@ -27,7 +28,7 @@ public record ProjectSummary(
     @Omittable Long burnSatoshisPerHour,
     @Omittable("What is wrong, for people.") String trouble,
     @Omittable String blockReason,
-    String createdAt,
+    @DateTime String createdAt,
     @Omittable("What stands for the project in host names.") List<String> hostLabels) {
   /** The last that applies. */
   public enum State {

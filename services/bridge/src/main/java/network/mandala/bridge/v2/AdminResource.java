@@ -30,7 +30,6 @@ public record AdminResource(Tenants tenants) {
   /** Adds one, or changes the role. */
   @Route(value = "PUT /v2/projects/:id/admins/:key", like = "member.put")
   @Route.Doc("Give a key a role.")
-  @Route.Refuses(409)
   Admin putAdmin(Call call, Project project, RoleChoice body) {
     var key = key(call);
     var operations = operations(call, project);
@@ -44,7 +43,6 @@ public record AdminResource(Tenants tenants) {
 
   @Route(value = "DELETE /v2/projects/:id/admins/:key", like = "member.remove")
   @Route.Doc("Remove a key's role. The last owner cannot be removed.")
-  @Route.Refuses(409)
   Removed removeAdmin(Call call, Project project) {
     var key = key(call);
     operations(call, project).removeMember(key);

@@ -29,14 +29,14 @@ public record AgentResource(
   private static final int MAX_NAME = 40;
   private static final int MAX_SECRETS = 200;
 
-  record Restarted(@JsonPropertyDescription("The restarted agent.") String restarted) {}
+  record Restarted(String restarted) {}
 
   record Rollback(
       @Size(max = 63) @JsonPropertyDescription("A release's number or ID, or `newest`.")
           String release) {}
 
   record RolledBack(
-      @JsonPropertyDescription("The agent.") String agent,
+      String agent,
       @JsonPropertyDescription("The requested release ID, or newest.") String release) {}
 
   record SecretValues(
@@ -73,7 +73,6 @@ public record AgentResource(
   @Route(value = "POST /v2/projects/:id/agents/:agent/restart", like = "agent.restart")
   @Route.Doc("Restart an agent's pods.")
   @Route.Success(status = 202, text = "The restart has begun.")
-  @Route.Refuses(409)
   Restarted restartAgent(Call call, Project project, Empty body) {
     var agent = agent(call, project);
     if (agent.getSpec().suspend()) {
@@ -87,7 +86,6 @@ public record AgentResource(
   @Route.Doc(
       "Roll back to an earlier release. Uses that release's image and variables, until the next deployment.")
   @Route.Success(status = 202, text = "The rollout has begun.")
-  @Route.Refuses(409)
   RolledBack rollbackAgent(Call call, Project project, Rollback body) {
     var release = body.release();
     var agent = agent(call, project);
@@ -108,7 +106,7 @@ public record AgentResource(
           ProblemType.CONFLICT,
           "There is no release %s of agent %s; there are: %s"
               .formatted(
-                  Fields.shortened(release),
+                  Problem.shortened(release),
                   name(agent),
                   known.isEmpty() ? "none" : String.join(", ", known)));
     }
@@ -118,7 +116,6 @@ public record AgentResource(
   @Route.Doc(
       "Store secret variables. Values cannot be read back. The agent need not exist yet. They take effect when a deployed manifest refers to them in `env`: `\"TOKEN\": {\"secret\": {\"name\": ..., \"key\": ...}}`.")
   @Route.Success(status = 201, text = "Stored.")
-  @Route.Refuses(409)
   SecretEnv keepSecrets(Call call, Project project, Fields<SecretValues> in) {
     var name = call.variable("agent");
     var variables = variables(in, name);
@@ -135,7 +132,7 @@ public record AgentResource(
       try {
         variables.add(new SecretVariable(agent, value.getKey(), value.getValue()));
       } catch (IllegalArgumentException e) {
-        in.wrong("values/" + Fields.shortened(value.getKey()), "is invalid: " + e.getMessage());
+        in.wrong("values/" + Problem.shortened(value.getKey()), "is invalid: " + e.getMessage());
       }
     }
     if (variables.size() > MAX_SECRETS) {

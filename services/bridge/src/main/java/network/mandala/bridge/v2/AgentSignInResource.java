@@ -28,9 +28,6 @@ public record AgentSignInResource(ProjectStore projects, AgentSignIns signIns) {
   @Route(value = "POST /v2/projects/:id/agents/:agent/sign-in", like = "agent.get")
   @Route.Doc("Sign a browser in to an agent. Needs a member's session.")
   @Route.Success(status = 201)
-  @Route.Refuses(
-      value = 409,
-      when = "The agent has no sign-in, or the host is not verifiably the agent's.")
   WithHeader<AgentSignIn> signInToAgent(Call call, Project project, NewAgentSignIn body) {
     if (call.session() == null) {
       throw Problem.of(
@@ -56,7 +53,7 @@ public record AgentSignInResource(ProjectStore projects, AgentSignIns signIns) {
                         ProblemType.CONFLICT,
                         ("The host %s is not a verified address of the agent %s. Open the agent"
                                 + " from its page, or check the domain's TXT record")
-                            .formatted(Fields.shortened(host), name)));
+                            .formatted(Problem.shortened(host), name)));
     var target = new AccessApi.Target(project.getMetadata().getName(), name, host);
     var code = signIns.createCode(call.session(), target, body.state());
     return WithHeader.noStore(new AgentSignIn(origin + AccessApi.SIGN_IN_PATH + "?code=" + code));

@@ -1,6 +1,7 @@
 package network.mandala.bridge.v2;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Min;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.agent.Release;
 import network.mandala.crds.condition.StatusConditions;
 import network.mandala.crds.reference.SecretKey;
+import network.mandala.tenant.api.schema.DateTime;
 import network.mandala.tenant.api.schema.Omittable;
 import network.mandala.tenant.api.schema.OneOf;
 
@@ -19,26 +21,25 @@ record AgentView(
     @JsonPropertyDescription("Unique in its project.") String name,
     @JsonPropertyDescription("Serving, with no rollout in progress.") boolean ready,
     @JsonPropertyDescription("No pods or routes; data is kept.") boolean suspended,
-    @Omittable("Agent URL.") String url,
-    @Omittable("Frontend URL.") String frontendUrl,
+    @Omittable String url,
+    @Omittable String frontendUrl,
     @Omittable("Image, by digest.") String image,
     @Omittable("Current release.") String release,
     @Omittable("Pinned release.") String pinned,
     @JsonPropertyDescription("Secret references by variable name.")
         Map<String, SecretKey> secretEnv,
-    @JsonPropertyDescription("Pods.") int replicas,
-    @JsonPropertyDescription("Ready pods.") int readyReplicas,
+    @Min(0) int replicas,
+    @Min(0) int readyReplicas,
     @JsonPropertyDescription("Newest first.") List<Release> releases,
-    @JsonPropertyDescription("Status conditions.") List<ConditionView> conditions,
-    @Omittable("Creation time.") String createdAt) {
+    List<ConditionView> conditions,
+    @Omittable @DateTime String createdAt) {
 
   record ConditionView(
       @JsonPropertyDescription("Condition type; Ready summarizes the others.") String type,
-      @JsonPropertyDescription("Condition status.") @OneOf({"True", "False", "Unknown"})
-          String status,
+      @OneOf({"True", "False", "Unknown"}) String status,
       @Omittable("Machine-readable cause.") String reason,
       @Omittable("Cause and remedy.") String message,
-      @Omittable("Last transition time.") String since) {
+      @Omittable("Last transition time.") @DateTime String since) {
     static ConditionView of(Condition condition) {
       return new ConditionView(
           condition.getType(),

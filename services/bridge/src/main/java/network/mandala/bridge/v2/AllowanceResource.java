@@ -24,6 +24,7 @@ import network.mandala.crds.project.Project;
 import network.mandala.http.Json;
 import network.mandala.identity.Sha256;
 import network.mandala.tenant.api.ProjectApi;
+import network.mandala.tenant.api.schema.DateTime;
 
 /**
  * Lets a signed-in browser pay one agent from a project's balance, and sends it on to that agent.
@@ -38,7 +39,7 @@ public record AllowanceResource(
 
   record NewAllowance(
       @Size(max = 63) @JsonPropertyDescription("The agent's project.") String project,
-      @Size(max = 63) @JsonPropertyDescription("Its name.") String agent,
+      @Size(max = 63) String agent,
       @Size(max = 253) @JsonPropertyDescription("Where the browser calls it.") String host,
       @Size(max = 512) @JsonPropertyDescription("As the agent's host sent it.") String state,
       @Min(1) @Max(CallPrice.MAX_SATOSHIS) @JsonPropertyDescription("For one call.")
@@ -50,14 +51,13 @@ public record AllowanceResource(
       @JsonPropertyDescription("Where the browser goes next. Valid once, for 60 seconds.")
           String url,
       @JsonPropertyDescription("`key.revoke` ends the allowance.") long keyId,
-      String expiresAt) {}
+      @DateTime String expiresAt) {}
 
   @Route(value = "POST /v2/projects/:id/allowances", like = "key.create")
   @Route.Doc(
       "Let a browser pay an agent. Needs a recent session of an admin of the project that pays.")
   @Route.Header(text = IdempotencyKey.SAME_RESULT)
   @Route.Success(status = 201)
-  @Route.Refuses(value = 409, when = "The agent is on another network, or the month is ending.")
   WithHeader<AllowanceView> createAllowance(Call call, Project payer, NewAllowance body) {
     var target = new Target(body.project(), body.agent(), body.host());
     if (call.session() == null) {
@@ -101,7 +101,7 @@ public record AllowanceResource(
                     Problem.of(
                         ProblemType.NOT_FOUND,
                         "No such agent has a price at %s. Open the agent's address again"
-                            .formatted(Fields.shortened(target.host()))));
+                            .formatted(Problem.shortened(target.host()))));
     if (payee.orElseThrow().getSpec().network() != payer.getSpec().network()) {
       throw Problem.of(
           ProblemType.CONFLICT,

@@ -1,7 +1,7 @@
 package network.mandala.bridge.v2;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Min;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
@@ -15,6 +15,7 @@ import network.mandala.ledger.account.Funds;
 import network.mandala.ledger.journal.Entry;
 import network.mandala.ledger.journal.EntryQuery;
 import network.mandala.ledger.project.UnknownProject;
+import network.mandala.tenant.api.schema.DateTime;
 import network.mandala.tenant.api.schema.Omittable;
 import network.mandala.tenant.api.schema.OneOf;
 
@@ -23,10 +24,10 @@ public record BillingResource(Ledger ledger, SignedTokens signedTokens) {
 
   record FundsView(
       @JsonPropertyDescription("Available satoshis; negative is debt.") long satoshis,
-      @JsonPropertyDescription("Reserved satoshis.") long held,
+      @JsonPropertyDescription("Reserved satoshis.") @Min(0) long held,
       @Omittable("Usage in the last hour, if any.") Long satoshisPerHour,
-      @Omittable("Time left at this rate.") Long runwaySeconds,
-      @Omittable("Last change, if any.") String changedAt) {
+      @Omittable("Time left at this rate.") @Min(0) Long runwaySeconds,
+      @Omittable("Last change, if any.") @DateTime String changedAt) {
     static FundsView of(Funds funds) {
       return new FundsView(
           funds.balance().value(),
@@ -40,13 +41,13 @@ public record BillingResource(Ledger ledger, SignedTokens signedTokens) {
   /** One posting. */
   record EntryView(
       @JsonPropertyDescription("Increases with every entry.") long id,
-      @JsonPropertyDescription("Time.") @JsonProperty("at") String postedAt,
-      @JsonPropertyDescription("Kind of entry.") @OneOf(namesOf = EntryKind.class) String kind,
+      @DateTime String at,
+      @OneOf(namesOf = EntryKind.class) String kind,
       @JsonPropertyDescription("Change of the balance; negative for debits.") long satoshis,
       @JsonPropertyDescription("Resulting balance.") long balanceAfter,
-      @JsonPropertyDescription("Description.") String reason,
+      String reason,
       @JsonPropertyDescription("Who posted it.") String actor,
-      @JsonPropertyDescription("Idempotency key.") String key) {
+      String key) {
     static EntryView of(Entry entry) {
       return new EntryView(
           entry.id(),

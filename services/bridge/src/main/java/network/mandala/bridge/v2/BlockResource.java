@@ -32,7 +32,7 @@ public record BlockResource(ProjectStore projects, KubernetesClient client) {
   private String name(Call call) {
     var id = call.variable("id");
     if (!id.matches("[a-z0-9-]{1,63}") || projects.findNamed(id).isEmpty()) {
-      throw Problem.of(ProblemType.NOT_FOUND, "There is no project " + Fields.shortened(id));
+      throw Problem.of(ProblemType.NOT_FOUND, "There is no project " + Problem.shortened(id));
     }
     return id;
   }

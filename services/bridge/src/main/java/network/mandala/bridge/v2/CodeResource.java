@@ -1,6 +1,7 @@
 package network.mandala.bridge.v2;
 
-import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
 import java.time.Duration;
 import network.mandala.bridge.route.Call;
@@ -14,19 +15,19 @@ import network.mandala.tenant.service.ProviderCodes;
 public record CodeResource(ProviderCodes codes, SignedTokens signedTokens) {
 
   private static final String NOTE = "For the provider's records; one line.";
+  private static final long TEN_YEARS = 3650L * 24 * 60 * 60;
   private static final String LIFETIME = "At most ten years. Default: never.";
 
   record NewInvitation(
       @Omittable(NOTE) @Size(max = ProviderCodes.LONGEST_NOTE) String note,
-      @Omittable(LIFETIME) Long expiresInSeconds,
+      @Omittable(LIFETIME) @Min(1) @Max(TEN_YEARS) Long expiresInSeconds,
       @Omittable("Admits this key at once; then there is no code.") @Size(max = 66)
           String identityKey) {}
 
   record NewVoucher(
       @Omittable(NOTE) @Size(max = ProviderCodes.LONGEST_NOTE) String note,
-      @Omittable(LIFETIME) Long expiresInSeconds,
-      @JsonPropertyDescription("Its value, from 1 to " + ProviderCodes.MOST_SATOSHIS + ".")
-          Long satoshis) {}
+      @Omittable(LIFETIME) @Min(1) @Max(TEN_YEARS) Long expiresInSeconds,
+      @Min(1) @Max(ProviderCodes.MOST_SATOSHIS) Long satoshis) {}
 
   @Route("POST /v2/provider/invitations")
   @Route.Doc("Create an invitation.")
@@ -70,7 +71,6 @@ public record CodeResource(ProviderCodes codes, SignedTokens signedTokens) {
 
   @Route("DELETE /v2/provider/vouchers/:id")
   @Route.Doc("Revoke a voucher.")
-  @Route.Refuses(value = 409, when = "It is redeemed already.")
   CodeView revokeVoucher(Call call) {
     return revoke(CodeKind.VOUCHER, call);
   }

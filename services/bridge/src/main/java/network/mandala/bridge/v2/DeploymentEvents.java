@@ -59,7 +59,6 @@ public final class DeploymentEvents {
       text =
           "Events `log` (data: at, message; with an id) and `state` (data: state, message, url). The stream ends with the deployment or after some seconds; resume with Last-Event-ID.",
       media = "text/event-stream")
-  @Route.Refuses({400, 403})
   Reply streamDeployment(
       IncomingRequest request, Map<String, String> variables, Parameters<Permission> query) {
     var token = Objects.toString(query.read().token(), "");

@@ -1,6 +1,7 @@
 package network.mandala.bridge.v2;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Pattern;
 import java.time.Clock;
 import java.util.Comparator;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import network.mandala.bridge.route.Call;
 import network.mandala.bridge.session.SignedTokens;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.project.Project;
+import network.mandala.tenant.api.schema.DateTime;
 import network.mandala.tenant.api.schema.Omittable;
 
 /** The deployments of a project. */
@@ -22,17 +24,19 @@ public record DeploymentResource(
     SignedTokens signedTokens,
     Clock clock) {
 
+  static final String ID = "^[0-9a-f]{32}$";
+
   record DeploymentView(
-      @JsonPropertyDescription("ID used in paths.") String id,
+      @Pattern(ID) @JsonPropertyDescription("ID used in paths.") String id,
       @JsonPropertyDescription(
               "OPEN: awaiting the upload; EXPIRED: no upload in time; ACCEPTED: uploaded; ROLLING_OUT: building or rolling out; READY: serving; FAILED: the owner must act; SUPERSEDED: replaced by a later one.")
           DeploymentProgress.State state,
       @JsonPropertyDescription("Progress, or what to do.") String message,
-      @Omittable("Agent URL.") String url,
+      @Omittable String url,
       @Omittable("Target agent. Unset before the upload.") String agent,
-      @JsonPropertyDescription("Who created it.") String createdBy,
-      @JsonPropertyDescription("Creation time.") String createdAt,
-      @JsonPropertyDescription("Upload deadline.") String expiresAt,
+      String createdBy,
+      @DateTime String createdAt,
+      @JsonPropertyDescription("Upload deadline.") @DateTime String expiresAt,
       @Omittable(
               "POST a gzipped tar with an agent-manifest.json here, as application/octet-stream. The URL grants access. Returned only on creation. With `?deleteData=false`, an upload that would drop a volume or database gets 409; `true` drops it on purpose.")
           String uploadUrl,
@@ -43,7 +47,6 @@ public record DeploymentResource(
   @Route.Doc("Create a deployment and its upload URL.")
   @Route.Header(text = IdempotencyKey.SAME_RESULT)
   @Route.Success(status = 201, text = "Ready for the upload.")
-  @Route.Refuses({409, 429})
   WithHeader<DeploymentView> createDeployment(Call call, Project project, Fields<Empty> body) {
     V2Access.requireCreatedHere(project);
     body.read();
@@ -87,7 +90,7 @@ public record DeploymentResource(
                     Problem.of(
                         ProblemType.NOT_FOUND,
                         "There is no deployment %s in this project"
-                            .formatted(Fields.shortened(id))));
+                            .formatted(Problem.shortened(id))));
     return view(deployment, project, null);
   }
 

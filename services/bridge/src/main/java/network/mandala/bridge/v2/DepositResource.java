@@ -20,7 +20,6 @@ public record DepositResource(Ledger ledger, PaymentCheck check) {
 
   @Route(value = "POST /v2/provider/payments/check", reads = true)
   @Route.Doc("Ask each payment service whether it works.")
-  @Route.Refuses({429, 503})
   PaymentCheckView checkPayments() {
     return new PaymentCheckView(check.run());
   }
@@ -28,8 +27,7 @@ public record DepositResource(Ledger ledger, PaymentCheck check) {
   /** It does not mark the address as awaited, or strangers could crowd out those who wait. */
   @Route(value = "GET /v2/projects/:id/deposit", open = true)
   @Route.Doc("Get the address that tops up a project. The path may have its name or its ID.")
-  @Route.Refuses(value = 404, when = "No such project has an address.")
-  @Route.Refuses({429, 503})
+  @Route.Refuses(status = 404, when = "No such project has an address.")
   DepositView getDeposit(Map<String, String> variables) {
     var nameOrId = variables.get("id");
     var deposits = new JdbiDeposits(ledger.database());
@@ -47,6 +45,6 @@ public record DepositResource(Ledger ledger, PaymentCheck check) {
                 Problem.of(
                     ProblemType.NOT_FOUND,
                     "No project %s has a deposit address: check its name or ID, or ask the provider how to pay"
-                        .formatted(Fields.shortened(nameOrId))));
+                        .formatted(Problem.shortened(nameOrId))));
   }
 }

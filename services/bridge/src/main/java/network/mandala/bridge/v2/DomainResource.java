@@ -1,6 +1,5 @@
 package network.mandala.bridge.v2;
 
-import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import network.mandala.bridge.domain.DomainClaims;
 import network.mandala.bridge.domain.ProjectDomain;
@@ -19,10 +18,7 @@ public record DomainResource(DomainClaims claims) {
           @Default("agent")
           DomainTarget leadsTo) {}
 
-  record DomainView(
-      @JsonPropertyDescription("The host name.") String host,
-      @JsonPropertyDescription("Target component.") @OneOf(namesOf = DomainTarget.class)
-          String leadsTo) {
+  record DomainView(String host, @OneOf(namesOf = DomainTarget.class) String leadsTo) {
     static DomainView of(ProjectDomain domain) {
       return new DomainView(domain.host(), Member.word(domain.target()));
     }
@@ -38,7 +34,6 @@ public record DomainResource(DomainClaims claims) {
   @Route(value = "PUT /v2/projects/:id/domains/:host", like = "domain.add")
   @Route.Doc(
       "Add a custom domain, verified by a TXT record. If the record is missing, the error says which one to create.")
-  @Route.Refuses({409, 503})
   DomainView putDomain(Call call, Project project, Fields<DomainChoice> body) {
     V2Access.requireCreatedHere(project);
     var target = body.read().leadsTo();

@@ -30,7 +30,7 @@ final class ExecFields {
   }
 
   record CommandInput(
-      @Omittable("Standard input.") byte[] input,
+      @Omittable byte[] input,
       @Omittable("Close standard input.") boolean last,
       @Omittable("New terminal size.") TerminalSize terminal) {
     ExecInput toInput() {

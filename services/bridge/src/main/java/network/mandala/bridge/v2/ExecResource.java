@@ -72,8 +72,7 @@ public final class ExecResource {
   @Route.Doc(
       "Run a command in a pod of an agent. Owners and admins only. Uses the agent's files, variables and working directory. Read output and exit code at `eventsUrl`. The command ends when the reader disconnects or the provider's timeout passes.")
   @Route.Success(status = 201, text = "Started.")
-  @Route.Refuses(409)
-  @Route.Refuses(value = 429, when = "Too many running commands.")
+  @Route.Refuses(status = 429, when = "Too many running commands.")
   Command startCommand(Call call, Project project, Fields<ExecFields.NewCommand> body) {
     var wanted = ExecFields.wanted(body);
     var agent = NamedAgent.get(projects, call, project);
@@ -132,7 +131,6 @@ public final class ExecResource {
       "Forward input between replicas. Internal: requires a token that only bridge replicas can sign.")
   @Route.RawBody(ExecFields.CommandInput.class)
   @Route.Success(body = InputTaken.class)
-  @Route.Refuses({400, 403})
   Reply passInput(IncomingRequest request, Map<String, String> variables) {
     var body = request.body().bytes(mostBytes);
     var id = id(variables).orElseThrow(ExecResource::gone);
@@ -160,7 +158,6 @@ public final class ExecResource {
       text =
           "Events `output` and `errors` (data: data, in Base64), then `end` (data: exitCode, and message if it was aborted).",
       media = "text/event-stream")
-  @Route.Refuses({400, 409})
   Reply streamCommand(
       IncomingRequest request, Map<String, String> variables, Parameters.None query) {
     var id = id(variables).orElseThrow(ExecResource::gone);

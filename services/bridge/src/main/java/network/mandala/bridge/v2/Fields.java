@@ -4,29 +4,19 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
-import java.util.Arrays;
 import java.util.Base64;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import network.mandala.tenant.api.exec.TerminalSize;
 
-/**
- * Reads a request's body into a record, and reports all errors at once. Unknown members are
- * rejected, to catch typos.
- */
-final class Fields<T> {
+/** Reads a request's body. An error names its member by a JSON pointer. */
+final class Fields<T> extends Input<T> {
   static final int LONGEST_BASE64URL = 12_000;
 
-  private final Class<T> record;
   private final Supplier<ObjectNode> source;
-  private final TreeSet<String> asked = new TreeSet<>();
-  private final Map<String, String> errors = new LinkedHashMap<>();
   private ObjectNode body;
 
   /** Bytes that travel as Base64url. Others travel as Base64. */
@@ -37,22 +27,17 @@ final class Fields<T> {
    * @param source is asked late, so that a route can refuse before an unsigned body is read
    */
   Fields(Class<T> record, Supplier<ObjectNode> source) {
-    this.record = record;
+    super(record, "/");
     this.source = source;
   }
 
-  T read() {
-    var request = collect();
-    failIfAnythingIsWrong();
-    return request;
+  @Override
+  Stream<String> givenNames() {
+    return body().propertyStream().map(Map.Entry::getKey);
   }
 
-  /** Reads without failing, for a caller that checks more. A wrong member is null or empty. */
-  T collect() {
-    return Member.construct(record, this::read);
-  }
-
-  private Object read(Member member) {
+  @Override
+  Object valueOf(Member member) {
     var name = member.name();
     var type = member.type();
     var value = value(name);
@@ -149,7 +134,7 @@ final class Fields<T> {
       if (entry.getValue().isTextual()) {
         texts.put(entry.getKey(), entry.getValue().textValue());
       } else {
-        wrong(name + "/" + shortened(entry.getKey()), "must be a string");
+        wrong(name + "/" + Problem.shortened(entry.getKey()), "must be a string");
       }
     }
     return texts;
@@ -167,7 +152,6 @@ final class Fields<T> {
 
   /** A member as it was sent. */
   JsonNode value(String name) {
-    asked.add(name);
     return body().path(name);
   }
 
@@ -176,53 +160,9 @@ final class Fields<T> {
     return body;
   }
 
-  void wrong(String name, String what) {
-    errors.put("/" + name, what);
-  }
-
   private void wrongIfPresent(String name, String what) {
     if (!value(name).isMissingNode()) {
       wrong(name, what);
     }
-  }
-
-  static String oneOf(List<String> words) {
-    return "must be one of " + String.join(", ", new TreeSet<>(words));
-  }
-
-  /**
-   * @throws network.mandala.runtime.http.Refusal 400 with everything that is wrong
-   */
-  void failIfAnythingIsWrong() {
-    for (Iterator<String> names = body().fieldNames(); names.hasNext(); ) {
-      var name = names.next();
-      if (!asked.contains(name)) {
-        errors.put(
-            "/" + shortened(name),
-            asked.isEmpty() ? "is unknown" : "is unknown; allowed: " + known());
-      }
-    }
-    if (!errors.isEmpty()) {
-      throw Problem.of(ProblemType.INVALID_REQUEST, words(errors), errors);
-    }
-  }
-
-  private String known() {
-    return String.join(", ", asked);
-  }
-
-  static String words(Map<String, String> errors) {
-    return errors.entrySet().stream()
-        .map(error -> error.getKey() + " " + error.getValue())
-        .collect(Collectors.joining("; "));
-  }
-
-  /** Truncates input that is echoed in errors. */
-  static String shortened(String text) {
-    var shown = text.codePoints().limit(60).toArray();
-    return Arrays.stream(shown)
-        .filter(c -> !Character.isISOControl(c))
-        .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
-        .toString();
   }
 }

@@ -35,7 +35,7 @@ public record GrantResource(
       @JsonPropertyDescription("Where the browser goes to refuse.") String denyUrl,
       @Omittable("The host of the client's metadata document.") String clientHost,
       @Omittable("The suggested role, only for the bridge's `/mcp`.")
-          @OneOf({"viewer", "deployer", "admin"})
+          @OneOf(namesOf = Authorization.GrantRole.class)
           TenantRole role,
       @Omittable("Only for an agent in one of the caller's projects.") String project,
       @Omittable("The name of that agent.") String agent) {
@@ -55,7 +55,7 @@ public record GrantResource(
 
   record NewGrant(
       @Omittable("Needed for the bridge's `/mcp`, and not allowed for an agent.")
-          @OneOf({"viewer", "deployer", "admin"})
+          @OneOf(namesOf = Authorization.GrantRole.class)
           TenantRole role,
       @Size(max = Authorizations.MAX_ENCODED)
           @JsonPropertyDescription("What `/oauth/authorize` has given to the console.")
@@ -87,9 +87,6 @@ public record GrantResource(
   @Route(value = "POST /v2/projects/:id/grants", role = TenantRole.VIEWER)
   @Route.Doc("Allow what an OAuth client asks for. Needs a member's key or recent session.")
   @Route.Success(status = 201)
-  @Route.Refuses(
-      value = 409,
-      when = "The project has no such agent, or the member has too many grants.")
   WithHeader<GrantView> createGrant(Call call, Project project, Fields<NewGrant> in) {
     var member = call.identity().hex();
     var body = in.read();

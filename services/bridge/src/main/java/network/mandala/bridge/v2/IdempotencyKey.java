@@ -13,6 +13,9 @@ import network.mandala.tenant.service.SecretSource;
 
 /** The header by which a client says that a request is the same as one before. */
 final class IdempotencyKey {
+  static final String NAME = "Idempotency-Key";
+  static final int MAX_LENGTH = 200;
+
   /** The header's descriptions in the document. */
   static final String SAME_RESULT =
       "Repeating a request with the same key returns the first result. 1 to 200 visible ASCII characters. `x-bsv-idempotency-key` is the signed equivalent.";
@@ -22,7 +25,7 @@ final class IdempotencyKey {
 
   private static final String HEADER = "x-bsv-idempotency-key";
   private static final String USUAL = "idempotency-key";
-  private static final Pattern FORM = Pattern.compile("[\\x21-\\x7e]{1,200}");
+  private static final Pattern FORM = Pattern.compile("[\\x21-\\x7e]{1," + MAX_LENGTH + "}");
 
   private IdempotencyKey() {}
 

@@ -27,9 +27,7 @@ public record LogResource(ResourceLogs logs) {
           int tail,
       @Omittable("Maximum age of lines.") @Min(1) @Max(168) @Default("1") int hours) {}
 
-  record Log(
-      @JsonPropertyDescription("Source of the log.") String source,
-      @JsonPropertyDescription("The lines.") String text) {}
+  record Log(String source, @JsonPropertyDescription("The lines.") String text) {}
 
   @Route(value = "GET /v2/projects/:id/logs", like = "log.read")
   @Route.Doc("Get recent pod logs.")

@@ -1,10 +1,12 @@
 package network.mandala.bridge.v2;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
+import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import java.lang.annotation.Annotation;
@@ -15,12 +17,16 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import network.mandala.crds.format.Formats;
+import network.mandala.tenant.api.schema.DateTime;
 import network.mandala.tenant.api.schema.Omittable;
 import network.mandala.tenant.api.schema.OneOf;
 
 /**
- * A component of a request's or a reply's record. The readers and the document both take its rules
- * from here, so they cannot disagree.
+ * A component of a request's or a reply's record. The document shows all its annotations, but the
+ * readers enforce only some: the {@code Size} of a string in a body, the {@code Min} and {@code
+ * Max} of a primitive number, the words of an enum, and the {@code Default} of an enum or a query's
+ * parameter. The route must check the others, such as a {@code Pattern} or the size of a list.
  */
 record Member(Field field) {
   static List<Member> allOf(Class<?> record) {
@@ -60,11 +66,20 @@ record Member(Field field) {
     return field.getType();
   }
 
-  /** A custom resource marks the members that it always has; other records mark the others. */
+  /**
+   * A record that leaves out its empty members, as those of custom resources do, marks the members
+   * that it always has. Other records mark those that may be absent.
+   */
   boolean isRequired() {
-    return field.getDeclaringClass().getPackageName().startsWith("network.mandala.crds.")
+    var include = field.getDeclaringClass().getAnnotation(JsonInclude.class);
+    return include != null && include.value() == JsonInclude.Include.NON_EMPTY
         ? field.isAnnotationPresent(Required.class) || field.isAnnotationPresent(Default.class)
         : !field.isAnnotationPresent(Omittable.class);
+  }
+
+  boolean isTime() {
+    return find(DateTime.class).isPresent()
+        || find(Pattern.class).filter(pattern -> pattern.value().equals(Formats.TIME)).isPresent();
   }
 
   String description() {

@@ -21,6 +21,6 @@ final class NamedAgent {
             () ->
                 Problem.of(
                     ProblemType.NOT_FOUND,
-                    "There is no agent %s in this project".formatted(Fields.shortened(name))));
+                    "There is no agent %s in this project".formatted(Problem.shortened(name))));
   }
 }

@@ -4,10 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.IntConsumer;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.mandala.http.Json;
 import network.mandala.runtime.http.Reply;
@@ -20,6 +16,8 @@ import network.mandala.tenant.api.Schemas;
  * operations. A test checks that it lists the routes that are served.
  */
 public final class OpenApi {
+  static final String RESULT = "The result.";
+
   private static final String JSON = "application/json";
   private static final String FAILED = "It was refused, or failed.";
 
@@ -130,7 +128,12 @@ public final class OpenApi {
     describeParameters(method, operation);
     describeBody(method, operation);
     describeSuccess(method, operation);
-    errors(method).forEach((status, when) -> problem(operation, status.toString(), when));
+    if (method.isForProvider()) {
+      problem(operation, "403", "The key is not the provider's.");
+    }
+    for (var refusal : method.method().getAnnotationsByType(Route.Refuses.class)) {
+      problem(operation, Integer.toString(refusal.status()), refusal.when());
+    }
     problem(operation, "default", FAILED);
     return operation;
   }
@@ -141,10 +144,7 @@ public final class OpenApi {
       if (segments[i].startsWith(":")) {
         parameter(operation, "path", segments[i].substring(1), variable(segments[i - 1]))
             .put("required", true)
-            .set(
-                "schema",
-                schemas.of(
-                    segments[i - 1].matches("invitations|vouchers") ? long.class : String.class));
+            .set("schema", variableSchema(segments[i - 1]));
       }
     }
     var query = new ArrayList<Member>();
@@ -178,11 +178,24 @@ public final class OpenApi {
     };
   }
 
+  private ObjectNode variableSchema(String collection) {
+    return switch (collection) {
+      case "invitations", "vouchers" -> schemas.of(long.class);
+      case "admins" -> schemas.of(String.class).put("pattern", "^0[23][0-9a-f]{64}$");
+      case "deployments" -> schemas.of(String.class).put("pattern", DeploymentResource.ID);
+      default -> schemas.of(String.class);
+    };
+  }
+
   private ObjectNode parameter(
       ObjectNode operation, String place, String name, String description) {
     var parameter = operation.withArrayProperty("parameters").addObject();
     parameter.put("name", name).put("in", place).put("description", description);
-    return parameter.set("schema", schemas.of(String.class));
+    var schema = schemas.of(String.class);
+    if (name.equals(IdempotencyKey.NAME)) {
+      schema.put("maxLength", IdempotencyKey.MAX_LENGTH);
+    }
+    return parameter.set("schema", schema);
   }
 
   private void describeBody(RouteMethod method, ObjectNode operation) {
@@ -212,30 +225,10 @@ public final class OpenApi {
         response(
             operation,
             Integer.toString(method.status()),
-            success.map(Route.Success::text).orElse("Done."));
+            success.map(Route.Success::text).orElse(RESULT));
     var body = method.result() == Reply.class ? success.orElseThrow().body() : method.result();
     content(response, success.map(Route.Success::media).orElse(JSON))
         .set("schema", records.of(body));
-  }
-
-  /** Those that follow from the route's access, path and input, and those that it names. */
-  private static Map<Integer, String> errors(RouteMethod method) {
-    var errors = new TreeMap<Integer, String>();
-    IntConsumer add = status -> errors.put(status, ProblemType.of(status).title() + ".");
-    if (!method.route().open()) {
-      IntStream.of(400, 401, 403).forEach(add);
-    }
-    if (method.body().isPresent()) {
-      add.accept(method.route().open() ? 400 : 415);
-    }
-    if (method.path().contains(":")) {
-      add.accept(404);
-    }
-    for (var refusal : method.method().getAnnotationsByType(Route.Refuses.class)) {
-      IntStream.of(refusal.value())
-          .forEach(refusal.when().isEmpty() ? add : status -> errors.put(status, refusal.when()));
-    }
-    return errors;
   }
 
   private ObjectNode operation(Endpoint endpoint) {
@@ -248,11 +241,10 @@ public final class OpenApi {
     operation.putArray("tags").add(endpoint.method().getDeclaringClass().getSimpleName());
     parameter(operation, "path", "id", variable("projects")).put("required", true);
     if (OperationResource.CREATE_SECRETS.contains(endpoint.name())) {
-      parameter(operation, "header", "Idempotency-Key", IdempotencyKey.SAME_SECRET);
+      parameter(operation, "header", IdempotencyKey.NAME, IdempotencyKey.SAME_SECRET);
     }
     content(operation.putObject("requestBody"), JSON).set("schema", schemas.request(endpoint));
-    content(response(operation, "200", "The result."), JSON)
-        .set("schema", schemas.result(endpoint));
+    content(response(operation, "200", RESULT), JSON).set("schema", schemas.result(endpoint));
     problem(operation, "default", FAILED);
     return operation;
   }

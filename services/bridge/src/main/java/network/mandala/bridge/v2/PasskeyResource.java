@@ -10,6 +10,7 @@ import network.mandala.bridge.console.Passkeys;
 import network.mandala.bridge.console.SignIn;
 import network.mandala.bridge.route.Call;
 import network.mandala.runtime.http.IncomingRequest;
+import network.mandala.tenant.api.schema.DateTime;
 import network.mandala.tenant.api.schema.Omittable;
 
 /** The caller's passkeys, and signing in with one. Bytes travel as Base64url. */
@@ -23,24 +24,25 @@ public record PasskeyResource(ConsoleAddress address, Passkeys passkeys, Session
           List<String> existing) {}
 
   record PasskeyAssertion(
-      @Size(max = Fields.LONGEST_BASE64URL) @JsonPropertyDescription("Base64url.") String challenge,
-      @Fields.Base64Url @JsonPropertyDescription("Base64url.") byte[] credentialId,
-      @Fields.Base64Url @JsonPropertyDescription("Base64url.") byte[] clientDataJSON,
-      @Fields.Base64Url @JsonPropertyDescription("Base64url.") byte[] authenticatorData,
-      @Fields.Base64Url @JsonPropertyDescription("Base64url.") byte[] signature,
+      @Size(max = Fields.LONGEST_BASE64URL) String challenge,
+      @Fields.Base64Url byte[] credentialId,
+      @Fields.Base64Url byte[] clientDataJSON,
+      @Fields.Base64Url byte[] authenticatorData,
+      @Fields.Base64Url byte[] signature,
       @Omittable(SessionResource.RENEWS) @Size(max = SessionResource.LONGEST_TOKEN)
           String renews) {}
 
   record NewPasskey(
-      @Size(max = 100) @JsonPropertyDescription("Up to 100 characters.") String name,
-      @Size(max = Fields.LONGEST_BASE64URL) @JsonPropertyDescription("Base64url.") String challenge,
-      @Fields.Base64Url @JsonPropertyDescription("Base64url.") byte[] clientDataJSON,
-      @Fields.Base64Url @JsonPropertyDescription("Base64url.") byte[] attestationObject) {}
+      @Size(max = 100) String name,
+      @Size(max = Fields.LONGEST_BASE64URL) String challenge,
+      @Fields.Base64Url byte[] clientDataJSON,
+      @Fields.Base64Url byte[] attestationObject) {}
 
   /** The audit log would take an id at the top for a project's. */
   record AddedPasskey(PasskeyView passkey) {}
 
-  record PasskeyView(String id, String name, String createdAt, @Omittable String lastUsedAt) {
+  record PasskeyView(
+      String id, String name, @DateTime String createdAt, @Omittable @DateTime String lastUsedAt) {
     static PasskeyView of(Passkey passkey) {
       return new PasskeyView(
           Long.toString(passkey.id()),
@@ -52,8 +54,7 @@ public record PasskeyResource(ConsoleAddress address, Passkeys passkeys, Session
 
   @Route(value = "POST /v2/sign-in/challenges", open = true)
   @Route.Doc("Get a challenge for signing in with a passkey.")
-  @Route.Refuses(403)
-  @Route.Refuses(value = 501, when = "The console is off.")
+  @Route.Refuses(status = 501, when = "The console is off.")
   PasskeyChallenge createSignInChallenge(Fields<Empty> body) {
     address.requireOn();
     body.read();
@@ -63,8 +64,7 @@ public record PasskeyResource(ConsoleAddress address, Passkeys passkeys, Session
   @Route(value = "POST /v2/sign-in/passkey", open = true)
   @Route.Doc("Sign in with a passkey.")
   @Route.Success(status = 201)
-  @Route.Refuses({401, 403})
-  @Route.Refuses(value = 501, when = "The console is off.")
+  @Route.Refuses(status = 501, when = "The console is off.")
   WithHeader<SessionResource.NewSession> signInWithPasskey(
       IncomingRequest request, Fields<PasskeyAssertion> in) {
     address.requireOn();
@@ -85,8 +85,7 @@ public record PasskeyResource(ConsoleAddress address, Passkeys passkeys, Session
 
   @Route(value = "POST /v2/passkeys/challenges", reads = true)
   @Route.Doc("Get a challenge for adding a passkey.")
-  @Route.Refuses(409)
-  @Route.Refuses(value = 501, when = "The console is off.")
+  @Route.Refuses(status = 501, when = "The console is off.")
   PasskeyChallenge createPasskeyChallenge(Call call, Fields<Empty> body) {
     address.requireOn();
     body.read();
@@ -102,8 +101,7 @@ public record PasskeyResource(ConsoleAddress address, Passkeys passkeys, Session
   @Route("POST /v2/passkeys")
   @Route.Doc("Add a passkey.")
   @Route.Success(status = 201)
-  @Route.Refuses(409)
-  @Route.Refuses(value = 501, when = "The console is off.")
+  @Route.Refuses(status = 501, when = "The console is off.")
   AddedPasskey addPasskey(Call call, Fields<NewPasskey> in) {
     address.requireOn();
     var body = in.read();
@@ -123,11 +121,11 @@ public record PasskeyResource(ConsoleAddress address, Passkeys passkeys, Session
   @Route("DELETE /v2/passkeys/:passkey")
   @Route.Doc(
       "Remove a passkey. Every session that it began or renewed ends, also that of this request.")
-  Removed removePasskey(Call call) {
+  RemovedCredential removePasskey(Call call) {
     long id = SessionResource.number(call, "passkey");
     if (!passkeys.remove(call.identity().hex(), id)) {
       throw Problem.of(ProblemType.NOT_FOUND, "You have no passkey " + id);
     }
-    return new Removed(Long.toString(id));
+    return new RemovedCredential(Long.toString(id));
   }
 }

@@ -17,7 +17,7 @@ import network.mandala.tenant.api.schema.Omittable;
 public record Problem(
     @JsonPropertyDescription("Problem type, as a relative URL.") String type,
     @JsonPropertyDescription("Summary of the type.") String title,
-    @JsonPropertyDescription("HTTP status.") int status,
+    int status,
     @JsonPropertyDescription("What went wrong and what to do.") String detail,
     @Omittable("All validation errors.") List<InvalidInput> errors,
     @Omittable("Error code of /api/v1, if any.") String code,
@@ -68,6 +68,12 @@ public record Problem(
             said.path("instructions").textValue());
     return new Reply(reply.status(), reply.headers(), Json.bytes(body))
         .with("content-type", MEDIA_TYPE);
+  }
+
+  /** Truncates input that is echoed in errors. */
+  static String shortened(String text) {
+    var shown = text.codePoints().limit(60).filter(c -> !Character.isISOControl(c)).toArray();
+    return new String(shown, 0, shown.length);
   }
 
   private static boolean isProblem(Reply reply) {

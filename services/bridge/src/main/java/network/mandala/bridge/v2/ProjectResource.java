@@ -53,15 +53,14 @@ public record ProjectResource(
       status = 201,
       text = "Created and usable, or awaiting its first deposit; the caller is the owner.")
   @Route.Refuses(
-      value = 403,
+      status = 403,
       when =
           "Sign-up is closed or needs a valid invitation, or there are too many unpaid projects.")
   @Route.Refuses(
-      value = 409,
+      status = 409,
       when = "The Idempotency-Key created a project that was deleted, or that the caller has left.")
-  @Route.Refuses({422, 429})
   @Route.Refuses(
-      value = 503,
+      status = 503,
       when =
           "The project is not ready in time. Repeat the request: it continues with the same project.")
   WithHeader<ProjectView> createProject(Call call, NewProject body) {

@@ -1,6 +1,7 @@
 package network.mandala.bridge.v2;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Min;
 import java.util.Optional;
 import network.mandala.bridge.project.CreationTime;
 import network.mandala.bridge.route.Call;
@@ -14,6 +15,7 @@ import network.mandala.crds.project.ProjectStatus;
 import network.mandala.kubernetes.tenant.FirstDeposit;
 import network.mandala.kubernetes.tenant.ProjectBlock;
 import network.mandala.tenant.api.request.TenantRole;
+import network.mandala.tenant.api.schema.DateTime;
 import network.mandala.tenant.api.schema.Omittable;
 import network.mandala.tenant.api.schema.OneOf;
 
@@ -28,10 +30,10 @@ record ProjectView(
             "UNPAID until the first deposit, if one is needed; PREPARING until agents can run.")
         State state,
     @Omittable("Explains the state.") String message,
-    @JsonPropertyDescription("Number of agents.") int agents,
+    @Min(0) int agents,
     @Omittable("The last recorded balance. Unset if nothing is charged, or it is not known yet.")
         Balance balance,
-    @Omittable("Creation time.") String createdAt,
+    @Omittable @DateTime String createdAt,
     @Omittable("Unset unless the provider has blocked it.") Block block,
     @Omittable("Who gave the caller its role. Unset once the caller has accepted.")
         String invitedBy) {

@@ -98,7 +98,8 @@ public record ProviderResource(ProviderReports reports, ProjectStore store, Ledg
         .filter(name -> name.matches("[a-z0-9-]{1,63}"))
         .flatMap(store::findNamed)
         .orElseThrow(
-            () -> Problem.of(ProblemType.NOT_FOUND, "There is no project " + Fields.shortened(id)));
+            () ->
+                Problem.of(ProblemType.NOT_FOUND, "There is no project " + Problem.shortened(id)));
   }
 
   private String account(String id) {

@@ -15,20 +15,6 @@ import network.mandala.tenant.api.schema.OneOf;
 
 /** Describes the records of routes as named schemas. {@link Schemas} describes their values. */
 final class RecordSchemas {
-  /** Clients' generated types use these names, which say more than those of the records. */
-  private static final Map<String, String> RENAMED =
-      Map.of(
-          "Amounts", "NodeResources",
-          "Backup", "BackupState",
-          "CodePage", "Codes",
-          "Credited", "CreditedDeposit",
-          "Model", "OfferedModel",
-          "Overview", "ProviderOverview",
-          "Pending", "PendingDeposit",
-          "ProjectDetails", "ProviderProjectDetails",
-          "ProjectSummary", "ProviderProject",
-          "Variable", "TemplateVariable");
-
   private final Schemas values;
   private final Map<String, Type> types = new HashMap<>();
   private final Map<String, ObjectNode> named = new TreeMap<>();
@@ -42,10 +28,15 @@ final class RecordSchemas {
     return named;
   }
 
-  /** Refers to the record of a request's body, which allows no other members. */
+  /**
+   * Refers to the record of a request's body, which allows no other members and no empty string.
+   */
   ObjectNode request(Class<?> record) {
     var reference = of(record);
-    named.get(name(record)).put("additionalProperties", false);
+    var schema = named.get(name(record)).put("additionalProperties", false);
+    Member.allOf(record).stream()
+        .filter(member -> member.type() == String.class)
+        .forEach(member -> schema.withObject("/properties/" + member.name()).put("minLength", 1));
     return reference;
   }
 
@@ -59,13 +50,13 @@ final class RecordSchemas {
           .put("type", "object")
           .set("additionalProperties", of(RouteMethod.argumentOf(type)));
     }
-    if (!raw.isRecord()) {
+    if (!raw.isRecord() && raw != DeploymentProgress.State.class) {
       return values.of(raw);
     }
     var name = name(type);
     var known = types.putIfAbsent(name, type);
     if (known == null) {
-      named.put(name, record(type));
+      named.put(name, raw.isRecord() ? record(type) : values.of(raw));
     } else if (!known.equals(type)) {
       throw new IllegalStateException(known + " and " + type + " have one name: rename a record");
     }
@@ -75,7 +66,21 @@ final class RecordSchemas {
   private static String name(Type type) {
     var name = TypeFactory.rawClass(type).getSimpleName().replaceFirst("View$", "");
     var whole = type instanceof Class ? name : name(RouteMethod.argumentOf(type)) + name;
-    return RENAMED.getOrDefault(whole, whole);
+    // Clients' generated types use the released names.
+    return switch (whole) {
+      case "Amounts" -> "NodeResources";
+      case "Backup" -> "BackupState";
+      case "CodePage" -> "Codes";
+      case "Credited", "Pending" -> whole + "Deposit";
+      case "DomainChoice" -> "DomainTarget";
+      case "Model" -> "OfferedModel";
+      case "Overview", "ProjectDetails" -> "Provider" + whole;
+      case "ProjectSummary" -> "ProviderProject";
+      case "RoleChoice" -> "Role";
+      case "State" -> "UploadState";
+      case "Variable" -> "TemplateVariable";
+      default -> whole;
+    };
   }
 
   private ObjectNode record(Type type) {
@@ -101,8 +106,7 @@ final class RecordSchemas {
   ObjectNode of(Member member) {
     var schema = of(member.field().getGenericType());
     member.find(OneOf.class).ifPresent(_ -> schema.putPOJO("enum", member.words()));
-    // Times are strings in the records, and their names say so.
-    if (member.field().getName().matches("since|.*At")) {
+    if (member.isTime()) {
       schema.put("format", "date-time");
     }
     member.find(Fields.Base64Url.class).ifPresent(_ -> schema.put("contentEncoding", "base64url"));

@@ -36,7 +36,6 @@ public record RemovedDataResource(Tenants tenants) {
   @Route.Doc(
       "Restore removed volumes. Without `volumes`, those removed last. What they replace is kept as removed data.")
   @Route.Success(status = 202, text = "Requested; done when they are no longer listed.")
-  @Route.Refuses(409)
   RemovedVolumes restoreRemovedData(Call call, Project project, Fields<VolumeSelection> body) {
     return request(body, tenants.of(call, project).volumes()::restore);
   }
@@ -44,7 +43,6 @@ public record RemovedDataResource(Tenants tenants) {
   @Route(value = "POST /v2/projects/:id/removed-data/purge", like = "data.purge")
   @Route.Doc("Delete removed volumes for good. Without `volumes`, all of the agent's removed ones.")
   @Route.Success(status = 202, text = "Requested; done when they are no longer listed.")
-  @Route.Refuses(409)
   RemovedVolumes purgeRemovedData(Call call, Project project, Fields<VolumeSelection> body) {
     return request(body, tenants.of(call, project).volumes()::purge);
   }

@@ -19,9 +19,7 @@ public record RootResource(Users users, Offers offers, Supplier<byte[]> document
       @Pattern(Formats.IDENTITY_KEY) @JsonPropertyDescription("The key.") String identityKey) {}
 
   record ProblemTypeView(
-      @JsonPropertyDescription("Relative URL.") String type,
-      @JsonPropertyDescription("The description.") String title,
-      @JsonPropertyDescription("HTTP status.") int status) {}
+      @JsonPropertyDescription("Relative URL.") String type, String title, int status) {}
 
   /** Idempotent. */
   @Route("PUT /v2/registration")

@@ -15,7 +15,7 @@ import network.mandala.tenant.api.request.TenantRole;
  * Project}, or, if it is open, the {@code IncomingRequest} and the map of the path's variables.
  *
  * <p>Only the provider may call a route below {@code /v2/provider}. Elsewhere, any key may call a
- * route that has neither {@link #like} nor {@link #role}.
+ * route that has neither {@link #like} nor {@link #role}. A route has at most one rule of access.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @interface Route {
@@ -48,7 +48,7 @@ import network.mandala.tenant.api.request.TenantRole;
   @interface Success {
     int status() default 200;
 
-    String text() default "Done.";
+    String text() default OpenApi.RESULT;
 
     /** The media type, if the method builds the {@code Reply} itself. */
     String media() default "application/json";
@@ -57,13 +57,13 @@ import network.mandala.tenant.api.request.TenantRole;
     Class<?> body() default String.class;
   }
 
-  /** Errors besides those that {@link OpenApi} derives, or the particular meaning of one. */
+  /** An error on which a client acts in its own way. The default response describes the others. */
   @Retention(RetentionPolicy.RUNTIME)
   @Repeatable(Refusals.class)
   @interface Refuses {
-    int[] value();
+    int status();
 
-    String when() default "";
+    String when();
   }
 
   /** Holds repeated {@link Refuses}. */
@@ -75,7 +75,7 @@ import network.mandala.tenant.api.request.TenantRole;
   /** A request header that the method reads. */
   @Retention(RetentionPolicy.RUNTIME)
   @interface Header {
-    String name() default "Idempotency-Key";
+    String name() default IdempotencyKey.NAME;
 
     String text();
 

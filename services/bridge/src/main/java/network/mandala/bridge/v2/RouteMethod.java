@@ -15,6 +15,14 @@ import network.mandala.runtime.http.IncomingRequest;
 
 /** A method with a {@link Route}, and what its signature says about requests and replies. */
 record RouteMethod(Method method, Route route) {
+  // Only one rule of access is applied, so a second one would be dropped silently.
+  RouteMethod {
+    int projectRules = route.role().length + (route.like().isEmpty() ? 0 : 1);
+    if (projectRules + (route.open() ? 1 : 0) + (isForProvider(route) ? 1 : 0) > 1) {
+      throw new IllegalArgumentException(route.value() + " has more than one rule of access");
+    }
+  }
+
   /** Sorted, because reflection has no order. */
   static List<RouteMethod> allOf(Class<?> resource) {
     return Stream.of(resource.getDeclaredMethods())
@@ -33,7 +41,11 @@ record RouteMethod(Method method, Route route) {
   }
 
   boolean isForProvider() {
-    return path().startsWith("/v2/provider/");
+    return isForProvider(route);
+  }
+
+  private static boolean isForProvider(Route route) {
+    return route.value().contains(" /v2/provider/");
   }
 
   <A extends Annotation> Optional<A> find(Class<A> annotation) {

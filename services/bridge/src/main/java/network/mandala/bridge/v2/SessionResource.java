@@ -12,6 +12,7 @@ import network.mandala.bridge.route.Call;
 import network.mandala.bridge.route.SessionCaller;
 import network.mandala.runtime.http.IncomingRequest;
 import network.mandala.runtime.http.Refusal;
+import network.mandala.tenant.api.schema.DateTime;
 import network.mandala.tenant.api.schema.Omittable;
 import network.mandala.tenant.api.schema.OneOf;
 
@@ -49,8 +50,8 @@ public record SessionResource(
   record Session(
       String identityKey,
       @JsonPropertyDescription(PROVIDER) boolean provider,
-      String signedInAt,
-      @JsonPropertyDescription("Unless it is used before.") String expiresAt) {}
+      @DateTime String signedInAt,
+      @JsonPropertyDescription("Unless it is used before.") @DateTime String expiresAt) {}
 
   record NewSession(
       @JsonPropertyDescription(
@@ -58,8 +59,8 @@ public record SessionResource(
           String token,
       String identityKey,
       @JsonPropertyDescription(PROVIDER) boolean provider,
-      String signedInAt,
-      @JsonPropertyDescription("Unless it is used before.") String expiresAt) {}
+      @DateTime String signedInAt,
+      @JsonPropertyDescription("Unless it is used before.") @DateTime String expiresAt) {}
 
   record BrowserView(
       String id,
@@ -67,15 +68,15 @@ public record SessionResource(
       @OneOf(namesOf = SignIn.Method.class) String method,
       String userAgent,
       @JsonPropertyDescription("At sign-in.") String address,
-      String signedInAt,
-      String lastUsedAt,
-      String expiresAt) {}
+      @DateTime String signedInAt,
+      @DateTime String lastUsedAt,
+      @DateTime String expiresAt) {}
 
   /** The code is in the fragment, which browsers send to no server. */
   @Route("POST /v2/sign-in/links")
   @Route.Doc("Create a link that signs a browser in once. Needs a signature.")
   @Route.Success(status = 201)
-  @Route.Refuses(value = 501, when = "The console is off.")
+  @Route.Refuses(status = 501, when = "The console is off.")
   SignInLink createSignInLink(Call call, Fields<Empty> body) {
     address.requireOn();
     body.read();
@@ -87,8 +88,7 @@ public record SessionResource(
   /** Lets the page name the identity before it signs in. */
   @Route(value = "POST /v2/sign-in/link-identity", open = true)
   @Route.Doc("Name the key of a link without using it up.")
-  @Route.Refuses({401, 403})
-  @Route.Refuses(value = 501, when = "The console is off.")
+  @Route.Refuses(status = 501, when = "The console is off.")
   RootResource.Registration getLinkIdentity(Fields<LinkCode> body) {
     address.requireOn();
     var code = body.read().code();
@@ -98,8 +98,7 @@ public record SessionResource(
   @Route(value = "POST /v2/sign-in/link", open = true)
   @Route.Doc("Sign in with a link.")
   @Route.Success(status = 201)
-  @Route.Refuses({401, 403})
-  @Route.Refuses(value = 501, when = "The console is off.")
+  @Route.Refuses(status = 501, when = "The console is off.")
   WithHeader<NewSession> signInWithLink(IncomingRequest request, Fields<LinkSignIn> in) {
     address.requireOn();
     var body = in.read();
@@ -110,7 +109,7 @@ public record SessionResource(
   @Route("POST /v2/sessions")
   @Route.Doc("Sign in with a wallet or key. Needs a signature.")
   @Route.Success(status = 201)
-  @Route.Refuses(value = 501, when = "The console is off.")
+  @Route.Refuses(status = 501, when = "The console is off.")
   WithHeader<NewSession> signInWithKey(Call call, Fields<KeySignIn> body) {
     var agent = call.headers().getOrDefault("user-agent", "");
     address.requireOn();
@@ -121,7 +120,6 @@ public record SessionResource(
 
   @Route("GET /v2/session")
   @Route.Doc("Describe the request's session.")
-  @Route.Refuses(404)
   Session getSession(Call call) {
     var session = session(call);
     return new Session(
@@ -133,8 +131,7 @@ public record SessionResource(
 
   @Route("DELETE /v2/session")
   @Route.Doc("End the request's session.")
-  @Route.Refuses(404)
-  Removed signOut(Call call) {
+  RemovedCredential signOut(Call call) {
     return end(call, session(call).id());
   }
 
@@ -158,15 +155,15 @@ public record SessionResource(
 
   @Route("DELETE /v2/sessions/:session")
   @Route.Doc("Sign a browser out.")
-  Removed endSession(Call call) {
+  RemovedCredential endSession(Call call) {
     return end(call, number(call, "session"));
   }
 
-  private Removed end(Call call, long id) {
+  private RemovedCredential end(Call call, long id) {
     if (!sessions.end(call.identity().hex(), id)) {
       throw Problem.of(ProblemType.NOT_FOUND, "You have no session " + id + ": it has ended");
     }
-    return new Removed(Long.toString(id));
+    return new RemovedCredential(Long.toString(id));
   }
 
   WithHeader<NewSession> begin(String identityKey, SignIn signIn, String renews) {
@@ -193,7 +190,7 @@ public record SessionResource(
     var text = call.variable(variable);
     if (!text.matches("[0-9]{1,18}")) {
       throw Problem.of(
-          ProblemType.NOT_FOUND, "You have no %s %s".formatted(variable, Fields.shortened(text)));
+          ProblemType.NOT_FOUND, "You have no %s %s".formatted(variable, Problem.shortened(text)));
     }
     return Long.parseLong(text);
   }

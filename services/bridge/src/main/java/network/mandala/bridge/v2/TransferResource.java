@@ -47,10 +47,10 @@ public record TransferResource(
   Transfer createUpload(Call call, Project project) {
     var name = project.getMetadata().getName();
     // The catalog reads it, so that a wrong blob gets the same refusal as in the operation.
-    var body = new NewUpload((Blob) Catalog.get("artifact.register").readRequest(call.body())[0]);
+    var blob = (Blob) Catalog.get("artifact.register").readRequest(call.body())[0];
     tenants.service(call.actor(), project).installation().requireFunds(name);
-    uploads.requireSize(project, body.blob());
-    return grant("uploads", name, body.blob(), null);
+    uploads.requireSize(project, blob);
+    return grant("uploads", name, blob, null);
   }
 
   @Route(value = "POST /v2/projects/:id/downloads", like = "job.output")

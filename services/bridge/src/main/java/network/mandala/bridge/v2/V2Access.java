@@ -58,7 +58,7 @@ public record V2Access(ProjectStore projects, Set<String> providerKeys) {
               .orElseThrow(
                   () ->
                       Problem.of(
-                          ProblemType.NOT_FOUND, "There is no project " + Fields.shortened(id)));
+                          ProblemType.NOT_FOUND, "There is no project " + Problem.shortened(id)));
       if (roleOf(call, project).filter(role -> role.includes(least)).isEmpty()) {
         throw Problem.of(
             ProblemType.FORBIDDEN,

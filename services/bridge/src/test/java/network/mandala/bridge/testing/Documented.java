@@ -57,7 +57,11 @@ public final class Documented {
   /** What is wrong with an answer; empty: it is as it is described. */
   public List<String> faults(String method, String path, int status, String type, JsonNode body) {
     var operation = document.at("/paths").path(path).path(method.toLowerCase());
-    var media = operation.path("responses").path(String.valueOf(status)).path("content").path(type);
+    var responses = operation.path("responses");
+    var code = String.valueOf(status);
+    // The default response would admit any status, so it counts only for an expected one.
+    boolean isDefault = !responses.has(code) && ExpectedRoute.mayRefuse(method, path, status);
+    var media = responses.path(isDefault ? "default" : code).path("content").path(type);
     if (media.isMissingNode()) {
       return List.of(
           "%s %s is not described to answer %d %s".formatted(method, path, status, type));

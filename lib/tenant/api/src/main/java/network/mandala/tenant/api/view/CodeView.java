@@ -2,6 +2,7 @@ package network.mandala.tenant.api.view;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import network.mandala.tenant.api.schema.DateTime;
 import network.mandala.tenant.api.schema.Omittable;
 import network.mandala.tenant.api.schema.OneOf;
 
@@ -14,9 +15,9 @@ public record CodeView(
     @JsonPropertyDescription("Only an active code can be used.")
         @OneOf({"active", "used", "expired", "revoked"})
         String state,
-    @JsonPropertyDescription("Who created it.") String createdBy,
-    @JsonPropertyDescription("Creation time.") String createdAt,
-    @Omittable("Absent: never.") String expiresAt,
+    String createdBy,
+    @DateTime String createdAt,
+    @Omittable("Absent: never.") @DateTime String expiresAt,
     @Omittable("An invitation's identity key, or a voucher's project ID.") String usedBy,
-    @Omittable("When it was used.") String usedAt,
+    @Omittable @DateTime String usedAt,
     @Omittable("Only in the answer to its creation.") String code) {}
