@@ -7,7 +7,6 @@ import network.mandala.bridge.route.Routes;
 import network.mandala.bridge.v2.AdminResource;
 import network.mandala.bridge.v2.AgentResource;
 import network.mandala.bridge.v2.BillingResource;
-import network.mandala.bridge.v2.BlockResource;
 import network.mandala.bridge.v2.CodeResource;
 import network.mandala.bridge.v2.DeploymentEvents;
 import network.mandala.bridge.v2.DeploymentResource;
@@ -68,8 +67,7 @@ final class ApiV2Routes {
         new BillingResource(services.ledger, tokens),
         new TransferResource(tenants, store, services.uploads, tokens, clock),
         new ProviderResource(
-            new ProviderReports(client, services.ledger, clock), store, services.ledger),
-        new BlockResource(store, client),
+            new ProviderReports(client, services.ledger, clock), store, services.ledger, client),
         new CodeResource(new ProviderCodes(services.ledger, clock), tokens),
         new StatementResource(services.ledger, clock));
     for (var endpoint : Catalog.endpoints()) {

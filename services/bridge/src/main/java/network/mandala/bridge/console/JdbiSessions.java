@@ -83,47 +83,28 @@ record JdbiSessions(LedgerDatabase database) {
 
   /** By the hash of its first token, also after renewals. */
   Optional<BrowserSession> findBegunWith(byte[] hash) {
-    return database.read(
-        handle ->
-            handle
-                .createQuery(
-                    "select * from console_session where first_hash = :hash or hash = :hash")
-                .bind("hash", hash)
-                .map((row, _) -> session(row))
-                .findOne());
+    return select("first_hash = :value or hash = :value", hash).stream().findFirst();
   }
 
   Optional<BrowserSession> find(byte[] hash) {
-    return database.read(
-        handle ->
-            handle
-                .createQuery("select * from console_session where hash = :hash")
-                .bind("hash", hash)
-                .map((row, _) -> session(row))
-                .findOne());
+    return select("hash = :value", hash).stream().findFirst();
   }
 
   Optional<BrowserSession> find(long id) {
-    return database.read(
-        handle ->
-            handle
-                .createQuery("select * from console_session where id = :id")
-                .bind("id", id)
-                .map((row, _) -> session(row))
-                .findOne());
+    return select("id = :value", id).stream().findFirst();
   }
 
   /** The most recently used first. */
   List<BrowserSession> of(String identityKey) {
+    return select("identity_key = :value order by last_used_at desc, id desc", identityKey);
+  }
+
+  private List<BrowserSession> select(String condition, Object value) {
     return database.read(
         handle ->
             handle
-                .createQuery(
-                    """
-                    select * from console_session where identity_key = :key
-                    order by last_used_at desc, id desc
-                    """)
-                .bind("key", identityKey)
+                .createQuery("select * from console_session where " + condition)
+                .bind("value", value)
                 .map((row, _) -> session(row))
                 .list());
   }

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import network.mandala.ledger.database.LedgerDatabase;
@@ -47,25 +48,14 @@ public final class JdbiDeployments {
   }
 
   public Optional<ReleaseRequest> find(String id) {
-    return database.read(
-        tx ->
-            tx.createQuery(COLUMNS + "where id = :id")
-                .bind("id", id)
-                .map(JdbiDeployments::read)
-                .findOne());
+    return select("where id = :id", Map.of("id", id)).stream().findFirst();
   }
 
   /** Of a project, newest first; not more than a thousand. */
   public List<ReleaseRequest> of(String project) {
-    return database.read(
-        tx ->
-            tx.createQuery(
-                    COLUMNS
-                        + "where project_id = :project order by created_at desc, id limit "
-                        + MOST)
-                .bind("project", project)
-                .map(JdbiDeployments::read)
-                .list());
+    return select(
+        "where project_id = :project order by created_at desc, id limit " + MOST,
+        Map.of("project", project));
   }
 
   /**
@@ -99,29 +89,22 @@ public final class JdbiDeployments {
 
   /** The most recently accepted deployment. */
   public Optional<ReleaseRequest> newestAccepted(String project, String agent) {
-    return database.read(
-        tx ->
-            tx.createQuery(
-                    COLUMNS
-                        + "where project_id = :project and agent = :agent"
-                        + " order by accepted_at desc, id desc limit 1")
-                .bind("project", project)
-                .bind("agent", agent)
-                .map(JdbiDeployments::read)
-                .findOne());
+    return select(
+            "where project_id = :project and agent = :agent"
+                + " order by accepted_at desc, id desc limit 1",
+            Map.of("project", project, "agent", agent))
+        .stream()
+        .findFirst();
   }
 
   /** The most recently accepted deployment. */
   public Optional<ReleaseRequest> newestAccepted(String project) {
-    return database.read(
-        tx ->
-            tx.createQuery(
-                    COLUMNS
-                        + "where project_id = :project and accepted_at is not null"
-                        + " order by accepted_at desc, id desc limit 1")
-                .bind("project", project)
-                .map(JdbiDeployments::read)
-                .findOne());
+    return select(
+            "where project_id = :project and accepted_at is not null"
+                + " order by accepted_at desc, id desc limit 1",
+            Map.of("project", project))
+        .stream()
+        .findFirst();
   }
 
   /** Marks it as applied. */
@@ -147,35 +130,24 @@ public final class JdbiDeployments {
 
   /** Accepted, but not applied for at least this long. */
   public List<ReleaseRequest> unfinished(Duration age) {
-    return database.read(
-        tx ->
-            tx.createQuery(
-                    COLUMNS
-                        + "where state = 'ACCEPTED'"
-                        + " and accepted_at <= utc_timestamp(6) - interval :age microsecond"
-                        + " order by accepted_at, id limit "
-                        + MOST)
-                .bind("age", age.toNanos() / 1000)
-                .map(JdbiDeployments::read)
-                .list());
+    return select(
+        "where state = 'ACCEPTED'"
+            + " and accepted_at <= utc_timestamp(6) - interval :age microsecond"
+            + " order by accepted_at, id limit "
+            + MOST,
+        Map.of("age", age.toNanos() / 1000));
   }
 
   /** Up to 1000 recently applied deployments whose log is not complete. */
   public List<ReleaseRequest> followed(Duration age) {
-    return database.read(
-        tx ->
-            tx.createQuery(
-                    COLUMNS
-                        + "where state = 'APPLIED'"
-                        + " and accepted_at > utc_timestamp(6) - interval :age microsecond"
-                        + " and not exists (select 1 from bridge_told t"
-                        + " where t.deployment_id = bridge_deployment.id and t.what = :end)"
-                        + " order by accepted_at, id limit "
-                        + MOST)
-                .bind("age", age.toNanos() / 1000)
-                .bind("end", DeploymentMessages.END)
-                .map(JdbiDeployments::read)
-                .list());
+    return select(
+        "where state = 'APPLIED'"
+            + " and accepted_at > utc_timestamp(6) - interval :age microsecond"
+            + " and not exists (select 1 from bridge_told t"
+            + " where t.deployment_id = bridge_deployment.id and t.what = :end)"
+            + " order by accepted_at, id limit "
+            + MOST,
+        Map.of("age", age.toNanos() / 1000, "end", DeploymentMessages.END));
   }
 
   /** The projects that have rows here. */
@@ -195,6 +167,12 @@ public final class JdbiDeployments {
             tx.createUpdate("delete from bridge_deployment where project_id = :project")
                 .bind("project", project)
                 .execute());
+  }
+
+  private List<ReleaseRequest> select(String condition, Map<String, ?> values) {
+    return database.read(
+        tx ->
+            tx.createQuery(COLUMNS + condition).bindMap(values).map(JdbiDeployments::read).list());
   }
 
   private static ReleaseRequest read(ResultSet row, StatementContext context) throws SQLException {

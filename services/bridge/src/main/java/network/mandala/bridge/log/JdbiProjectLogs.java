@@ -13,7 +13,6 @@ import java.util.TreeMap;
 import network.mandala.ledger.database.LedgerDatabase;
 import network.mandala.wallet.ProjectLog;
 import org.jdbi.v3.core.Handle;
-import org.jdbi.v3.core.statement.Query;
 
 /** Stores the newest log lines of projects and their deployments. */
 public final class JdbiProjectLogs implements ProjectLog {
@@ -149,29 +148,12 @@ public final class JdbiProjectLogs implements ProjectLog {
 
   /** About the project itself, oldest first. */
   public List<LogLine> ofProject(String projectId) {
-    return database.read(
-        tx ->
-            lines(
-                tx.createQuery(
-                    """
-                    select logged_at, message from bridge_log
-                    where project_id = :project and deployment_id is null order by id
-                    """),
-                projectId));
+    return lines(projectId, null);
   }
 
   /** About a deployment, oldest first; none if the project has no such deployment. */
   public List<LogLine> ofDeployment(String projectId, String deploymentId) {
-    return database.read(
-        tx ->
-            lines(
-                tx.createQuery(
-                        """
-                        select logged_at, message from bridge_log
-                        where project_id = :project and deployment_id = :deployment order by id
-                        """)
-                    .bind("deployment", deploymentId),
-                projectId));
+    return lines(projectId, deploymentId);
   }
 
   /** Those that have lines. */
@@ -222,8 +204,18 @@ public final class JdbiProjectLogs implements ProjectLog {
                     .execute());
   }
 
-  private static List<LogLine> lines(Query query, String projectId) {
-    return query.bind("project", projectId).map((row, context) -> line(row)).list();
+  private List<LogLine> lines(String project, String deployment) {
+    return database.read(
+        tx ->
+            tx.createQuery(
+                    """
+                    select logged_at, message from bridge_log
+                    where project_id = :project and deployment_id <=> :deployment order by id
+                    """)
+                .bind("project", project)
+                .bind("deployment", deployment)
+                .map((row, _) -> line(row))
+                .list());
   }
 
   private static LogLine line(ResultSet row) throws SQLException {

@@ -243,6 +243,12 @@ public final class ProjectStore implements AutoCloseable {
     return change(id, "/spec/bridge", ProjectSpec::bridge, change);
   }
 
+  public Optional<Agent> findAgent(Project project, String name) {
+    return agents(project).stream()
+        .filter(agent -> agent.getMetadata().getName().equals(name))
+        .findFirst();
+  }
+
   public List<Agent> agents(Project project) {
     var status = project.getStatus();
     return status == null || status.namespace() == null

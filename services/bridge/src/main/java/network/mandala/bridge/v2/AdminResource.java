@@ -69,8 +69,7 @@ public record AdminResource(Tenants tenants) {
   }
 
   private static RuntimeException notAKey() {
-    return Problem.of(
-        ProblemType.INVALID_REQUEST,
+    return Problem.invalid(
         "The path must end with an identity key: 66 lowercase hexadecimal digits");
   }
 }

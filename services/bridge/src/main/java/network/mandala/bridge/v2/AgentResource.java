@@ -76,7 +76,7 @@ public record AgentResource(
   Restarted restartAgent(Call call, Project project, Empty body) {
     var agent = agent(call, project);
     if (agent.getSpec().suspend()) {
-      throw Problem.of(ProblemType.CONFLICT, "The agent is suspended and has no pods");
+      throw Problem.conflict("The agent is suspended and has no pods");
     }
     tenants.of(call, project).agents().restart(name(agent));
     return new Restarted(name(agent));
@@ -102,8 +102,7 @@ public record AgentResource(
             ? List.<String>of()
             : agent.getStatus().releases().stream().map(ReleaseNames::describe).toList();
     if (ReleaseNames.find(agent, release).isEmpty()) {
-      throw Problem.of(
-          ProblemType.CONFLICT,
+      throw Problem.conflict(
           "There is no release %s of agent %s; there are: %s"
               .formatted(
                   Problem.shortened(release),
@@ -151,8 +150,7 @@ public record AgentResource(
         TenantError.ifFound(() -> tenants.of(call, project).logs().build(name(agent)))
             .orElseThrow(
                 () ->
-                    Problem.of(
-                        ProblemType.NOT_FOUND,
+                    Problem.notFound(
                         ("Agent %s has no finished build: it uses a prebuilt image, or is still being "
                                 + "built")
                             .formatted(name(agent)))));

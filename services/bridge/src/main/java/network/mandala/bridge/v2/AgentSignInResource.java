@@ -30,8 +30,7 @@ public record AgentSignInResource(ProjectStore projects, AgentSignIns signIns) {
   @Route.Success(status = 201)
   WithHeader<AgentSignIn> signInToAgent(Call call, Project project, NewAgentSignIn body) {
     if (call.session() == null) {
-      throw Problem.of(
-          ProblemType.FORBIDDEN,
+      throw Problem.forbidden(
           "Only a browser's session signs in to an agent: a program sends it a project's token");
     }
     ProjectAccess.requireNotBlocked(project);
@@ -40,8 +39,7 @@ public record AgentSignInResource(ProjectStore projects, AgentSignIns signIns) {
     var name = agent.getMetadata().getName();
     // No proxy stands before any other agent, so its program would get the code.
     if (agent.getSpec().effectiveAccess() != Access.MEMBERS && agent.getSpec().price() == null) {
-      throw Problem.of(
-          ProblemType.CONFLICT,
+      throw Problem.conflict(
           "The agent %s has no sign-in, because its access is not members".formatted(name));
     }
     var host = body.host();
@@ -49,8 +47,7 @@ public record AgentSignInResource(ProjectStore projects, AgentSignIns signIns) {
         SignInHosts.originOf(agent, host)
             .orElseThrow(
                 () ->
-                    Problem.of(
-                        ProblemType.CONFLICT,
+                    Problem.conflict(
                         ("The host %s is not a verified address of the agent %s. Open the agent"
                                 + " from its page, or check the domain's TXT record")
                             .formatted(Problem.shortened(host), name)));

@@ -61,8 +61,7 @@ public record AllowanceResource(
   WithHeader<AllowanceView> createAllowance(Call call, Project payer, NewAllowance body) {
     var target = new Target(body.project(), body.agent(), body.host());
     if (call.session() == null) {
-      throw Problem.of(
-          ProblemType.FORBIDDEN,
+      throw Problem.forbidden(
           "Only a browser's session gets an allowance: a program pays with an API key");
     }
     var origin = originOf(target, payer);
@@ -90,21 +89,17 @@ public record AllowanceResource(
             .filter(name -> name.matches("[a-z0-9-]+"))
             .flatMap(projects::findNamed);
     var origin =
-        payee.stream()
-            .flatMap(project -> projects.agents(project).stream())
-            .filter(agent -> agent.getMetadata().getName().equals(target.agent()))
+        payee
+            .flatMap(project -> projects.findAgent(project, target.agent()))
             .filter(agent -> agent.getSpec().price() != null)
-            .findFirst()
             .flatMap(agent -> SignInHosts.originOf(agent, target.host()))
             .orElseThrow(
                 () ->
-                    Problem.of(
-                        ProblemType.NOT_FOUND,
+                    Problem.notFound(
                         "No such agent has a price at %s. Open the agent's address again"
                             .formatted(Problem.shortened(target.host()))));
     if (payee.orElseThrow().getSpec().network() != payer.getSpec().network()) {
-      throw Problem.of(
-          ProblemType.CONFLICT,
+      throw Problem.conflict(
           "The agent is paid on another network than this project's. Choose another project");
     }
     return origin;
@@ -121,8 +116,7 @@ public record AllowanceResource(
   private long lifetimeSeconds() {
     long seconds = Allowance.lifetimeSeconds(clock.instant());
     if (seconds == 0) {
-      throw Problem.of(
-          ProblemType.CONFLICT,
+      throw Problem.conflict(
           "An allowance ends with its month, and this month is ending. Try again in a minute");
     }
     return seconds;

@@ -97,8 +97,7 @@ public record CodeResource(ProviderCodes codes, SignedTokens signedTokens) {
   private CodeView revoke(CodeKind kind, Call call) {
     var id = call.variable("id");
     if (!id.matches("[0-9]{1,18}")) {
-      throw Problem.of(
-          ProblemType.NOT_FOUND,
+      throw Problem.notFound(
           "Name the %s by its ID, a number from the list".formatted(kind.word()));
     }
     return codes.revoke(kind, Long.parseLong(id));

@@ -65,13 +65,12 @@ public final class DeploymentEvents {
     var project = variables.get("id");
     var id = variables.get("deployment");
     if (!addresses.isOurs(project, id, token)) {
-      throw Problem.of(
-          ProblemType.FORBIDDEN,
+      throw Problem.forbidden(
           "The token is invalid or expired: get the deployment again for a new eventsUrl");
     }
     long last = last(request);
     if (deployment(project, id).isEmpty()) {
-      throw Problem.of(ProblemType.NOT_FOUND, "There is no such deployment");
+      throw Problem.notFound("There is no such deployment");
     }
     return Reply.events(out -> publish(project, id, last, new SseWriter(out)));
   }
@@ -79,8 +78,7 @@ public final class DeploymentEvents {
   private static long last(IncomingRequest request) {
     var id = request.header("last-event-id").orElse("0");
     if (!id.matches("[0-9]{1," + MAX_ID + "}")) {
-      throw Problem.of(
-          ProblemType.INVALID_REQUEST, "Last-Event-ID: must be the ID of an event of this stream");
+      throw Problem.invalid("Last-Event-ID: must be the ID of an event of this stream");
     }
     return Long.parseLong(id);
   }
@@ -129,11 +127,9 @@ public final class DeploymentEvents {
     Optional<Agent> agent =
         deployment.requested() == null
             ? Optional.empty()
-            : projects.find(deployment.project()).stream()
-                .flatMap(project -> projects.agents(project).stream())
-                .filter(
-                    found -> found.getMetadata().getName().equals(deployment.requested().agent()))
-                .findFirst();
+            : projects
+                .find(deployment.project())
+                .flatMap(project -> projects.findAgent(project, deployment.requested().agent()));
     return DeploymentProgress.of(deployment, agent, clock.instant());
   }
 }

@@ -87,8 +87,7 @@ public record DeploymentResource(
             .filter(found -> found.project().equals(project.getMetadata().getName()))
             .orElseThrow(
                 () ->
-                    Problem.of(
-                        ProblemType.NOT_FOUND,
+                    Problem.notFound(
                         "There is no deployment %s in this project"
                             .formatted(Problem.shortened(id))));
     return view(deployment, project, null);
@@ -112,9 +111,7 @@ public record DeploymentResource(
   private Optional<Agent> agent(ReleaseRequest deployment, Project project) {
     return deployment.requested() == null
         ? Optional.empty()
-        : projects.agents(project).stream()
-            .filter(agent -> agent.getMetadata().getName().equals(deployment.requested().agent()))
-            .findFirst();
+        : projects.findAgent(project, deployment.requested().agent());
   }
 
   private static String place(ReleaseRequest deployment) {

@@ -42,8 +42,7 @@ public record DepositResource(Ledger ledger, PaymentCheck check) {
                     .map(address -> DepositViews.load(deposits, project, address)))
         .orElseThrow(
             () ->
-                Problem.of(
-                    ProblemType.NOT_FOUND,
+                Problem.notFound(
                     "No project %s has a deposit address: check its name or ID, or ask the provider how to pay"
                         .formatted(Problem.shortened(nameOrId))));
   }

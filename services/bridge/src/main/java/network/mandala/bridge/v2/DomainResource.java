@@ -45,7 +45,7 @@ public record DomainResource(DomainClaims claims) {
   @Route.Doc("Remove a custom domain.")
   Removed removeDomain(Call call, Project project) {
     if (!claims.release(project, call.variable("host"))) {
-      throw Problem.of(ProblemType.NOT_FOUND, "The project does not have this domain");
+      throw Problem.notFound("The project does not have this domain");
     }
     return new Removed(call.variable("host"));
   }

@@ -135,8 +135,7 @@ public final class ExecResource {
     var body = request.body().bytes(mostBytes);
     var id = id(variables).orElseThrow(ExecResource::gone);
     if (!replicas.isVerified(id.text(), request.header(ReplicaForwarder.MAC).orElse(""), body)) {
-      throw Problem.of(
-          ProblemType.FORBIDDEN,
+      throw Problem.forbidden(
           "This route is only for bridge replicas; send signed input to /input");
     }
     return given(
@@ -166,8 +165,7 @@ public final class ExecResource {
     }
     var command = commands.find(id.text()).orElseThrow(ExecResource::gone);
     if (!command.isFirstListener()) {
-      throw Problem.of(
-          ProblemType.CONFLICT, "Another client is already reading this command's output");
+      throw Problem.conflict("Another client is already reading this command's output");
     }
     return Reply.events(out -> publish(id, command, new ExecEvents(new SseWriter(out))));
   }
@@ -196,9 +194,7 @@ public final class ExecResource {
   }
 
   private static Refusal gone() {
-    return Problem.of(
-        ProblemType.NOT_FOUND,
-        "No such command is running: it has ended, or belongs to another user");
+    return Problem.notFound("No such command is running: it has ended, or belongs to another user");
   }
 
   private static Refusal ending() {

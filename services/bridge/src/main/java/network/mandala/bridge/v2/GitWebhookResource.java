@@ -69,8 +69,7 @@ public record GitWebhookResource(GitWebhooks webhooks, ProjectStore projects) {
   }
 
   private static RuntimeException unsigned() {
-    return Problem.of(
-        ProblemType.FORBIDDEN,
+    return Problem.forbidden(
         "The delivery is not signed with the project's secret: see 'mandala agent webhook'");
   }
 }

@@ -94,14 +94,11 @@ public record GrantResource(
     var wanted = authorizations.load(body.request(), call.remoteAddress());
     ProjectAccess.requireNotBlocked(project);
     if (chosen.isPresent() != isForBridge(wanted)) {
-      throw Problem.of(
-          ProblemType.INVALID_REQUEST,
-          "/role is needed for the bridge's /mcp, and not allowed for an agent");
+      throw Problem.invalid("/role is needed for the bridge's /mcp, and not allowed for an agent");
     }
     var role = chosen.orElse(TenantRole.CALLER);
     if (ProjectAccess.roleOf(project, member).filter(own -> own.includes(role)).isEmpty()) {
-      throw Problem.of(
-          ProblemType.FORBIDDEN,
+      throw Problem.forbidden(
           "Only an owner or admin can give the role %s: choose viewer".formatted(role));
     }
     var agent =
@@ -126,16 +123,14 @@ public record GrantResource(
   private void requireRoom(Call call, Project project) {
     var own = tenants.of(call, project).credentials().grants();
     if (own.stream().filter(grant -> grant.state().equals("active")).count() >= MAX_ACTIVE) {
-      throw Problem.of(
-          ProblemType.CONFLICT,
+      throw Problem.conflict(
           "A member has at most %d active grants in a project: revoke one on the project's page Access"
               .formatted(MAX_ACTIVE));
     }
   }
 
   private static Refusal noAgent(Authorization wanted) {
-    return Problem.of(
-        ProblemType.CONFLICT,
+    return Problem.conflict(
         "No agent for members in this project has the verified address %s: use the URL that 'mandala agent list' shows"
             .formatted(wanted.resource()));
   }

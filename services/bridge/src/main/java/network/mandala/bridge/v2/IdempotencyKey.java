@@ -35,8 +35,7 @@ final class IdempotencyKey {
         Optional.ofNullable(call.headers().get(HEADER))
             .or(() -> Optional.ofNullable(call.headers().get(USUAL)));
     if (key.isPresent() && !FORM.matcher(key.get()).matches()) {
-      throw Problem.of(
-          ProblemType.INVALID_REQUEST,
+      throw Problem.invalid(
           "Idempotency-Key: must be 1 to 200 visible ASCII characters without spaces");
     }
     return key;

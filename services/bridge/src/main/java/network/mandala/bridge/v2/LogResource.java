@@ -38,12 +38,11 @@ public record LogResource(ResourceLogs logs) {
         switch (logs.read(project, filter.source(), query)) {
           case ResourceLogs.Found.Lines lines -> lines.text();
           case ResourceLogs.Found.NoPods none ->
-              throw Problem.of(ProblemType.NOT_FOUND, "The project has no pods of this kind");
+              throw Problem.notFound("The project has no pods of this kind");
           case ResourceLogs.Found.Gone gone ->
-              throw Problem.of(ProblemType.NOT_FOUND, "The pod no longer exists; try again");
+              throw Problem.notFound("The pod no longer exists; try again");
           case ResourceLogs.Found.NotStarted waiting ->
-              throw Problem.of(
-                  ProblemType.NOT_FOUND, "The pod " + waiting.pod() + " has not started yet");
+              throw Problem.notFound("The pod " + waiting.pod() + " has not started yet");
         };
     return new Log(Member.word(filter.source()), text);
   }

@@ -14,13 +14,11 @@ final class NamedAgent {
    */
   static Agent get(ProjectStore projects, Call call, Project project) {
     var name = call.variable("agent");
-    return projects.agents(project).stream()
-        .filter(agent -> agent.getMetadata().getName().equals(name))
-        .findFirst()
+    return projects
+        .findAgent(project, name)
         .orElseThrow(
             () ->
-                Problem.of(
-                    ProblemType.NOT_FOUND,
+                Problem.notFound(
                     "There is no agent %s in this project".formatted(Problem.shortened(name))));
   }
 }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import network.mandala.crds.format.Formats;
 import network.mandala.http.Json;
 import network.mandala.runtime.http.Reply;
 import network.mandala.tenant.api.Catalog;
@@ -16,8 +17,6 @@ import network.mandala.tenant.api.Schemas;
  * operations. A test checks that it lists the routes that are served.
  */
 public final class OpenApi {
-  static final String RESULT = "The result.";
-
   private static final String JSON = "application/json";
   private static final String FAILED = "It was refused, or failed.";
 
@@ -44,12 +43,7 @@ public final class OpenApi {
           new Tag("Domains", DomainResource.class),
           new Tag("Transfers", TransferResource.class),
           new Tag("Money", BillingResource.class, DepositResource.class),
-          new Tag(
-              "Provider",
-              ProviderResource.class,
-              CodeResource.class,
-              BlockResource.class,
-              StatementResource.class));
+          new Tag("Provider", ProviderResource.class, CodeResource.class, StatementResource.class));
 
   private static final byte[] DOCUMENT = new OpenApi().build();
 
@@ -181,7 +175,7 @@ public final class OpenApi {
   private ObjectNode variableSchema(String collection) {
     return switch (collection) {
       case "invitations", "vouchers" -> schemas.of(long.class);
-      case "admins" -> schemas.of(String.class).put("pattern", "^0[23][0-9a-f]{64}$");
+      case "admins" -> schemas.of(String.class).put("pattern", Formats.IDENTITY_KEY);
       case "deployments" -> schemas.of(String.class).put("pattern", DeploymentResource.ID);
       default -> schemas.of(String.class);
     };
@@ -225,7 +219,7 @@ public final class OpenApi {
         response(
             operation,
             Integer.toString(method.status()),
-            success.map(Route.Success::text).orElse(RESULT));
+            success.map(Route.Success::text).orElse(Route.Success.PLAIN));
     var body = method.result() == Reply.class ? success.orElseThrow().body() : method.result();
     content(response, success.map(Route.Success::media).orElse(JSON))
         .set("schema", records.of(body));
@@ -244,7 +238,8 @@ public final class OpenApi {
       parameter(operation, "header", IdempotencyKey.NAME, IdempotencyKey.SAME_SECRET);
     }
     content(operation.putObject("requestBody"), JSON).set("schema", schemas.request(endpoint));
-    content(response(operation, "200", RESULT), JSON).set("schema", schemas.result(endpoint));
+    content(response(operation, "200", Route.Success.PLAIN), JSON)
+        .set("schema", schemas.result(endpoint));
     problem(operation, "default", FAILED);
     return operation;
   }

@@ -22,8 +22,7 @@ public record OperationResource(Tenants tenants, Endpoint endpoint, SignedTokens
   public Reply answer(Call call, Project project) {
     new Parameters<>(Parameters.None.class, call.search()).read();
     if (!endpoint.operation().forTokens() && call.token() != null && call.token().issued()) {
-      throw Problem.of(
-          ProblemType.FORBIDDEN, "A token cannot grant access: use the key of an owner or admin");
+      throw Problem.forbidden("A token cannot grant access: use the key of an owner or admin");
     }
     var secrets =
         CREATE_SECRETS.contains(endpoint.name())

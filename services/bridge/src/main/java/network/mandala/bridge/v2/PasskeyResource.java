@@ -124,7 +124,7 @@ public record PasskeyResource(ConsoleAddress address, Passkeys passkeys, Session
   RemovedCredential removePasskey(Call call) {
     long id = SessionResource.number(call, "passkey");
     if (!passkeys.remove(call.identity().hex(), id)) {
-      throw Problem.of(ProblemType.NOT_FOUND, "You have no passkey " + id);
+      throw Problem.notFound("You have no passkey " + id);
     }
     return new RemovedCredential(Long.toString(id));
   }

@@ -36,6 +36,26 @@ public record Problem(
     return refusal(type, detail, null);
   }
 
+  static Refusal invalid(String detail) {
+    return of(ProblemType.INVALID_REQUEST, detail);
+  }
+
+  static Refusal forbidden(String detail) {
+    return of(ProblemType.FORBIDDEN, detail);
+  }
+
+  static Refusal conflict(String detail) {
+    return of(ProblemType.CONFLICT, detail);
+  }
+
+  static Refusal notFound(String detail) {
+    return of(ProblemType.NOT_FOUND, detail);
+  }
+
+  static Refusal noProject(String id) {
+    return notFound("There is no project " + shortened(id));
+  }
+
   /**
    * Several things at once.
    *

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
@@ -16,15 +17,19 @@ import network.mandala.bridge.provider.ProjectDetails;
 import network.mandala.bridge.provider.ProjectSummary;
 import network.mandala.bridge.provider.ProviderReports;
 import network.mandala.bridge.route.Call;
+import network.mandala.crds.project.Block;
 import network.mandala.crds.project.Project;
 import network.mandala.crds.project.ProjectStatus;
 import network.mandala.identity.Sha256;
+import network.mandala.kubernetes.FieldManager;
+import network.mandala.kubernetes.tenant.ProjectBlock;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.journal.KeyReused;
 import network.mandala.ledger.project.LedgerProject;
 
-/** The provider's view of the installation, and its credits. */
-public record ProviderResource(ProviderReports reports, ProjectStore store, Ledger ledger) {
+/** The provider's view of the installation, its credits and its blocks. */
+public record ProviderResource(
+    ProviderReports reports, ProjectStore store, Ledger ledger, KubernetesClient client) {
   private static final long MAX_SATOSHIS = 2_100_000_000_000_000L;
 
   record ProviderProjects(
@@ -67,8 +72,7 @@ public record ProviderResource(ProviderReports reports, ProjectStore store, Ledg
         IdempotencyKey.of(call)
             .orElseThrow(
                 () ->
-                    Problem.of(
-                        ProblemType.INVALID_REQUEST,
+                    Problem.invalid(
                         "Idempotency-Key: is missing; with it, a retry credits only once"));
     // A key of the journal is shorter than the header may be.
     var once =
@@ -89,17 +93,36 @@ public record ProviderResource(ProviderReports reports, ProjectStore store, Ledg
           ProblemType.KEY_REUSED,
           "The Idempotency-Key was used for another project or amount: use a new one");
     } catch (AmountOutOfRange e) {
-      throw Problem.of(ProblemType.INVALID_REQUEST, e.getMessage());
+      throw Problem.invalid(e.getMessage());
     }
+  }
+
+  @Route("PUT /v2/provider/projects/:id/block")
+  @Route.Doc(
+      "Block a project. Stops its workloads, routes, API keys and tokens, and keeps its data. The reason is one line.")
+  ProjectView blockProject(Call call, Fields<Block> body, Parameters<Parameters.None> query) {
+    var reason = body.collect().reason();
+    Optional.ofNullable(reason)
+        .flatMap(ProjectBlock::problemWith)
+        .ifPresent(problem -> body.wrong("reason", problem));
+    body.failIfAnythingIsWrong();
+    query.read();
+    var name = named(call.variable("id")).getMetadata().getName();
+    return ProjectView.of(ProjectBlock.set(client, FieldManager.BRIDGE, name, reason), call);
+  }
+
+  @Route("DELETE /v2/provider/projects/:id/block")
+  @Route.Doc("Lift a block. Succeeds if there is none.")
+  ProjectView unblockProject(Call call, Parameters.None query) {
+    var name = named(call.variable("id")).getMetadata().getName();
+    return ProjectView.of(ProjectBlock.lift(client, FieldManager.BRIDGE, name), call);
   }
 
   private Project named(String id) {
     return Optional.of(id)
         .filter(name -> name.matches("[a-z0-9-]{1,63}"))
         .flatMap(store::findNamed)
-        .orElseThrow(
-            () ->
-                Problem.of(ProblemType.NOT_FOUND, "There is no project " + Problem.shortened(id)));
+        .orElseThrow(() -> Problem.noProject(id));
   }
 
   private String account(String id) {
@@ -107,9 +130,6 @@ public record ProviderResource(ProviderReports reports, ProjectStore store, Ledg
         .map(ProjectStatus::projectId)
         .flatMap(ledger.projects()::byId)
         .map(LedgerProject::projectId)
-        .orElseThrow(
-            () ->
-                Problem.of(
-                    ProblemType.CONFLICT, "Project " + id + " has no account yet: try again"));
+        .orElseThrow(() -> Problem.conflict("Project " + id + " has no account yet: try again"));
   }
 }

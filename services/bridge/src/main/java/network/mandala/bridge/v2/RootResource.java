@@ -53,8 +53,7 @@ public record RootResource(Users users, Offers offers, Supplier<byte[]> document
         Arrays.stream(ProblemType.values())
             .filter(known -> known.word().equals(variables.get("type")))
             .findFirst()
-            .orElseThrow(
-                () -> Problem.of(ProblemType.NOT_FOUND, "There is no such type of problem"));
+            .orElseThrow(() -> Problem.notFound("There is no such type of problem"));
     return new ProblemTypeView(type.uri(), type.title(), type.status());
   }
 }

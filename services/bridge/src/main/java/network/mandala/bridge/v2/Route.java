@@ -46,9 +46,11 @@ import network.mandala.tenant.api.request.TenantRole;
   /** The reply of a route that has something to add to a plain 200. */
   @Retention(RetentionPolicy.RUNTIME)
   @interface Success {
+    String PLAIN = "The result.";
+
     int status() default 200;
 
-    String text() default OpenApi.RESULT;
+    String text() default PLAIN;
 
     /** The media type, if the method builds the {@code Reply} itself. */
     String media() default "application/json";

@@ -161,7 +161,7 @@ public record SessionResource(
 
   private RemovedCredential end(Call call, long id) {
     if (!sessions.end(call.identity().hex(), id)) {
-      throw Problem.of(ProblemType.NOT_FOUND, "You have no session " + id + ": it has ended");
+      throw Problem.notFound("You have no session " + id + ": it has ended");
     }
     return new RemovedCredential(Long.toString(id));
   }
@@ -189,8 +189,7 @@ public record SessionResource(
   static long number(Call call, String variable) {
     var text = call.variable(variable);
     if (!text.matches("[0-9]{1,18}")) {
-      throw Problem.of(
-          ProblemType.NOT_FOUND, "You have no %s %s".formatted(variable, Problem.shortened(text)));
+      throw Problem.notFound("You have no %s %s".formatted(variable, Problem.shortened(text)));
     }
     return Long.parseLong(text);
   }
@@ -202,16 +201,14 @@ public record SessionResource(
   /** A session that could begin another would never end. */
   private static String signingKey(Call call) {
     if (call.session() != null) {
-      throw Problem.of(
-          ProblemType.FORBIDDEN, "A session cannot begin another: sign this request with the key");
+      throw Problem.forbidden("A session cannot begin another: sign this request with the key");
     }
     return call.identity().hex();
   }
 
   private static SessionCaller session(Call call) {
     if (call.session() == null) {
-      throw Problem.of(
-          ProblemType.NOT_FOUND, "This request has no session: send a session's bearer token");
+      throw Problem.notFound("This request has no session: send a session's bearer token");
     }
     return call.session();
   }

@@ -103,10 +103,7 @@ public record TransferResource(
             json ->
                 Json.PLAIN.convertValue(JsonBody.parseObject(json.getBytes(UTF_8)), Ticket.class))
         .filter(ticket -> clock.instant().getEpochSecond() < ticket.until())
-        .orElseThrow(
-            () ->
-                Problem.of(
-                    ProblemType.FORBIDDEN, "The URL is invalid or expired: ask for a new one"));
+        .orElseThrow(() -> Problem.forbidden("The URL is invalid or expired: ask for a new one"));
   }
 
   private TenantService service(Ticket ticket) {
@@ -114,6 +111,6 @@ public record TransferResource(
         "transfer",
         projects
             .findNamed(ticket.project())
-            .orElseThrow(() -> Problem.of(ProblemType.NOT_FOUND, "The project was deleted")));
+            .orElseThrow(() -> Problem.notFound("The project was deleted")));
   }
 }

@@ -24,8 +24,7 @@ public record V2Access(ProjectStore projects, Set<String> providerKeys) {
   Handler provider(Handler handler) {
     return call -> {
       if (!providerKeys.contains(call.identity().hex())) {
-        throw Problem.of(
-            ProblemType.FORBIDDEN,
+        throw Problem.forbidden(
             "The key %s is not the provider's: the provider can add it to bridge.providerKeys"
                 .formatted(call.actor()));
       }
@@ -50,18 +49,13 @@ public record V2Access(ProjectStore projects, Set<String> providerKeys) {
       var id = call.variable("id");
       var token = call.token();
       if (token != null && !token.project().equals(id)) {
-        throw Problem.of(
-            ProblemType.FORBIDDEN, "The token is for project " + token.project() + " only");
+        throw Problem.forbidden("The token is for project " + token.project() + " only");
       }
       var project =
           (token == null ? findFor(call, id) : projects.findNamed(id))
-              .orElseThrow(
-                  () ->
-                      Problem.of(
-                          ProblemType.NOT_FOUND, "There is no project " + Problem.shortened(id)));
+              .orElseThrow(() -> Problem.noProject(id));
       if (roleOf(call, project).filter(role -> role.includes(least)).isEmpty()) {
-        throw Problem.of(
-            ProblemType.FORBIDDEN,
+        throw Problem.forbidden(
             token == null
                 ? "The key %s is not %s of project %s: an owner or admin can give it that role"
                     .formatted(call.actor(), words(least), id)
@@ -87,9 +81,7 @@ public record V2Access(ProjectStore projects, Set<String> providerKeys) {
   /** For routes whose state exists only for projects that were created here. */
   static void requireCreatedHere(Project project) {
     if (!HexId.isValid(project.getMetadata().getName())) {
-      throw Problem.of(
-          ProblemType.CONFLICT,
-          "The provider created this project: use the routes below /operations");
+      throw Problem.conflict("The provider created this project: use the routes below /operations");
     }
   }
 
