@@ -72,7 +72,8 @@ record Member(Field field) {
    */
   boolean isRequired() {
     var include = field.getDeclaringClass().getAnnotation(JsonInclude.class);
-    return include != null && include.value() == JsonInclude.Include.NON_EMPTY
+    boolean omitsEmpty = include != null && include.value() == JsonInclude.Include.NON_EMPTY;
+    return omitsEmpty
         ? field.isAnnotationPresent(Required.class) || field.isAnnotationPresent(Default.class)
         : !field.isAnnotationPresent(Omittable.class);
   }
