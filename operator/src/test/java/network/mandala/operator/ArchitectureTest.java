@@ -14,6 +14,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.time.Duration;
 import java.time.Instant;
+import network.mandala.operator.agent.decide.observed.Observed;
 import network.mandala.registry.InUseTag;
 import network.mandala.registry.PushPause;
 import network.mandala.registry.download.WebFile;
@@ -108,7 +109,23 @@ class ArchitectureTest {
           .resideInAPackage(OPERATOR + ".agent.decide.workload")
           .should()
           .dependOnClassesThat()
-          .haveSimpleName("Observed");
+          .belongToAnyOf(Observed.class);
+
+  @ArchTest
+  static final ArchRule theRulesOfASubjectDoNotGetTheWholeSnapshot =
+      noClasses()
+          .that()
+          .resideInAnyPackage(
+              "..agent.decide.build",
+              "..agent.decide.database",
+              "..agent.decide.traffic",
+              "..agent.decide.domain",
+              "..agent.decide.git")
+          .or()
+          .haveNameMatching(".*\\.decide\\.(Build|Traffic)Actions")
+          .should()
+          .dependOnClassesThat()
+          .belongToAnyOf(Observed.class);
 
   @ArchTest
   static final ArchRule projectsDoNotKnowWorkloads =

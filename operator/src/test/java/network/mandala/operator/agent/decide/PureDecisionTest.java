@@ -9,6 +9,7 @@ import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeModel;
+import java.lang.classfile.FieldModel;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.instruction.FieldInstruction;
@@ -23,6 +24,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -50,16 +53,17 @@ class PureDecisionTest {
               "java/nio/file/Files",
               "java/time/(Clock|InstantSource|\\w+\\.now\\()",
               "java/lang/System\\.(currentTimeMillis|nanoTime|getenv)",
-              "SecureRandom|ThreadLocalRandom|java/util/Random\\b|randomUUID|Math\\.random"));
+              "SecureRandom|ThreadLocalRandom|java/util/Random\\b|randomUUID|Math\\.random",
+              "SplittableRandom|RandomGeneratorFactory|RandomGenerator(\\$\\w+)?\\.(getDefault|of)\\("));
+
+  private static final Pattern FUNCTION =
+      Pattern.compile("java/util/function/|java/lang/Runnable|java/util/concurrent/Callable");
 
   private final Map<String, ClassModel> classes = new HashMap<>();
 
   @Test
   void noDecisionReachesAClientAClockOrASourceOfRandomness() throws IOException {
-    var deciding =
-        sources(DECIDE).stream()
-            .map(file -> SOURCES.relativize(file).toString().replace(".java", ""))
-            .toList();
+    var deciding = deciding();
 
     assertThat(deciding).hasSizeGreaterThan(100);
     assertThat(impureCalls(deciding)).isEmpty();
@@ -69,34 +73,60 @@ class PureDecisionTest {
   @CsvSource({
     "reconcile/Deployments, KubernetesClient",
     "agent/act/TagWaiters, java/time/Clock",
-    "agent/act/ModelKeys, mandala/ledger"
+    "agent/act/ModelKeys, mandala/ledger",
+    "agent/decide/PureDecisionTest$Dice, RandomGenerator.getDefault",
+    "agent/decide/PureDecisionTest$Dice, RandomGenerator.of",
+    "agent/decide/PureDecisionTest$Dice, SplittableRandom"
   })
   void aClientIsFoundBehindTheClassesThatWrapIt(String wrapper, String client) {
     assertThat(impureCalls(List.of("network/mandala/operator/" + wrapper)))
         .anyMatch(call -> call.contains(client));
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "build, BuildActions.java",
-    "database, DatabaseActions.java",
-    "traffic, TrafficActions.java",
-    "domain, TrafficActions.java",
-    "git, GitActions.java"
-  })
-  void theRulesOfASubjectDoNotGetTheWholeSnapshot(String rules, String actions) throws IOException {
-    var files = new ArrayList<>(sources(DECIDE + rules));
-    files.add(SOURCES.resolve(DECIDE + actions));
+  /** Its caller could put a client behind a function, where no call leads. */
+  @Test
+  void onlyTheActionsThatAwaitARejectionHoldAFunction() throws IOException {
+    var holders =
+        deciding().stream()
+            .flatMap(this::withNested)
+            .filter(name -> load(name).fields().stream().anyMatch(PureDecisionTest::holdsFunction));
 
-    for (var file : files) {
-      assertThat(Files.readString(file).contains(".observed.Observed;")).as("%s", file).isFalse();
+    assertThat(holders)
+        .containsExactlyInAnyOrder(
+            DECIDE + "AgentAction$WriteStatus", DECIDE + "AgentAction$Requeue");
+  }
+
+  private static boolean holdsFunction(FieldModel field) {
+    var type =
+        field
+            .findAttribute(Attributes.signature())
+            .map(it -> it.signature())
+            .orElse(field.fieldType());
+    return FUNCTION.matcher(type.stringValue()).find();
+  }
+
+  static final class Dice {
+    List<RandomGenerator> all() {
+      return List.of(
+          RandomGenerator.getDefault(), RandomGenerator.of("Random"), new SplittableRandom());
     }
   }
 
-  private static List<Path> sources(String folder) throws IOException {
-    try (var files = Files.walk(SOURCES.resolve(folder))) {
-      return files.filter(file -> file.toString().matches(".*/\\w+\\.java")).toList();
+  private static List<String> deciding() throws IOException {
+    try (var files = Files.walk(SOURCES.resolve(DECIDE))) {
+      return files
+          .map(file -> SOURCES.relativize(file).toString())
+          .filter(file -> file.matches(".*/\\w+\\.java"))
+          .map(file -> file.replace(".java", ""))
+          .toList();
     }
+  }
+
+  private Stream<String> withNested(String root) {
+    var nested =
+        load(root).findAttribute(Attributes.nestMembers()).stream()
+            .flatMap(it -> it.nestMembers().stream());
+    return Stream.concat(Stream.of(root), nested.map(ClassEntry::asInternalName));
   }
 
   /** A method or a field, and the chain of calls that has led to it. */
@@ -108,15 +138,10 @@ class PureDecisionTest {
 
   private List<String> impureCalls(List<String> roots) {
     var open = new ArrayDeque<Use>();
-    for (var root : roots) {
-      var nested =
-          load(root).findAttribute(Attributes.nestMembers()).stream()
-              .flatMap(it -> it.nestMembers().stream());
-      Stream.concat(Stream.of(root), nested.map(ClassEntry::asInternalName))
-          .forEach(
-              name ->
-                  load(name).methods().forEach(it -> open.add(new Use(name, signature(it), ""))));
-    }
+    roots.stream()
+        .flatMap(this::withNested)
+        .forEach(
+            name -> load(name).methods().forEach(it -> open.add(new Use(name, signature(it), ""))));
     var seen = new HashSet<String>();
     var found = new ArrayList<String>();
     while (!open.isEmpty()) {
