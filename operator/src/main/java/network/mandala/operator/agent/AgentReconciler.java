@@ -53,7 +53,7 @@ final class AgentReconciler implements Reconciler<Agent>, Cleaner<Agent> {
     eventSources.childEvents().began(ResourceID.fromResource(agent));
     var now = clock.instant();
     var observed = observer.observe(agent, context, now);
-    var actions = AgentDecision.of(observed, now, random).actions();
+    var actions = AgentDecision.of(observed, now, random);
     var requeue = effects.apply(actions, agent, context, now);
     return UpdateControl.<Agent>noUpdate().rescheduleAfter(requeue.orElseThrow());
   }

@@ -40,8 +40,7 @@ class ApplicationMembersTest {
     observed.agent().getMetadata().setOwnerReferences(List.of(owner));
 
     assertThat(observed.main().isPresent()).isEqualTo(isService);
-    assertThat(
-            AgentDecision.of(observed, NOW, AnAgent.RANDOM).actions().toString().contains("Disown"))
+    assertThat(AgentDecision.of(observed, NOW, AnAgent.RANDOM).toString().contains("Disown"))
         .isEqualTo(!isService);
   }
 

@@ -20,6 +20,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import network.mandala.accounting.money.EntryKind;
@@ -691,6 +692,59 @@ class FundingOnTheApiServerIT {
     assertThat(podTemplate(tenant, "other")).isEqualTo(podsOfOther);
     assertThat(tenant.get("bot").getStatus().releases()).isEqualTo(releases);
     tenant.leave();
+  }
+
+  @Test
+  void theLedgerFollowsTheBudgetAndTheEndOfAModelKey() {
+    operate(Writes.unlimited());
+    var tenant = Tenant.withProject(api.client(), "budget");
+    var spec = "{source: {image: a}, models: {dailyBudgetSatoshis: %d}}";
+    tenant.run("bot", spec.formatted(50));
+    tenant.run("other", spec.formatted(50));
+    var key = modelKey(tenant, "bot");
+    var pods = podTemplate(tenant, "bot");
+    var secret = api.client().secrets().inNamespace(tenant.namespace()).withName("bot-models");
+
+    tenant.run("bot", spec.formatted(5));
+
+    await()
+        .atMost(SOON)
+        .until(
+            () ->
+                "5"
+                    .equals(
+                        secret
+                            .require()
+                            .getMetadata()
+                            .getAnnotations()
+                            .get(ObjectAnnotations.MODEL_BUDGET)));
+    assertThat(modelKey(tenant, "bot").id()).isEqualTo(key.id());
+    assertThat(modelKey(tenant, "bot").limits().dailyBudget()).isEqualTo(sat(5));
+    assertThat(modelKey(tenant, "other").limits().dailyBudget()).isEqualTo(sat(50));
+    assertThat(podTemplate(tenant, "bot")).isEqualTo(pods);
+
+    tenant.run("bot", "{source: {image: a}}");
+
+    awaitAgentsWithKeys(key.projectId(), "other");
+
+    tenant.delete("other");
+
+    awaitAgentsWithKeys(key.projectId());
+    tenant.leave();
+  }
+
+  private static void awaitAgentsWithKeys(String project, String... agents) {
+    await()
+        .atMost(SOON)
+        .untilAsserted(
+            () ->
+                assertThat(
+                        ledger
+                            .apiKeys()
+                            .agentsWithKeys(Set.of(project))
+                            .getOrDefault(project, Map.of())
+                            .keySet())
+                    .containsExactly(agents));
   }
 
   @Test

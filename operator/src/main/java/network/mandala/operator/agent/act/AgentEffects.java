@@ -27,6 +27,7 @@ import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.operator.agent.decide.AgentAction;
+import network.mandala.operator.agent.decide.ModelKeyActions;
 import network.mandala.operator.agent.decide.plan.AgentReplicas;
 import network.mandala.operator.agent.observe.AgentEventSources;
 import network.mandala.operator.agent.observe.LeftoverHttpRoutes;
@@ -41,7 +42,7 @@ import network.mandala.operator.reconcile.WorkloadKind;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Carries out the actions of a decision in their order. It decides nothing. */
+/** Carries out the actions of a decision in their order. */
 public record AgentEffects(
     Platform platform,
     AgentEventSources sources,
@@ -152,8 +153,10 @@ public record AgentEffects(
           report(status);
         }
         case AgentAction.IssueModelKey issue -> supplied.addAll(modelKeys.issue(issue, name));
-        case AgentAction.LimitModelKey(var account, var models) ->
-            modelKeys.limit(account, name, models);
+        case AgentAction.LimitModelKey(var account, var models, var secret) -> {
+          modelKeys.limit(account, name, models);
+          annotate(secret, Map.of(ObjectAnnotations.MODEL_BUDGET, ModelKeyActions.budget(models)));
+        }
         case AgentAction.RevokeModelKey(var account) -> modelKeys.revoke(account, name);
         case AgentAction.FetchFromGit(var fetch) -> supplied.addAll(grants.forFetch(fetch, now));
         case AgentAction.ApplyChildren children ->
@@ -171,8 +174,7 @@ public record AgentEffects(
         case AgentAction.MarkClaimInUse(var claim, var changes) -> claims.annotate(claim, changes);
         case AgentAction.StopJob(var job) -> stop(job);
         case AgentAction.ResumeJob(var job) -> resume(job);
-        case AgentAction.MarkRequests(var marks) ->
-            patchMetadata(agent, Map.of("annotations", marks));
+        case AgentAction.MarkRequests(var marks) -> annotate(agent, marks);
         case AgentAction.ResolveTag(var image) -> tags.ask(agent, image);
         case AgentAction.ForgetTags() -> tags.forget(agent);
         case AgentAction.OrderCertificate(var request) -> certificates.order(request);
@@ -199,6 +201,10 @@ public record AgentEffects(
 
     private void patchMetadata(HasMetadata object, Map<String, ?> metadata) {
       MANAGER.merge(client.resource(object), Map.of("metadata", metadata));
+    }
+
+    private void annotate(HasMetadata object, Map<String, String> annotations) {
+      patchMetadata(object, Map.of("annotations", annotations));
     }
 
     private void report(AgentStatus status) {
@@ -256,8 +262,7 @@ public record AgentEffects(
       log.info(
           "Quota is available again: retrying pod creation for {}",
           workload.getMetadata().getName());
-      patchMetadata(
-          workload, Map.of("annotations", Map.of(ObjectAnnotations.TOUCHED, now.toString())));
+      annotate(workload, Map.of(ObjectAnnotations.TOUCHED, now.toString()));
     }
 
     private void adopt(Agent main) {

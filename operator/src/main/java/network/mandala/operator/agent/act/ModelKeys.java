@@ -35,6 +35,11 @@ public record ModelKeys(
   private static final Logger log = LoggerFactory.getLogger(ModelKeys.class);
 
   List<HasMetadata> issue(AgentAction.IssueModelKey action, String agent) {
+    // The cache may lack a key that was written a moment ago, and pods have that key by now.
+    var stored = client.resource(action.placeholder()).get();
+    if (stored != null) {
+      return ModelKeyActions.withStored(action, stored);
+    }
     var made = keys().createForAgent(action.account(), agent, limits(action.models()));
     return ModelKeyActions.withKey(action, made.key().id(), made.secret().reveal());
   }

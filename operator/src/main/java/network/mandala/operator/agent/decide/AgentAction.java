@@ -32,9 +32,9 @@ import network.mandala.operator.reconcile.Problem;
  * Every write that a reconcile of an agent can make, in the order in which they are carried out.
  * {@link AgentDecision} chooses them, and the process may die after any of them.
  *
- * <p>Two things are known only by acting. One is a rejection by the cluster: see {@link
- * Rejectable}. The other is an object with a new key, grant or size: {@link ApplyChildren} lists a
- * placeholder for it, and an earlier action supplies the object.
+ * <p>Some things are known only by acting, such as a rejection by the cluster: see {@link
+ * Rejectable}. For an object with a new key, grant or size, {@link ApplyChildren} lists a
+ * placeholder, and an earlier action supplies the object.
  */
 public sealed interface AgentAction {
   /**
@@ -43,7 +43,9 @@ public sealed interface AgentAction {
    */
   sealed interface Rejectable extends AgentAction {}
 
-  /** After its rejection no child was applied, so no claim is created or marked as in use. */
+  /**
+   * After its rejection the children are not applied, so no claim is created or marked as in use.
+   */
   sealed interface Preparation extends Rejectable {}
 
   default boolean isSkippedAfter(AgentAction rejected) {
@@ -57,18 +59,22 @@ public sealed interface AgentAction {
       implements AgentAction {}
 
   /**
-   * Removes the owner of an agent that is no longer a service. Nothing follows, and only a
-   * suspension comes before.
+   * Removes the owner of an agent that is no longer a service. Nothing follows. For a suspended
+   * agent it comes after the status.
    */
   record Disown(OwnerReference owner) implements AgentAction {}
 
   /**
-   * Changes a service's spec when its main agent is rolled back. Nothing follows, and only a
-   * suspension comes before.
+   * Changes a service's spec when its main agent is rolled back. Nothing follows. For a suspended
+   * agent it comes after the status.
    */
   record Pin(ServicePin pin) implements AgentAction {}
 
-  /** Writes the plan of a Git fetch into the Agents. If one changes, nothing follows. */
+  /**
+   * Writes the plan of a Git fetch into the Agents. Right after `CloseRoutes`, it also restores the
+   * lasting fields that a replacement of the Agent has dropped. If an Agent changes, nothing
+   * follows.
+   */
   record WritePlan(PlanChange change, ObservedGit observed) implements AgentAction {}
 
   /** Starts to read a fetched plan from the registry. The answer wakes the agent. */
@@ -88,9 +94,6 @@ public sealed interface AgentAction {
   /** Copies the log of a build that has just ended to a ConfigMap. */
   record ArchiveBuildLog(String job, Pod pod, Redaction redaction) implements AgentAction {}
 
-  /** Fails in place of the writes of the children, if they could not be computed. */
-  record Fail(RuntimeException cause) implements Preparation {}
-
   /** Signs the registry grant of a build that has none, and supplies its Secret. */
   record IssueBuildGrant(BuildInput input, String projectUid) implements Preparation {}
 
@@ -109,15 +112,24 @@ public sealed interface AgentAction {
   /** Stores a release before it gets pods, and a release command's end before its Job goes. */
   record RecordRelease(List<HasMetadata> records, AgentStatus status) implements Preparation {}
 
-  /** Creates a model API key in the ledger if no Secret has one, and supplies the Secret. */
+  /**
+   * Creates a model API key in the ledger unless a fresh read finds its Secret, and supplies the
+   * Secret.
+   */
   record IssueModelKey(
       String account, AgentModels models, Secret placeholder, List<Deployment> readers)
       implements Preparation {}
 
-  /** Gives the model API key its budget in the ledger, after each change of the spec. */
-  record LimitModelKey(String account, AgentModels models) implements Preparation {}
+  /**
+   * Gives the model API key its budget in the ledger and notes it on the Secret, if the spec has
+   * changed or the note differs.
+   */
+  record LimitModelKey(String account, AgentModels models, Secret secret) implements Preparation {}
 
-  /** Revokes the model API key in the ledger, once neither the spec nor a pod uses it. */
+  /**
+   * Revokes the model API key in the ledger, once neither the spec nor a pod uses it, or when the
+   * agent is deleted.
+   */
   record RevokeModelKey(String account) implements Preparation {}
 
   /**
@@ -200,6 +212,12 @@ public sealed interface AgentAction {
 
   /** Sets the time of the next reconcile, which is sooner after a rejection. */
   record Requeue(Function<Problem, Duration> delay) implements AgentAction {}
+
+  /**
+   * Takes the place of all remaining actions if one of them could not be decided. The reconcile
+   * fails.
+   */
+  record Fail(RuntimeException cause) implements AgentAction {}
 
   /** Ends the pods of a deleted agent without draining, if they have nothing to finish. */
   record EndPods() implements AgentAction {}

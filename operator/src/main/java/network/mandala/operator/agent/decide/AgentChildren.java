@@ -71,35 +71,24 @@ public record AgentChildren(Observed observed, Instant now, RandomGenerator rand
   private static final Set<Class<? extends HasMetadata>> BUILDING =
       Set.of(Job.class, Secret.class, ControllerRevision.class);
   private static final Set<Class<? extends HasMetadata>> SUSPENDED =
-      Set.of(
-          Job.class,
-          Secret.class,
-          ControllerRevision.class,
-          Ingress.class,
-          HorizontalPodAutoscaler.class,
-          PodDisruptionBudget.class);
+      plus(
+          BUILDING,
+          List.of(Ingress.class, HorizontalPodAutoscaler.class, PodDisruptionBudget.class));
 
   /** Includes database servers, which would otherwise recreate their deleted volumes. */
   private static final Set<Class<? extends HasMetadata>> RECLAIMED =
-      Stream.concat(SUSPENDED.stream(), Stream.of(StatefulSet.class, CronJob.class))
-          .collect(Collectors.toUnmodifiableSet());
+      plus(SUSPENDED, List.of(StatefulSet.class, CronJob.class));
 
   /** Every kind of child but claims, which outlive their agent. */
   static final Set<Class<? extends HasMetadata>> ALL =
-      Set.of(
-          Job.class,
-          Secret.class,
-          ControllerRevision.class,
-          Ingress.class,
-          HorizontalPodAutoscaler.class,
-          PodDisruptionBudget.class,
-          Lease.class,
-          NetworkPolicy.class,
-          EndpointSlice.class,
-          Service.class,
-          StatefulSet.class,
-          CronJob.class,
-          Deployment.class);
+      plus(
+          RECLAIMED,
+          List.of(
+              Lease.class,
+              NetworkPolicy.class,
+              EndpointSlice.class,
+              Service.class,
+              Deployment.class));
 
   /**
    * @param desired in the order in which they are applied
@@ -118,6 +107,11 @@ public record AgentChildren(Observed observed, Instant now, RandomGenerator rand
       }
       return List.of(new AgentAction.ApplyChildren(desired, pruned));
     }
+  }
+
+  private static Set<Class<? extends HasMetadata>> plus(
+      Set<Class<? extends HasMetadata>> kinds, List<Class<? extends HasMetadata>> more) {
+    return Stream.concat(kinds.stream(), more.stream()).collect(Collectors.toUnmodifiableSet());
   }
 
   /** The objects that store a release. They must exist before the status lists it. */

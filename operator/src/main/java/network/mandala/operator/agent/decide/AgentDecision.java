@@ -6,6 +6,12 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import network.mandala.agent.application.Applications;
 import network.mandala.agent.application.ServicePin;
+import network.mandala.operator.agent.decide.database.DatabaseTurn;
+import network.mandala.operator.agent.decide.database.DatabaseWork;
+import network.mandala.operator.agent.decide.git.FetchHold;
+import network.mandala.operator.agent.decide.git.GitChange;
+import network.mandala.operator.agent.decide.git.GitFetch;
+import network.mandala.operator.agent.decide.git.PlanChange;
 import network.mandala.operator.agent.decide.observed.Observed;
 import network.mandala.operator.agent.decide.plan.AgentPlan;
 import network.mandala.operator.agent.decide.plan.EgressPlan;
@@ -18,28 +24,43 @@ import network.mandala.operator.agent.decide.status.ScheduledRuns;
  * Everything that one reconcile of an agent does, in its order. It is a pure function of what is
  * observed, and nothing acts beside it.
  */
-public record AgentDecision(AgentPlan plan, List<AgentAction> actions) {
+public final class AgentDecision {
+  private AgentDecision() {}
 
   /**
    * @param random makes the passwords of new Secrets, so it must be cryptographically secure
    */
-  public static AgentDecision of(Observed observed, Instant now, RandomGenerator random) {
+  public static List<AgentAction> of(Observed observed, Instant now, RandomGenerator random) {
     var plan = AgentPlan.decide(observed, now);
-    var actions = new ArrayList<AgentAction>();
-    // First, since a plan may leave the children alone, and any other write may fail.
-    TrafficActions.close(observed.traffic(), observed.misread()).ifPresent(actions::add);
-    GitActions.restoreLastingFields(observed.git()).ifPresent(actions::add);
     var children = new ChildActions(observed, plan, now, random);
-    // It may only be stopped, because a field that is unknown here may close it or keep its data.
-    actions.addAll(
-        observed.misread() != null ? children.all() : ofKnownSpec(observed, plan, children, now));
-    actions.add(
-        new AgentAction.Requeue(rejection -> RequeueDelay.after(observed, plan, rejection, now)));
-    return new AgentDecision(plan, actions);
+    var actions = new ArrayList<AgentAction>();
+    try {
+      // First, since a plan may leave the children alone, and any other write may fail.
+      TrafficActions.close(observed.traffic(), observed.misread()).ifPresent(actions::add);
+      PlanChange.ofLastingFields(observed.git())
+          .ifPresent(change -> actions.add(new AgentAction.WritePlan(change, observed.git())));
+      if (observed.misread() == null) {
+        addForKnownSpec(actions, observed, plan, children, now);
+      } else {
+        // The agent may only be stopped, because an unknown field may close it or keep its data.
+        children.addTo(actions);
+      }
+      actions.add(
+          new AgentAction.Requeue(rejection -> RequeueDelay.after(observed, plan, rejection, now)));
+    } catch (RuntimeException e) {
+      // A rule that fails must not block the writes that come before its own.
+      actions.add(new AgentAction.Fail(e));
+    }
+    return actions;
   }
 
-  private static List<AgentAction> ofKnownSpec(
-      Observed observed, AgentPlan plan, ChildActions children, Instant now) {
+  private static void addForKnownSpec(
+      List<AgentAction> actions,
+      Observed observed,
+      AgentPlan plan,
+      ChildActions children,
+      Instant now) {
+    var git = observed.git();
     var main = observed.main().filter(found -> !found.isMarkedForDeletion());
     var disown =
         Applications.formerOwner(observed.agent()).<AgentAction>map(AgentAction.Disown::new);
@@ -51,19 +72,24 @@ public record AgentDecision(AgentPlan plan, List<AgentAction> actions) {
         disown
             .or(() -> pin)
             .filter(_ -> !(plan instanceof AgentPlan.Suspend))
-            .or(() -> GitActions.writePlan(observed.git(), now));
+            .or(
+                () ->
+                    PlanChange.of(git, now).map(change -> new AgentAction.WritePlan(change, git)));
     if (only.isPresent()) {
-      return List.of(only.get());
+      actions.add(only.get());
+      return;
     }
     var build = new BuildActions(observed.builds(), plan.build());
-    var actions = new ArrayList<>(GitActions.betweenPlans(observed.git(), now));
+    GitFetch.awaitedPlan(git, now).ifPresent(it -> actions.add(new AgentAction.LoadPlan(it, git)));
+    GitChange.ofChildren(git).forEach(it -> actions.add(new AgentAction.ChangeAgents(it, git)));
+    FetchHold.leftovers(git, now).forEach(it -> actions.add(new AgentAction.DeleteLeftover(it)));
     EgressPlan.leftover(observed, plan)
         .map(AgentAction.DeleteLeftover::new)
         .ifPresent(actions::add);
     build.buildWithoutPod().ifPresent(actions::add);
     // Before the status records the end of the build, so that a crash in between loses no log.
     build.archiveLog().ifPresent(actions::add);
-    actions.addAll(children.all());
+    children.addTo(actions);
     if (!(plan instanceof AgentPlan.Leave)) {
       actions.addAll(ofJobs(observed, plan, build, now));
     }
@@ -92,25 +118,33 @@ public record AgentDecision(AgentPlan plan, List<AgentAction> actions) {
     main.filter(found -> !observed.agent().hasOwnerReferenceFor(found))
         .map(AgentAction.Adopt::new)
         .ifPresent(actions::add);
-    return actions;
   }
 
   private static List<AgentAction> ofJobs(
       Observed observed, AgentPlan plan, BuildActions build, Instant now) {
-    var databases =
-        new DatabaseActions(
-            observed.databases(), plan.databases(observed), plan instanceof AgentPlan.Suspend);
+    var databases = plan.databases(observed);
+    boolean isStopping = plan instanceof AgentPlan.Suspend;
+    var turns =
+        databases.stream()
+            .map(it -> new DatabaseTurn(observed.databases(), it, isStopping))
+            .toList();
     var actions = new ArrayList<AgentAction>();
     if (plan.runsNoPods()) {
       ScheduledRuns.active(observed).forEach(job -> actions.add(new AgentAction.StopJob(job)));
     }
     EgressPlan.jobsToStop(observed, now).forEach(job -> actions.add(new AgentAction.StopJob(job)));
-    databases.stops(now).forEach(actions::add);
+    turns.stream()
+        .flatMap(turn -> turn.jobsToStop(now).stream())
+        .forEach(job -> actions.add(new AgentAction.StopJob(job)));
     PlannedCommands.jobsToResume(observed, plan)
         .forEach(job -> actions.add(new AgentAction.ResumeJob(job)));
-    databases.resumes().forEach(actions::add);
+    turns.forEach(
+        turn -> turn.jobToResume().map(AgentAction.ResumeJob::new).ifPresent(actions::add));
     build.resume().ifPresent(actions::add);
-    databases.markRequests().ifPresent(actions::add);
+    var marks = DatabaseWork.newMarks(observed.databases(), databases);
+    if (!marks.isEmpty()) {
+      actions.add(new AgentAction.MarkRequests(marks));
+    }
     return actions;
   }
 }

@@ -3,7 +3,10 @@ package network.mandala.operator.agent.decide;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,22 +31,13 @@ import network.mandala.operator.reconcile.Labels;
 /** Decides the writes that give an agent the children and the status of its plan. */
 record ChildActions(Observed observed, AgentPlan plan, Instant now, RandomGenerator random) {
 
-  List<AgentAction> all() {
-    var status =
+  /** Adds them one by one, so that the earlier ones remain if a rule throws. */
+  void addTo(List<AgentAction> actions) {
+    var writeStatus =
         new AgentAction.WriteStatus(rejection -> AgentStatuses.of(observed, plan, rejection, now));
-    try {
-      return around(status);
-    } catch (RuntimeException e) {
-      // A spec that yields no children must not keep open routes from being closed before.
-      return List.of(new AgentAction.Fail(e), status);
-    }
-  }
-
-  private List<AgentAction> around(AgentAction.WriteStatus writeStatus) {
     var children = new AgentChildren(observed, now, random);
     var objects = children.desired(plan);
     var claims = new ClaimActions(observed, claimsIn(objects.desired()));
-    var actions = new ArrayList<AgentAction>();
     new BuildActions(observed.builds(), plan.build()).issueGrant().ifPresent(actions::add);
     actions.addAll(claims.markRemoved(plan, now));
     actions.addAll(claims.fitSizes());
@@ -64,34 +58,37 @@ record ChildActions(Observed observed, AgentPlan plan, Instant now, RandomGenera
     if (!(plan instanceof AgentPlan.Leave) || FetchHold.applies(observed.git())) {
       var fetch = GitFetch.due(observed.git(), now);
       fetch.map(AgentAction.FetchFromGit::new).ifPresent(actions::add);
-      fetch.map(GitActions::placeholders).ifPresent(desired::addAll);
+      fetch.map(ChildActions::placeholders).ifPresent(desired::addAll);
     }
     desired.addAll(objects.desired());
-    var newBackups = DatabaseActions.createBackupClaims(observed.databases(), claims.desired());
+    var newBackups = claims.createForBackups();
     newBackups.forEach(create -> desired.remove(create.backups().claim()));
 
-    actions.addAll(rollOut(new AgentChildren.DesiredObjects(desired, objects.kinds())));
+    rollOut(new AgentChildren.DesiredObjects(desired, objects.kinds()), actions);
     // Last, so that they take no quota from the volumes that the agent needs.
     actions.addAll(newBackups);
     actions.add(writeStatus);
     actions.addAll(claims.markInUse());
-    return actions;
   }
 
-  private List<AgentAction> rollOut(AgentChildren.DesiredObjects objects) {
-    var actions = new ArrayList<>(objects.apply(observed.settings()));
+  private void rollOut(AgentChildren.DesiredObjects objects, List<AgentAction> actions) {
+    // A pause comes before the template may change, so that no pod of the new one starts.
+    boolean isPaused = plan instanceof AgentPlan.Run && plan.runsNoPods();
+    if (isPaused) {
+      scale().ifPresent(actions::add);
+    }
+    actions.addAll(objects.apply(observed.settings()));
     if (objects.kinds().contains(Secret.class)) {
       AgentSecrets.replacedFiles(observed, objects.desired())
           .forEach(secret -> actions.add(new AgentAction.DeleteSecret(secret)));
     }
-    // A pause comes before the template may change, so that no pod of the new one starts.
-    boolean isPaused = plan instanceof AgentPlan.Run && plan.runsNoPods();
-    scale().ifPresent(isPaused ? actions::addFirst : actions::add);
+    if (!isPaused) {
+      scale().ifPresent(actions::add);
+    }
     lackingPods()
         .filter(this::mayRetry)
         .map(AgentAction.RetryPodCreation::new)
         .forEach(actions::add);
-    return actions;
   }
 
   /** The replica count is written separately: see {@link AgentReplicas}. */
@@ -122,7 +119,20 @@ record ChildActions(Observed observed, AgentPlan plan, Instant now, RandomGenera
   private boolean mayRetry(HasMetadata workload) {
     var touched = Labels.annotation(workload, ObjectAnnotations.TOUCHED);
     var last = touched.isEmpty() ? workload.getMetadata().getCreationTimestamp() : touched;
-    return now.isAfter(Instant.parse(last).plus(RequeueDelay.AFTER_REFUSAL));
+    try {
+      return now.minus(RequeueDelay.AFTER_REFUSAL).isAfter(Instant.parse(last));
+    } catch (DateTimeParseException _) {
+      // Anyone may have edited the annotation, and the retry overwrites it.
+      return true;
+    }
+  }
+
+  /** They stand for the grant and the Job that {@link AgentAction.FetchFromGit} supplies. */
+  private static List<HasMetadata> placeholders(GitFetch fetch) {
+    var metadata = fetch.input(List.of()).metadata();
+    return List.of(
+        new SecretBuilder().withMetadata(metadata).build(),
+        new JobBuilder().withMetadata(metadata).build());
   }
 
   private static List<AgentClaim> claimsIn(List<HasMetadata> objects) {

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import network.mandala.agent.volume.AgentClaim;
+import network.mandala.crds.agent.Database;
+import network.mandala.crds.agent.DatabaseBackup;
 import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.agent.decide.database.DatabaseWork;
 import network.mandala.operator.agent.decide.observed.Observed;
@@ -59,6 +61,20 @@ record ClaimActions(Observed observed, List<AgentClaim> desired) {
         actions.add(new AgentAction.UpdateClaim(claim, noFailure));
       }
       wanted.claim().getSpec().getResources().getRequests().put("storage", claim.size());
+    }
+    return actions;
+  }
+
+  /** For the desired claims of backups that do not exist yet. */
+  List<AgentAction.CreateBackupClaim> createForBackups() {
+    var actions = new ArrayList<AgentAction.CreateBackupClaim>();
+    for (var claim : desired) {
+      if (claim.holdsBackups() && observed.volumes().find(claim.baseName()).isEmpty()) {
+        var backup = claim.part().in(observed.spec()).map(spec -> ((Database) spec).backup());
+        var size = backup.orElse(DatabaseBackup.standard()).size();
+        var data = observed.volumes().find(observed.name() + "-" + claim.part().word());
+        actions.add(new AgentAction.CreateBackupClaim(claim, size, data.orElse(null)));
+      }
     }
     return actions;
   }

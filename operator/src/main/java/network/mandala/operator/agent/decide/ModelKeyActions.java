@@ -8,7 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import network.mandala.crds.agent.AgentModels;
 import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.agent.decide.observed.Observed;
@@ -23,38 +25,45 @@ import network.mandala.operator.reconcile.Labels;
 public final class ModelKeyActions {
   private ModelKeyActions() {}
 
-  public static boolean isMissing(Observed observed) {
-    return isWanted(observed) && findStored(observed).isEmpty();
-  }
-
   /** The key's Secret, or its placeholder. Empty if the agent needs none, or can get none yet. */
   static Optional<Secret> desired(Observed observed) {
-    if (isMissing(observed) && !observed.account().isEmpty()) {
-      return Optional.of(secret(observed, "").build());
+    var stored = findStored(observed);
+    if (stored.isEmpty() && isWanted(observed) && !observed.account().isEmpty()) {
+      return Optional.of(placeholder(observed));
     }
-    return findStored(observed)
+    return stored
         .filter(_ -> isWanted(observed) || isInUse(observed))
-        .map(stored -> kept(observed, stored));
+        .map(it -> kept(placeholder(observed), it));
   }
 
   static Optional<AgentAction> of(Observed observed, List<HasMetadata> children) {
     var account = observed.account();
     var models = observed.spec().models();
+    var stored = findStored(observed);
     if (account.isEmpty()) {
       return Optional.empty();
     }
-    if (isMissing(observed)) {
-      var placeholder = secret(observed, "").build();
+    if (!isWanted(observed)) {
+      return stored
+          .filter(_ -> !isInUse(observed))
+          .map(_ -> new AgentAction.RevokeModelKey(account));
+    }
+    if (stored.isEmpty()) {
+      var placeholder = placeholder(observed);
       return Optional.of(
           new AgentAction.IssueModelKey(
               account, models, placeholder, readers(placeholder, children)));
     }
-    return isWanted(observed)
-        ? Optional.<AgentAction>of(new AgentAction.LimitModelKey(account, models))
-            .filter(_ -> observed.specChanged())
-        : findStored(observed)
-            .filter(_ -> !isInUse(observed))
-            .map(_ -> new AgentAction.RevokeModelKey(account));
+    // The status may have recorded a change of the spec that the ledger did not get.
+    var noted = Labels.annotation(stored.get(), ObjectAnnotations.MODEL_BUDGET);
+    return stored
+        .filter(_ -> observed.specChanged() || !(noted.isEmpty() || noted.equals(budget(models))))
+        .map(secret -> new AgentAction.LimitModelKey(account, models, secret));
+  }
+
+  /** The value of {@link ObjectAnnotations#MODEL_BUDGET}. */
+  public static String budget(AgentModels models) {
+    return Objects.toString(models.dailyBudgetSatoshis(), "0");
   }
 
   /** The objects that a new key changes: its Secret, and the Deployments that read it. */
@@ -62,6 +71,19 @@ public final class ModelKeyActions {
     var value = Base64.getEncoder().encodeToString(key.getBytes(StandardCharsets.US_ASCII));
     var secret = action.placeholder().edit().addToData(ModelAccess.KEY, value).build();
     secret.getMetadata().getAnnotations().put(ObjectAnnotations.MODEL_KEY, Long.toString(id));
+    secret
+        .getMetadata()
+        .getAnnotations()
+        .put(ObjectAnnotations.MODEL_BUDGET, budget(action.models()));
+    return withReaders(action, secret);
+  }
+
+  /** The same objects for a key whose Secret exists, although the cache lacks it. */
+  public static List<HasMetadata> withStored(AgentAction.IssueModelKey action, Secret stored) {
+    return withReaders(action, kept(action.placeholder(), stored));
+  }
+
+  private static List<HasMetadata> withReaders(AgentAction.IssueModelKey action, Secret secret) {
     var objects = new ArrayList<HasMetadata>(List.of(secret));
     action.readers().forEach(reader -> objects.add(reader.edit().build()));
     markPods(secret, objects);
@@ -109,19 +131,21 @@ public final class ModelKeyActions {
                     .equals(key.getMetadata().getName()));
   }
 
-  private static Secret kept(Observed observed, Secret stored) {
-    var secret = secret(observed, Labels.annotation(stored, ObjectAnnotations.MODEL_KEY)).build();
+  private static Secret kept(Secret placeholder, Secret stored) {
+    var id = Labels.annotation(stored, ObjectAnnotations.MODEL_KEY);
+    var secret = placeholder.edit().build();
+    secret.getMetadata().getAnnotations().put(ObjectAnnotations.MODEL_KEY, id);
     // Without the UID, applying would recreate a just-deleted Secret, empty.
     secret.getMetadata().setUid(stored.getMetadata().getUid());
     return secret;
   }
 
-  private static SecretBuilder secret(Observed observed, String keyId) {
+  private static Secret placeholder(Observed observed) {
     return new SecretBuilder()
         .withNewMetadataLike(observed.names().metadata(ModelAccess.secretName(observed.name())))
         .addToAnnotations(ObjectAnnotations.CREATE_ONCE, "true")
-        .addToAnnotations(ObjectAnnotations.MODEL_KEY, keyId)
-        .endMetadata();
+        .endMetadata()
+        .build();
   }
 
   /** By pods of a release that is being replaced. */
@@ -131,9 +155,6 @@ public final class ModelKeyActions {
   }
 
   private static Optional<Secret> findStored(Observed observed) {
-    var name = ModelAccess.secretName(observed.name());
-    return observed.secrets().stream()
-        .filter(secret -> name.equals(secret.getMetadata().getName()))
-        .findFirst();
+    return observed.secret(ModelAccess.secretName(observed.name()));
   }
 }

@@ -30,7 +30,6 @@ import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.project.Project;
 import network.mandala.domain.DomainProof;
 import network.mandala.operator.agent.decide.AgentDeletion;
-import network.mandala.operator.agent.decide.ModelKeyActions;
 import network.mandala.operator.agent.decide.data.DataJobs;
 import network.mandala.operator.agent.decide.database.RestorePause;
 import network.mandala.operator.agent.decide.domain.AgentCertificates;
@@ -47,11 +46,9 @@ import network.mandala.operator.agent.decide.observed.Observed;
 import network.mandala.operator.agent.decide.observed.ObservedFrontend;
 import network.mandala.operator.agent.decide.observed.ObservedQuota;
 import network.mandala.operator.agent.decide.observed.Siblings;
-import network.mandala.operator.agent.decide.plan.AgentPlan;
 import network.mandala.operator.agent.decide.plan.LiveReads;
 import network.mandala.operator.agent.decide.plan.ReleaseDifference;
 import network.mandala.operator.agent.decide.release.AgentRevision;
-import network.mandala.operator.agent.decide.release.ModelAccess;
 import network.mandala.operator.agent.decide.release.PodCredentials;
 import network.mandala.operator.agent.decide.release.References;
 import network.mandala.operator.agent.decide.traffic.AgentRoutes;
@@ -72,8 +69,7 @@ import network.mandala.operator.registry.TagDigests;
 
 /**
  * Reads the state of one agent. It comes from caches, but for an unready pod's symptoms, for
- * variables that change, for a missing model key, for cert-manager's Certificates, and for work on
- * its data.
+ * variables that change, for cert-manager's Certificates, and for work on its data.
  */
 public record AgentObserver(
     AgentSettings settings,
@@ -92,12 +88,7 @@ public record AgentObserver(
 
   public Observed observe(Agent agent, Context<Agent> context, Instant now) {
     var cached = withEarlierVariables(fromCaches(agent, context, now), context.getClient());
-    var observed = LiveReads.areNeeded(cached) ? withLiveWork(cached, context.getClient()) : cached;
-    // The cache may lack a key that was written a moment ago, and pods have that key by now.
-    return ModelKeyActions.isMissing(observed)
-            && !(AgentPlan.decide(observed, now) instanceof AgentPlan.Leave)
-        ? withLiveSecret(observed, ModelAccess.secretName(observed.name()), context.getClient())
-        : observed;
+    return LiveReads.areNeeded(cached) ? withLiveWork(cached, context.getClient()) : cached;
   }
 
   public AgentDeletion observeDeletion(Agent agent, Context<Agent> context) {
@@ -109,14 +100,10 @@ public record AgentObserver(
         all(Secret.class, context));
   }
 
-  private static Observed withLiveSecret(Observed cached, String name, KubernetesClient client) {
-    var live = client.secrets().inNamespace(cached.namespace()).withName(name).get();
-    return live == null ? cached : cached.withSecret(live);
-  }
-
   private static Observed withEarlierVariables(Observed cached, KubernetesClient client) {
     return ReleaseDifference.neededSecret(cached)
-        .map(name -> withLiveSecret(cached, name, client))
+        .map(name -> client.secrets().inNamespace(cached.namespace()).withName(name).get())
+        .map(cached::withValuesOf)
         .orElse(cached);
   }
 

@@ -30,29 +30,26 @@ class AgentDecisionTest {
     var route = AgentRoutes.ingress(AnAgent.asking("source: {image: a}").observed().traffic());
     var agent = AnAgent.asking("{source: {image: a}, access: private}").with(route);
 
-    assertThat(AgentDecision.of(agent.observed(), NOW, AnAgent.RANDOM).actions())
+    assertThat(AgentDecision.of(agent.observed(), NOW, AnAgent.RANDOM))
         .first()
         .isEqualTo(new AgentAction.CloseRoutes(List.of(), List.of(route)));
   }
 
   @Test
   void anAgentWithAnUnknownFieldIsOnlyEverStopped() {
-    assertThat(AgentDecision.of(withPullRequest(false).observed(), NOW, AnAgent.RANDOM).actions())
+    assertThat(AgentDecision.of(withPullRequest(false).observed(), NOW, AnAgent.RANDOM))
         .hasAtLeastOneElementOfType(AgentAction.ChangeAgents.class);
 
-    var running =
-        AgentDecision.of(
-            withPullRequest(false).withAnUnknownField().observed(), NOW, AnAgent.RANDOM);
-    var suspended =
-        AgentDecision.of(
-            withPullRequest(true).withAnUnknownField().observed(), NOW, AnAgent.RANDOM);
+    var running = withPullRequest(false).withAnUnknownField().observed();
+    var suspended = withPullRequest(true).withAnUnknownField().observed();
 
-    assertThat(running.plan()).isInstanceOf(AgentPlan.Leave.class);
-    assertThat(suspended.plan()).isInstanceOf(AgentPlan.Suspend.class);
-    assertThat(ActionOrderTest.names(running.actions()))
+    assertThat(AgentPlan.decide(running, NOW)).isInstanceOf(AgentPlan.Leave.class);
+    assertThat(AgentPlan.decide(suspended, NOW)).isInstanceOf(AgentPlan.Suspend.class);
+    assertThat(ActionOrderTest.names(AgentDecision.of(running, NOW, AnAgent.RANDOM)))
         .isEqualTo("ApplyChildren WriteStatus Requeue");
-    assertThat(running.actions()).contains(new AgentAction.ApplyChildren(List.of(), Set.of()));
-    assertThat(ActionOrderTest.names(suspended.actions()))
+    assertThat(AgentDecision.of(running, NOW, AnAgent.RANDOM))
+        .contains(new AgentAction.ApplyChildren(List.of(), Set.of()));
+    assertThat(ActionOrderTest.names(AgentDecision.of(suspended, NOW, AnAgent.RANDOM)))
         .isEqualTo("ApplyChildren DeleteHttpRoutes Scale WriteStatus Requeue");
   }
 
@@ -60,7 +57,7 @@ class AgentDecisionTest {
   void aGitAgentWithoutItsPlanKeepsItsChildrenWhileItIsFetched() {
     var observed = replaced("access: public").observed();
 
-    var plan = AgentDecision.of(observed, NOW, AnAgent.RANDOM).plan();
+    var plan = AgentPlan.decide(observed, NOW);
 
     assertThat(plan).isInstanceOf(AgentPlan.Leave.class);
     assertThat(AgentStatuses.of(observed, plan, null, NOW).conditions())
@@ -86,12 +83,11 @@ class AgentDecisionTest {
   void aGitAgentWithoutItsPlanStillStopsAndCloses() {
     var route = AgentRoutes.ingress(replaced("access: public").observed().traffic());
 
-    assertThat(AgentDecision.of(replaced("suspend: true").observed(), NOW, AnAgent.RANDOM).plan())
+    assertThat(AgentPlan.decide(replaced("suspend: true").observed(), NOW))
         .isInstanceOf(AgentPlan.Suspend.class);
     assertThat(
             AgentDecision.of(
-                    replaced("access: private").with(route).observed(), NOW, AnAgent.RANDOM)
-                .actions())
+                replaced("access: private").with(route).observed(), NOW, AnAgent.RANDOM))
         .contains(new AgentAction.CloseRoutes(List.of(), List.of(route)));
   }
 

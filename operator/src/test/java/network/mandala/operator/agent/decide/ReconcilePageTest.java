@@ -40,7 +40,7 @@ class ReconcilePageTest {
       ## Failures
 
       A rejection is a failure that a user can fix, such as a full quota. An action with an entry in the last column reports it in the condition `Ready`,
-      and the later actions with an entry are skipped. "Nothing is applied" means that `CreateBackupClaim` and `MarkClaimInUse` are skipped too.
+      and the later actions with an entry are skipped. "The children are not applied" means that `CreateBackupClaim` and `MarkClaimInUse` are skipped too.
       Any other failure ends the reconcile, which is then retried with backoff.
 
       ## Deleting an agent
@@ -55,7 +55,8 @@ class ReconcilePageTest {
     var rows = new StringBuilder();
     for (var action : actions) {
       var text = action.group(1).replaceAll("\\s+(\\*\\s+)?", " ").strip();
-      var rejected = Map.of("Preparation", "Nothing is applied", "Rejectable", "The rollout stops");
+      var rejected =
+          Map.of("Preparation", "The children are not applied", "Rejectable", "The rollout stops");
       rows.append(
           "| `%s` | %s | %s |\n"
               .formatted(action.group(2), text, rejected.getOrDefault(action.group(3), "")));
@@ -70,6 +71,14 @@ class ReconcilePageTest {
         .map(action -> action.group(2))
         .containsExactlyInAnyOrderElementsOf(recordsOf(AgentAction.class).toList());
     assertThat(PAGE).as("-Ddocs.write renews it").hasContent(page);
+  }
+
+  static List<String> declaredOrder() throws IOException {
+    return ACTION
+        .matcher(Files.readString(Path.of(SOURCE)))
+        .results()
+        .map(it -> it.group(2))
+        .toList();
   }
 
   private static String actionsOfADeletion() {

@@ -11,7 +11,6 @@ import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -156,14 +155,10 @@ public record Observed(
     return with(liveDeployment, secrets, liveJobs, livePods, others);
   }
 
-  /** With a Secret that the cache lacks, or has without its values. */
-  public Observed withSecret(Secret live) {
+  /** The cache holds Secrets without their values. */
+  public Observed withValuesOf(Secret live) {
     var name = live.getMetadata().getName();
-    var all =
-        Stream.concat(
-                secrets.stream().filter(it -> !it.getMetadata().getName().equals(name)),
-                Stream.of(live))
-            .sorted(Comparator.comparing(it -> it.getMetadata().getName()));
+    var all = secrets.stream().map(it -> it.getMetadata().getName().equals(name) ? live : it);
     return with(deployment, all.toList(), jobs, pods, siblings);
   }
 

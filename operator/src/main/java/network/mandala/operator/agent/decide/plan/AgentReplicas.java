@@ -57,8 +57,11 @@ public final class AgentReplicas {
     boolean isAutoscaled = isAutoscaled(observed, content);
     // An autoscaler does not scale up from zero.
     int count = isAutoscaled ? observed.spec().scaling().min() : fixed(observed, content);
+    var live = observed.deployment();
     // After a suspension its databases come first.
-    boolean mayStart = AgentDatabases.areReadyFor(observed.databases(), content);
+    boolean mayStart =
+        (live == null || Deployments.replicas(live) == 0)
+            && AgentDatabases.areReadyFor(observed.databases(), content);
     return new Count(mayStart ? count : null, isAutoscaled ? null : count);
   }
 

@@ -32,7 +32,7 @@ public final class ReleaseDifference {
     return newest(observed)
         .filter(_ -> observed.spec().release() == null)
         .map(before -> before.content().envSecret())
-        .filter(name -> !name.isEmpty() && !name.equals(wanted));
+        .filter(name -> !name.equals(wanted) && observed.secret(name).isPresent());
   }
 
   /** Empty if the release before it has lost its revision. */

@@ -51,9 +51,8 @@ public record DatabaseUse(String engine, String rotation, List<String> variables
   /** The rotation of the live Secret, or the requested one if there is no Secret. */
   public static String currentRotation(ObservedJobs observed, DatabaseEngine engine) {
     var name = DatabaseInput.name(observed.name(), engine);
-    return observed.secrets().stream()
-        .filter(secret -> secret.getMetadata().getName().equals(name))
-        .findFirst()
+    return observed
+        .secret(name)
         .map(DatabaseCredentials::rotationOf)
         .orElseGet(() -> requestedRotation(observed, engine));
   }
