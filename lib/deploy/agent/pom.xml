@@ -21,6 +21,10 @@
     </dependency>
     <dependency>
       <groupId>network.mandala</groupId>
+      <artifactId>mandala-identity</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.mandala</groupId>
       <artifactId>mandala-kubernetes</artifactId>
     </dependency>
     <dependency>

@@ -101,6 +101,7 @@ lib/base/terminal:
 lib/deploy/agent:
   - crds
   - lib/base/http
+  - lib/base/identity
   - lib/base/kubernetes
 
 lib/deploy/manifest:

@@ -62,51 +62,42 @@ public final class ResourceAnnotations {
   @Key(on = "Agent", writers = "client", readers = "operator", format = "text")
   public static final String PLAN = "mandala.network/plan";
 
-  /** Who gave each field of the spec: a setting, an option, the plan, a repository or a parent. */
-  @Key(
-      on = "Agent",
-      writers = "client operator admin",
-      readers = "client operator admin",
-      format = "JSON")
-  public static final String FIELD_ORIGINS = "mandala.network/field-origins";
-
-  /** The fields that a push's patch stated, without the defaults that the API server added. */
+  /** The fields that a push's patch stated. Without it, they no longer count as pushed. */
   @Key(on = "Agent", writers = "client", readers = "client", format = "JSON")
   public static final String PATCHED_FIELDS = "mandala.network/patched-fields";
 
-  /** For older releases: the fields that the last push planned from files. */
-  @Key(on = "Agent", writers = "client", readers = "client operator admin", format = "list")
+  /**
+   * What the last push left to its plan, by names such as {@code buildCommand}, and {@code
+   * application} if it had no manifest. Without it, the next push repeats those values as options.
+   */
+  @Key(on = "Agent", writers = "client", readers = "client operator", format = "list")
   public static final String PLANNED = "mandala.network/planned";
 
-  /** For older releases: the variables that came from a manifest or a plan. */
-  @Key(on = "Agent", writers = "client", readers = "client operator admin", format = "list")
+  /** The variables from a manifest or a plan. Without it, they count as given by a person. */
+  @Key(on = "Agent", writers = "client", readers = "client", format = "list")
   public static final String MANIFEST_VARIABLES = "mandala.network/manifest-variables";
 
-  /** For older releases: a person chose the ports of the image. */
-  @Key(on = "Agent", writers = "client", readers = "client operator admin", format = "true")
+  /** A person chose the ports of the image. Without it, the next push takes the image's own. */
+  @Key(on = "Agent", writers = "client", readers = "client", format = "true")
   public static final String GIVEN_PORTS = "mandala.network/given-ports";
 
-  /** For older releases: the paths that a person set with {@code agent set}. */
-  @Key(
-      on = "Agent",
-      writers = "client operator",
-      readers = "client operator admin",
-      format = "list")
+  /** The paths that {@code agent set} gave. Without it, they no longer count as settings. */
+  @Key(on = "Agent", writers = "client operator", readers = "client operator", format = "list")
   public static final String SET_FIELDS = "mandala.network/set-fields";
 
-  /** For older releases: the fields from the agent's repository, as {@code PATH=HASH}. */
+  /** The fields from the repository, as {@code PATH=HASH}. Without it, they count as a person's. */
   @Key(
       on = "Agent",
-      writers = "client operator admin",
-      readers = "client operator admin",
+      writers = "operator client admin",
+      readers = "operator admin",
       format = "words")
   public static final String GIT_FIELDS = "mandala.network/git-fields";
 
-  /** For older releases: the fields from the agent's parent, as {@code PATH=HASH}. */
+  /** The fields from the parent, as {@code PATH=HASH}. Without it, they count as a person's. */
   @Key(
       on = "Agent",
-      writers = "client operator admin",
-      readers = "client operator admin",
+      writers = "operator client admin",
+      readers = "operator client admin",
       format = "words")
   public static final String PARENT_FIELDS = "mandala.network/parent-fields";
 

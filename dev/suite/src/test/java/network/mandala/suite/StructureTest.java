@@ -71,17 +71,17 @@ class StructureTest {
         .isEmpty();
   }
 
-  /** They can then be dropped with the last release that needs them. */
+  /** Every release reads the marks, so their formats must not drift apart among the writers. */
   @Test
-  void onlyTwoClassesKnowTheOlderMarksOfWhoGaveAField() {
+  void onlyTwoClassesKnowTheMarksOfWhoGaveAField() {
     var marks =
         Pattern.compile(
-            "ResourceAnnotations\\s*\\.(PLANNED|MANIFEST_VARIABLES|GIVEN_PORTS|(SET|GIT|PARENT)_FIELDS)\\b");
+            "ResourceAnnotations\\s*\\.(PLANNED|MANIFEST_VARIABLES|GIVEN_PORTS|(SET|GIT|PARENT|PATCHED)_FIELDS)\\b");
 
     assertThat(SOURCES)
         .filteredOn(file -> marks.matcher(file.code()).find())
         .extracting(SourceFile::name)
-        .containsExactlyInAnyOrder("OlderMarksReader", "OlderMarksWriter");
+        .containsExactlyInAnyOrder("MarkReader", "MarkWriter");
   }
 
   @Test

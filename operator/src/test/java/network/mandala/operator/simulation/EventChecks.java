@@ -7,7 +7,6 @@ import static network.mandala.operator.simulation.Container.Role.RESTORE;
 import static network.mandala.operator.simulation.Container.Role.SERVER;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,14 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import network.mandala.agent.spec.FieldOrigins;
-import network.mandala.agent.spec.StoredOrigins;
 import network.mandala.agent.volume.AgentClaim;
 import network.mandala.crds.agent.Access;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.metadata.ObjectAnnotations;
-import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.operator.simulation.Invariants.Rule;
 import network.mandala.operator.simulation.Step.Action;
 
@@ -203,22 +199,6 @@ final class EventChecks {
     reconciling = null;
   }
 
-  /** Reading falls back on the older marks, so a record that disagrees reads differently. */
-  private void checkOrigins(JsonNode agent) {
-    var text = agent.at("/metadata/annotations").path(ResourceAnnotations.FIELD_ORIGINS).asText();
-    var read = StoredOrigins.read(agent);
-    invariants.require(
-        !text.isEmpty()
-            && Serialization.unmarshal(text, FieldOrigins.class)
-                .withPushed(read.pushed())
-                .equals(read),
-        Rule.TRUE_ORIGINS,
-        "%s records '%s', but reads as %s",
-        Store.name(agent),
-        text,
-        read);
-  }
-
   void changed(Store.Change change) {
     var object = change.object();
     switch (change.kind()) {
@@ -236,7 +216,6 @@ final class EventChecks {
       }
       case "agents" -> {
         checkFailedReleases(object);
-        checkOrigins(object);
         numbers.changed(change, reconciling);
         application.changed(change, reconciling);
 

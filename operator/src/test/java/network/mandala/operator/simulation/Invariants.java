@@ -25,7 +25,7 @@ final class Invariants {
         "Allowed hosts stay until a person ends them, and hold for services and previews. No program runs outside them or holds a hidden secret."),
     PROXY_FOLLOWS("An egress proxy runs while its agent has a pod, and has the secret in force."),
     SETTING_STAYS("A field that was set takes effect, and stays through pushes and commits."),
-    TRUE_ORIGINS("Each Agent records who gave its fields, and its older marks say the same."),
+    TRUE_ORIGINS("The marks tell a setting, a given variable and a planned field apart."),
     TRUE_STATUS("The status is true of what runs."),
     STAYS_FAILED(
         "A failed release stays failed, unless a person asks again or its pods get ready late."),

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import network.mandala.agent.spec.MarkReader;
 import network.mandala.crds.agent.Access;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.agent.PodLabels;
@@ -47,6 +49,7 @@ final class SettledChecks {
           .settingsOf(agent)
           .forEach(
               (path, _) -> checkSetting(agent, path, agent.at("/spec/" + path.replace('.', '/'))));
+      checkOrigins(agent);
       checkAwake(agent);
       new EgressChecks(invariants, store, people, kubelet).settled(agent);
       checkOwnPlan(agent);
@@ -104,6 +107,24 @@ final class SettledChecks {
         "%s is %s, and its route is open",
         Store.name(ingress),
         access);
+  }
+
+  /** People give MODE only with {@code env set}, and leave the ports and DB to their plans. */
+  private void checkOrigins(JsonNode agent) {
+    var origins = MarkReader.read(agent);
+    var repeatable = origins.repeatable();
+    boolean hasGivenMode =
+        Store.name(agent).equals(People.AGENT) && agent.at("/spec/env").has("MODE");
+    invariants.require(
+        origins.settings().containsAll(people.settingsOf(agent).keySet())
+            && repeatable.contains("env.MODE") == hasGivenMode
+            && Stream.of("ports", "env.DB")
+                .noneMatch(path -> repeatable.contains(path) || origins.settings().contains(path)),
+        Rule.TRUE_ORIGINS,
+        "%s has the settings %s, and a push may repeat %s",
+        Store.name(agent),
+        origins.settings(),
+        repeatable);
   }
 
   private void checkSetting(JsonNode agent, String path, JsonNode actual) {

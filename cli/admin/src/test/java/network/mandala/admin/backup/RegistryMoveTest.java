@@ -62,9 +62,7 @@ class RegistryMoveTest {
 
     assertThat(MOVE.applyTo(agent).at("/metadata/annotations"))
         .extracting(JsonNode::asText)
-        .satisfiesExactlyInAnyOrder(
-            older -> assertThat(older).isEqualTo("runtime=11111111 source/artifact=fd10deed"),
-            origins -> assertThat(origins).contains("\"source.artifact\":\"fd10deed\""));
+        .containsExactly("runtime=11111111 source/artifact=fd10deed");
   }
 
   @Test

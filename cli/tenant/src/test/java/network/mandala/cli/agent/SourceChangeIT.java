@@ -21,7 +21,7 @@ import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
 import network.mandala.agent.spec.FieldOwners;
-import network.mandala.agent.spec.StoredOrigins;
+import network.mandala.agent.spec.MarkReader;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSource;
 import network.mandala.crds.metadata.ResourceAnnotations;
@@ -189,7 +189,7 @@ class SourceChangeIT {
     var pushed = push("source: {image: 'shop:1'}");
 
     assertThat(pushed.getSpec().healthCheck()).isNull();
-    assertThat(StoredOrigins.read(pushed).settings()).isEmpty();
+    assertThat(MarkReader.read(pushed).settings()).isEmpty();
   }
 
   /** Runs the event before the push's write of this number. */

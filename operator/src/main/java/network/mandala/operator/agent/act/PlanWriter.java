@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import network.mandala.agent.spec.StoredOrigins;
+import network.mandala.agent.spec.MarkReader;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.agent.GitStatus;
@@ -94,7 +94,7 @@ public record PlanWriter(KubernetesClient client) {
     writer
         .load(cached, cached.getMetadata().getName())
         .filter(agent -> agent.at("/spec/source").has("git"))
-        .filter(agent -> !ReplacedAgent.hasPlannedFields(StoredOrigins.read(agent)))
+        .filter(agent -> !MarkReader.read(agent).hasPlannedFields())
         .ifPresent(agent -> writer.write(ReplacedAgent.withLasting(agent, fields), false));
   }
 

@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import network.mandala.agent.spec.FieldOrigins;
-import network.mandala.agent.spec.StoredOrigins;
+import network.mandala.agent.spec.MarkReader;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.metadata.ResourceAnnotations;
@@ -98,7 +98,7 @@ public final class Applications {
   private static boolean isOfCommit(Agent agent) {
     return agent.getSpec().source().commit() != null
         || (artifact(agent).isEmpty()
-            && !StoredOrigins.read(agent).hashes(FieldOrigins.Source.PARENT).isEmpty());
+            && !MarkReader.read(agent).hashes(FieldOrigins.Source.PARENT).isEmpty());
   }
 
   private static boolean hasVersion(Agent agent) {
@@ -130,7 +130,7 @@ public final class Applications {
   /** A plan gave it its image, and only a main agent remembers which service of the file it is. */
   private static boolean isImageOf(String main, Agent agent, List<Agent> all) {
     return agent.getSpec().source().image() != null
-        && StoredOrigins.read(agent).lastPush().contains(FieldOrigins.Fact.DETECTED)
+        && MarkReader.read(agent).lastPush().contains(FieldOrigins.Fact.DETECTED)
         && !remembersService(agent)
         && all.stream()
             .filter(other -> name(other).length() > main.length() && remembersService(other))

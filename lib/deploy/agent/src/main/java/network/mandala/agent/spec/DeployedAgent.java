@@ -3,11 +3,10 @@ package network.mandala.agent.spec;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
 import network.mandala.crds.agent.Agent;
 import network.mandala.http.Json;
-import network.mandala.kubernetes.FieldManager;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An Agent before a push or commit, and whom the fields of its spec belong to.
@@ -31,35 +30,25 @@ public record DeployedAgent(
       List.of(
           "storage", "databases", "generatedSecrets", "access", "visibility", "openPaths", "price");
 
-  public static DeployedAgent none() {
-    return new DeployedAgent(
-        SourcePlan.Kind.FOLDER,
-        new SetFields("", Set.of(), Json.object()),
-        FieldSet.NONE,
-        FieldSet.NONE,
-        FieldSet.NONE);
-  }
-
-  /**
-   * @param pushers the managers whose applies count as pushes
-   */
-  public static DeployedAgent of(Agent agent, Set<FieldManager> pushers) {
-    var owners = StoredOrigins.owners(agent, pushers);
+  /** Null says that there is no agent yet. */
+  public static DeployedAgent of(@Nullable Agent agent, FieldOrigins origins) {
+    var set = SetFields.of(agent, origins);
+    if (agent == null) {
+      return new DeployedAgent(
+          SourcePlan.Kind.FOLDER, set, FieldSet.NONE, FieldSet.NONE, FieldSet.NONE);
+    }
+    var owners = origins.owners();
     var source = agent.getSpec().source();
     // A repository's other services have only a commit of it.
     var kind =
         source.commit() != null && !agent.getMetadata().getOwnerReferences().isEmpty()
             ? SourcePlan.Kind.REPOSITORY
             : SourcePlan.Kind.of(Json.PLAIN.valueToTree(source));
-    // The operator writes the commit but not the URL, and all that it owns is the plan.
     Predicate<ManagedFieldsEntry> isOfOperator =
-        entry ->
-            kind == SourcePlan.Kind.REPOSITORY
-                && FieldOwners.fields(entry).has("spec.source.commit")
-                && !FieldOwners.fields(entry).has("spec.source.git.url");
+        entry -> kind == SourcePlan.Kind.REPOSITORY && FieldOwners.isOfOperator(entry);
     return new DeployedAgent(
         kind,
-        SetFields.of(agent),
+        set,
         owners.pushed().at("spec"),
         owners.of(isOfOperator.and(entry -> !owners.isOfPush(entry))).at("spec"),
         owners.of(isOfOperator.or(owners::isOfPush).negate()).at("spec"));

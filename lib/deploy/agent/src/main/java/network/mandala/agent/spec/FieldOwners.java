@@ -1,31 +1,34 @@
 package network.mandala.agent.spec;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.FieldsV1;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntryBuilder;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import network.mandala.kubernetes.FieldManager;
 
 /**
  * Reads from an Agent's managedFields, which the API server keeps, who wrote each field last: a
- * push, the operator or another tool. {@link FieldOrigins} adds why a push wrote it. Pure.
+ * push, the operator or another tool. It is the part of {@link FieldOrigins} that no annotation
+ * holds. Pure.
  *
  * @param pushers the managers whose applies count as pushes
  * @param settings the paths that {@code agent set} gave
+ * @param patched the fields that a push's patch has stated
  */
-public record FieldOwners(ObjectMeta metadata, Set<FieldManager> pushers, Set<String> settings) {
-  /** Of pushes with a key and with a kubeconfig. */
+public record FieldOwners(
+    List<ManagedFieldsEntry> entries,
+    Set<FieldManager> pushers,
+    Set<String> settings,
+    FieldSet patched) {
+  /** Pushes with a kubeconfig apply as the first, and those with a key as the second. */
   public static final Set<FieldManager> PUSHERS = Set.of(FieldManager.CLI, FieldManager.BRIDGE);
 
   /** Owns what {@code agent set} has changed, until a pusher adopts it. */
@@ -34,7 +37,7 @@ public record FieldOwners(ObjectMeta metadata, Set<FieldManager> pushers, Set<St
   /** Owns what a push has changed with a patch, until a pusher adopts it. */
   public static final FieldManager PATCHER = new FieldManager("mandala-push");
 
-  /** From the top of the Agent. */
+  /** The fields that pushes own, from the top of the Agent. */
   public FieldSet pushed() {
     return entries(this::isOfPush).map(this::chosen).reduce(FieldSet.NONE, FieldSet::plus);
   }
@@ -42,11 +45,6 @@ public record FieldOwners(ObjectMeta metadata, Set<FieldManager> pushers, Set<St
   /** The fields of the entries that match, from the top of the Agent. */
   public FieldSet of(Predicate<ManagedFieldsEntry> matches) {
     return entries(matches).map(FieldOwners::fields).reduce(FieldSet.NONE, FieldSet::plus);
-  }
-
-  /** False if the Agent was read without its managedFields. */
-  boolean areKnown() {
-    return entries(_ -> true).findAny().isPresent();
   }
 
   /**
@@ -86,6 +84,11 @@ public record FieldOwners(ObjectMeta metadata, Set<FieldManager> pushers, Set<St
         || pushers.stream().anyMatch(manager -> isApplyOf(manager, entry));
   }
 
+  /** The operator writes the commit but not the URL, and all that it owns is the plan. */
+  static boolean isOfOperator(ManagedFieldsEntry entry) {
+    return fields(entry).has("spec.source.commit") && !fields(entry).has("spec.source.git.url");
+  }
+
   public static boolean isApplyOf(FieldManager manager, ManagedFieldsEntry entry) {
     return isOf(manager, entry) && "Apply".equals(entry.getOperation());
   }
@@ -97,7 +100,7 @@ public record FieldOwners(ObjectMeta metadata, Set<FieldManager> pushers, Set<St
   /** Without the defaults that the API server has filled in: no person chose those. */
   private FieldSet chosen(ManagedFieldsEntry entry) {
     if (isOf(PATCHER, entry)) {
-      return patched().within(fields(entry));
+      return patched.within(fields(entry));
     }
     if (!isOf(SETTER, entry)) {
       return fields(entry);
@@ -112,18 +115,8 @@ public record FieldOwners(ObjectMeta metadata, Set<FieldManager> pushers, Set<St
     return new FieldSet(set);
   }
 
-  private FieldSet patched() {
-    try {
-      return FieldSet.parse(
-          Json.PLAIN.readTree(
-              metadata.getAnnotations().getOrDefault(ResourceAnnotations.PATCHED_FIELDS, "{}")));
-    } catch (JsonProcessingException editedByHand) {
-      return FieldSet.NONE;
-    }
-  }
-
   private Stream<ManagedFieldsEntry> entries(Predicate<ManagedFieldsEntry> matches) {
-    return Stream.ofNullable(metadata.getManagedFields()).flatMap(List::stream).filter(matches);
+    return entries.stream().filter(matches);
   }
 
   private ManagedFieldsEntry applyOf(FieldManager manager, FieldSet fields) {
@@ -136,7 +129,7 @@ public record FieldOwners(ObjectMeta metadata, Set<FieldManager> pushers, Set<St
         .build();
   }
 
-  static FieldSet fields(ManagedFieldsEntry entry) {
+  private static FieldSet fields(ManagedFieldsEntry entry) {
     return FieldSet.parse(Json.PLAIN.valueToTree(entry.getFieldsV1()));
   }
 

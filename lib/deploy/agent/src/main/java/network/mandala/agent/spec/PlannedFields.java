@@ -2,20 +2,20 @@ package network.mandala.agent.spec;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.http.Json;
+import network.mandala.identity.Sha256;
 
 /**
  * The fields that the operator writes into a spec. {@link FieldOrigins} has the hash of each, so a
@@ -25,7 +25,7 @@ public enum PlannedFields {
   OF_REPOSITORY(FieldOrigins.Source.REPOSITORY),
   OF_PARENT(FieldOrigins.Source.PARENT);
 
-  private static final int HASH_BYTES = 4;
+  private static final int HASH_DIGITS = 8;
   private static final Map<String, JsonNode> DEFAULTS = withDefaults(Json.object());
 
   private final FieldOrigins.Source source;
@@ -36,14 +36,12 @@ public enum PlannedFields {
 
   /** The spec without these fields and without defaults. */
   public ObjectNode rest(JsonNode agent) {
-    var values = withDefaults(agent.path("spec"));
-    DEFAULTS.forEach(values::remove);
-    return spec(values, Predicate.not(owned(agent)::contains));
+    return read(agent).rest();
   }
 
   /** Only these fields of the spec. */
   public ObjectNode planned(JsonNode agent) {
-    return spec(withDefaults(agent.path("spec")), owned(agent)::contains);
+    return spec(withDefaults(agent.path("spec")), read(agent).owned()::contains);
   }
 
   /** The names of the open and the secret variables of a spec. */
@@ -62,11 +60,12 @@ public enum PlannedFields {
       // A default size is not a wish to grow.
       planned.put("storage", plan.get("storage"));
     }
-    var replaceable = replaceable(agent, planned.keySet());
-    var given = new TreeSet<>(fields(rest(agent)).keySet());
+    var before = read(agent);
+    var replaceable = before.replaceable(planned.keySet());
+    var given = new TreeSet<>(fields(before.rest()).keySet());
     given.removeAll(replaceable);
 
-    var desired = decide(agent, planned, given, replaceable);
+    var desired = decide(before.set(), planned, given, replaceable);
 
     DEFAULTS.forEach(
         (path, value) -> {
@@ -78,25 +77,17 @@ public enum PlannedFields {
         Stream.concat(
             replaceable.stream().filter(PlannedFields::holdsData),
             planned.keySet().stream().filter(path -> !given.contains(path)));
-    return withSpec(agent, desired.spec(), written.toList(), desired.set());
-  }
-
-  /** The fields that a plan of these paths may change or remove. */
-  private Set<String> replaceable(JsonNode agent, Set<String> planned) {
-    var paths = owned(agent);
-    // What was set in a planned section leaves its other fields to the plan.
-    paths.addAll(withSettings(agent));
-    if (planned.contains("storage") && SetFields.of(agent).hasWithin("storage")) {
-      paths.add("storage");
+    var result = withSpec(agent, desired.spec(), written.toList(), before.set());
+    if (!before.set().paths().isEmpty()) {
+      MarkWriter.ofSettings(desired.set()).forEach(result.withObject("/metadata/annotations")::put);
     }
-    planned.stream().filter(path -> path.startsWith("source.")).forEach(paths::add);
-    return paths;
+    return result;
   }
 
   /** What a person gave counts as the options of each commit, as it does for each push. */
   private static DesiredAgent decide(
-      JsonNode agent, Map<String, JsonNode> planned, Set<String> given, Set<String> replaceable) {
-    var values = fields(agent.path("spec"));
+      SetFields set, Map<String, JsonNode> planned, Set<String> given, Set<String> replaceable) {
+    var values = fields(set.spec());
     // No commit changes a database that exists.
     var options = spec(values, path -> given.contains(path) || path.startsWith("databases."));
     Predicate<String> isOfSource = path -> given.contains(path) || replaceable.contains(path);
@@ -106,7 +97,7 @@ public enum PlannedFields {
         new AgentOptions(options, List.of(), List.of(), AgentOptions.OmittedData.STAYS),
         new DeployedAgent(
             kind,
-            SetFields.of(agent),
+            set,
             FieldSet.of(spec(values, isOfSource)),
             FieldSet.NONE,
             FieldSet.of(spec(values, isOfSource.negate()))));
@@ -130,21 +121,22 @@ public enum PlannedFields {
 
   /** The Agent without those of the topmost fields that were written as these. */
   public ObjectNode without(ObjectNode agent, List<String> names) {
-    var owned = owned(agent);
-    var removed = names.stream().filter(owned::contains).toList();
+    var before = read(agent);
+    var removed = names.stream().filter(before.owned()::contains).toList();
     if (removed.isEmpty()) {
       return agent;
     }
-    removed.forEach(owned::remove);
-    owned.addAll(withSettings(agent));
+    var kept =
+        Stream.concat(
+            before.owned().stream().filter(path -> !removed.contains(path)),
+            before.withSettings().stream());
     var spec = agent.withObjectProperty("spec").deepCopy().remove(removed);
-    return withSpec(agent, spec, List.copyOf(owned), SetFields.of(agent));
+    return withSpec(agent, spec, kept.toList(), before.set());
   }
 
-  /** A copy of the Agent with this spec, and the record that these paths of it are planned. */
+  /** A copy of the Agent with this spec, and the mark that these paths of it are planned. */
   private ObjectNode withSpec(
-      ObjectNode agent, ObjectNode spec, List<String> planned, SetFields remaining) {
-    var set = SetFields.of(agent);
+      ObjectNode agent, ObjectNode spec, List<String> planned, SetFields set) {
     var hashes = new TreeMap<String, String>();
     withDefaults(spec)
         .forEach(
@@ -155,48 +147,49 @@ public enum PlannedFields {
                         ? FieldOrigins.EDITED
                         : hash(value)));
     hashes.keySet().retainAll(planned);
-    var before = StoredOrigins.read(agent);
-    var after = set.paths().isEmpty() ? before : before.withSettings(remaining.paths());
     var result = agent.deepCopy().<ObjectNode>set("spec", spec);
-    StoredOrigins.write(result, before, after.withHashes(source, hashes));
+    MarkWriter.putHashes(result, source, hashes);
     return result;
   }
 
   /** Keeps these fields planned whose texts were rewritten since an earlier form of the spec. */
   public void followTexts(ObjectNode agent, JsonNode earlierSpec) {
-    var origins = StoredOrigins.read(agent);
-    var hashes = new TreeMap<>(origins.hashes(source));
-    hashes.replaceAll(
+    BinaryOperator<String> follow =
         (path, hash) -> {
           var earlier = SpecPath.get(earlierSpec, path);
           return earlier.isTextual() && hash(earlier).equals(hash)
               ? hash(SpecPath.get(agent.path("spec"), path))
               : hash;
-        });
-    replaceHashes(agent, origins, hashes);
+        };
+    editHashes(agent, hashes -> hashes.replaceAll(follow));
   }
 
-  /** Records of these paths what another copy of the Agent does, from which their values came. */
+  /** Marks these paths as another copy of the Agent does, from which their values came. */
   public void copyOrigins(List<String> paths, JsonNode from, ObjectNode to) {
-    var origins = StoredOrigins.read(to);
-    var copied = StoredOrigins.read(from).hashes(source);
-    var hashes = new TreeMap<>(origins.hashes(source));
-    paths.forEach(path -> hashes.compute(path, (_, _) -> copied.get(path)));
-    replaceHashes(to, origins, hashes);
+    var copied = MarkReader.read(from).hashes(source);
+    editHashes(
+        to, hashes -> paths.forEach(path -> hashes.compute(path, (_, _) -> copied.get(path))));
   }
 
-  private void replaceHashes(ObjectNode agent, FieldOrigins origins, Map<String, String> hashes) {
-    if (!hashes.equals(origins.hashes(source))) {
-      StoredOrigins.write(agent, origins, origins.withHashes(source, hashes));
+  private void editHashes(ObjectNode agent, Consumer<Map<String, String>> edit) {
+    var before = MarkReader.read(agent).hashes(source);
+    var hashes = new TreeMap<>(before);
+    edit.accept(hashes);
+    if (!hashes.equals(before)) {
+      MarkWriter.putHashes(agent, source, hashes);
     }
   }
 
-  private Set<String> owned(JsonNode agent) {
-    var hashes = StoredOrigins.read(agent).hashes(source);
-    var withSettings = withSettings(agent);
-    var settings = SetFields.of(agent).paths();
+  private Ownership read(JsonNode agent) {
+    var origins = MarkReader.read(agent);
+    var set = SetFields.of(agent, origins);
+    var hashes = origins.hashes(source);
+    var withSettings =
+        hashes.keySet().stream()
+            .filter(path -> isSection(path, set.spec()) && set.hasWithin(path))
+            .toList();
     var owned = new TreeSet<String>();
-    withDefaults(agent.path("spec"))
+    withDefaults(set.spec())
         .forEach(
             (path, value) -> {
               boolean isAsWritten =
@@ -204,19 +197,37 @@ public enum PlannedFields {
                       ? !withSettings.contains(path)
                       : hash(value).equals(hashes.get(path));
               // A setting is the person's even if the plan has the same value.
-              if (isAsWritten && (value.isObject() || !settings.contains(path))) {
+              if (isAsWritten && (value.isObject() || !set.paths().contains(path))) {
                 owned.add(path);
               }
             });
-    return owned;
+    return new Ownership(set, owned, withSettings);
   }
 
-  /** The planned sections in which something is set. */
-  private List<String> withSettings(JsonNode agent) {
-    var set = SetFields.of(agent);
-    return StoredOrigins.read(agent).hashes(source).keySet().stream()
-        .filter(path -> isSection(path, agent.path("spec")) && set.hasWithin(path))
-        .toList();
+  /**
+   * @param owned the fields that still have the value that the operator wrote
+   * @param withSettings the planned sections in which something is set
+   */
+  private record Ownership(SetFields set, Set<String> owned, List<String> withSettings) {
+    ObjectNode rest() {
+      var values = withDefaults(set.spec());
+      DEFAULTS.forEach(values::remove);
+      return spec(values, Predicate.not(owned::contains));
+    }
+
+    /** The fields that a plan of these paths may change or remove. */
+    Set<String> replaceable(Set<String> planned) {
+      var ofPlan =
+          planned.stream()
+              .filter(
+                  path ->
+                      path.startsWith("source.")
+                          || (path.equals("storage") && set.hasWithin(path)));
+      // What was set in a planned section leaves its other fields to the plan.
+      return Stream.of(owned.stream(), withSettings.stream(), ofPlan)
+          .flatMap(paths -> paths)
+          .collect(Collectors.toSet());
+    }
   }
 
   /** Only a topmost object stays planned with a setting in it. A database does not. */
@@ -229,13 +240,7 @@ public enum PlannedFields {
   }
 
   private static String hash(JsonNode value) {
-    try {
-      var text = value.toString().getBytes(StandardCharsets.UTF_8);
-      return HexFormat.of()
-          .formatHex(MessageDigest.getInstance("SHA-256").digest(text), 0, HASH_BYTES);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("Every JVM has SHA-256", e);
-    }
+    return Sha256.hex(value.toString()).substring(0, HASH_DIGITS);
   }
 
   /** As the API server would store them. */

@@ -38,19 +38,25 @@ public record SetFields(String agent, Set<String> paths, JsonNode spec) {
 
   /** Null says that there is no agent yet. */
   public static SetFields of(@Nullable Agent agent) {
+    return of(agent, MarkReader.read(agent));
+  }
+
+  public static SetFields of(JsonNode agent) {
+    return of(agent, MarkReader.read(agent));
+  }
+
+  static SetFields of(@Nullable Agent agent, FieldOrigins origins) {
     return agent == null
         ? new SetFields("", Set.of(), Json.object())
         : new SetFields(
             agent.getMetadata().getName(),
-            StoredOrigins.read(agent).settings(),
+            origins.settings(),
             Json.PLAIN.valueToTree(agent.getSpec()));
   }
 
-  public static SetFields of(JsonNode agent) {
+  static SetFields of(JsonNode agent, FieldOrigins origins) {
     return new SetFields(
-        agent.at("/metadata/name").asText(),
-        StoredOrigins.read(agent).settings(),
-        agent.path("spec"));
+        agent.at("/metadata/name").asText(), origins.settings(), agent.path("spec"));
   }
 
   public static boolean isGroup(String path) {

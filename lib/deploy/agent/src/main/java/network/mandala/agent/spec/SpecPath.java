@@ -24,7 +24,9 @@ public final class SpecPath {
 
   private SpecPath() {}
 
-  /** The keys of maps, such as host names, may have dots of their own. */
+  /**
+   * A host name has dots of its own. So may a planned variable, until the API server refuses it.
+   */
   public static List<String> steps(String path) {
     return List.of(path.split("\\.", MAPS.stream().anyMatch(path::startsWith) ? 2 : -1));
   }

@@ -13,9 +13,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import network.mandala.agent.release.ReleaseNames;
-import network.mandala.agent.spec.FieldOwners;
-import network.mandala.agent.spec.FieldSet;
-import network.mandala.agent.spec.StoredOrigins;
+import network.mandala.agent.spec.FieldOrigins;
+import network.mandala.agent.spec.MarkReader;
+import network.mandala.agent.spec.MarkWriter;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.reference.SecretKey;
@@ -107,8 +107,9 @@ record VariableService(Scope scope) implements Variables {
   private static List<String> notesOnRemoval(Agent agent, Set<String> names) {
     var spec = agent.getSpec();
     var notes = new ArrayList<String>();
+    var planned = MarkReader.read(agent).plannedVariables();
     for (var variable : new TreeSet<>(names)) {
-      if (StoredOrigins.read(agent).plannedVariables().contains(variable)) {
+      if (planned.contains(variable)) {
         notes.add(variable + " returns with the next push unless you remove it from the manifest");
       } else if (!spec.env().containsKey(variable)
           && !spec.secretEnv().containsKey(variable)
@@ -216,7 +217,8 @@ record VariableService(Scope scope) implements Variables {
             .inNamespace(scope.namespace());
     var read = agents.withName(name).require();
     requireGeneration(name, read.getMetadata().getGeneration(), generation);
-    var applied = appliedByPushes(read);
+    var origins = MarkReader.read(read);
+    var applied = appliedByPushes(read, origins);
     var env = applied.withObject("/spec/env").remove(secrets.keySet()).remove(unset);
     var secretEnv = applied.withObject("/spec/secretEnv").remove(variables.keySet()).remove(unset);
     variables.forEach(env::put);
@@ -226,10 +228,10 @@ record VariableService(Scope scope) implements Variables {
     Stream.of("env", "secretEnv")
         .filter(section -> spec.get(section).isEmpty())
         .forEach(spec::remove);
-    var origins = StoredOrigins.read(read);
-    var given = origins.withGivenVariables(variables.keySet()).withGivenVariables(secrets.keySet());
-    StoredOrigins.write(applied, origins, given.withPushed(FieldSet.of(spec).paths()));
     var annotations = applied.withObject("/metadata/annotations");
+    var given = new TreeSet<>(variables.keySet());
+    given.addAll(secrets.keySet());
+    MarkWriter.giveVariables(annotations, origins, given);
     author(read.getMetadata().getGeneration() + 1).forEach(annotations::put);
     var written =
         agents
@@ -241,12 +243,9 @@ record VariableService(Scope scope) implements Variables {
   }
 
   /** It has the Agent's resourceVersion, so that applying it cannot undo a concurrent push. */
-  private static ObjectNode appliedByPushes(GenericKubernetesResource agent) {
+  private static ObjectNode appliedByPushes(GenericKubernetesResource agent, FieldOrigins origins) {
     var metadata = agent.getMetadata();
-    var applied =
-        StoredOrigins.owners(agent, FieldOwners.PUSHERS)
-            .pushed()
-            .extract(Json.PLAIN.valueToTree(agent));
+    var applied = origins.owners().pushed().extract(Json.PLAIN.valueToTree(agent));
     applied.put("apiVersion", agent.getApiVersion()).put("kind", agent.getKind());
     applied
         .withObjectProperty("metadata")

@@ -9,10 +9,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import network.mandala.agent.spec.DeployedAgent;
 import network.mandala.agent.spec.FieldOrigins;
+import network.mandala.agent.spec.MarkReader;
 import network.mandala.agent.spec.PlannedFields;
 import network.mandala.agent.spec.SetFields;
 import network.mandala.agent.spec.SpecPath;
-import network.mandala.agent.spec.StoredOrigins;
 import network.mandala.agent.volume.DataPart;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentReason;
@@ -22,7 +22,7 @@ import network.mandala.http.Json;
 import network.mandala.operator.reconcile.Problem;
 
 /**
- * {@code kubectl replace} drops the planned fields and their origins, but not the status. So the
+ * {@code kubectl replace} drops the planned fields and their mark, but not the status. So the
  * status keeps the fields that hold or guard data, which the newest plan may not name, and the
  * digest of the plan for the rest. Pure.
  */
@@ -40,9 +40,7 @@ public final class ReplacedAgent {
     return git(agent)
         .map(
             git ->
-                hasPlannedFields(StoredOrigins.read(agent))
-                    ? git.withLasting(lastingIn(agent))
-                    : git)
+                MarkReader.read(agent).hasPlannedFields() ? git.withLasting(lastingIn(agent)) : git)
         .orElse(null);
   }
 
@@ -65,7 +63,7 @@ public final class ReplacedAgent {
   /** Whether a replacement has dropped lasting fields that are not back yet. */
   static boolean lacksLastingFields(Agent agent) {
     return git(agent).map(GitStatus::lasting).isPresent()
-        && !hasPlannedFields(StoredOrigins.read(agent));
+        && !MarkReader.read(agent).hasPlannedFields();
   }
 
   /** Why nothing may be changed yet. It shows only if the cluster refuses to take them back. */
@@ -94,10 +92,10 @@ public final class ReplacedAgent {
     }
   }
 
-  /** A push that returns to a repository also leaves no artifact, but it keeps the origins. */
+  /** A push that returns to a repository also leaves no artifact, but it keeps the mark. */
   static boolean lacksPlan(Agent agent) {
     return agent.getSpec().source().artifact() == null
-        && !StoredOrigins.read(agent)
+        && !MarkReader.read(agent)
             .hashes(FieldOrigins.Source.REPOSITORY)
             .containsKey("source.artifact");
   }
@@ -116,10 +114,6 @@ public final class ReplacedAgent {
   private static Set<String> givenVariables(Agent agent) {
     return Set.copyOf(
         PlannedFields.variablesIn(PlannedFields.OF_REPOSITORY.rest(Json.PLAIN.valueToTree(agent))));
-  }
-
-  public static boolean hasPlannedFields(FieldOrigins origins) {
-    return origins.byOperator().containsKey(FieldOrigins.Source.REPOSITORY);
   }
 
   private static Optional<GitStatus> git(Agent agent) {

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import network.mandala.agent.application.ApplicationVersion;
 import network.mandala.agent.application.NamedVolume;
 import network.mandala.agent.spec.FieldOrigins;
-import network.mandala.agent.spec.StoredOrigins;
+import network.mandala.agent.spec.MarkWriter;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.metadata.ResourceAnnotations;
@@ -83,9 +83,7 @@ public final class PushRecords {
     }
     if (wanted.get(ResourceAnnotations.APPLICATION_VERSION) == null
         && written.getMetadata().getLabels().get(LabelKeys.PREVIEW) == null) {
-      var origins = StoredOrigins.read(written);
-      wanted.putAll(
-          StoredOrigins.changes(origins, origins.withHashes(FieldOrigins.Source.PARENT, null)));
+      wanted.putAll(MarkWriter.withoutHashes(FieldOrigins.Source.PARENT));
     }
     wanted
         .entrySet()

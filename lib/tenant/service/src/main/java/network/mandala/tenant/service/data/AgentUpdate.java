@@ -15,12 +15,12 @@ import network.mandala.agent.spec.DesiredAgent;
 import network.mandala.agent.spec.FieldOrigins;
 import network.mandala.agent.spec.FieldOwners;
 import network.mandala.agent.spec.FieldSet;
+import network.mandala.agent.spec.MarkReader;
+import network.mandala.agent.spec.MarkWriter;
 import network.mandala.agent.spec.SourcePlan;
 import network.mandala.agent.spec.SpecPath;
-import network.mandala.agent.spec.StoredOrigins;
 import network.mandala.agent.volume.DataPart;
 import network.mandala.crds.agent.Agent;
-import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.http.Json;
 import network.mandala.kubernetes.FieldManager;
 
@@ -31,20 +31,13 @@ import network.mandala.kubernetes.FieldManager;
  * field, such as a pin or a part of a repository's plan, so otherwise it is a merge patch.
  *
  * @param before null for a new agent
- * @param pushers the managers whose earlier applies it replaces
- * @param origins who gave each field of the desired spec
+ * @param origins who gave the fields that the agent had before
  */
-public record AgentUpdate(
-    Agent before, Set<FieldManager> pushers, DesiredAgent desired, FieldOrigins origins) {
+public record AgentUpdate(Agent before, FieldOrigins origins, DesiredAgent desired) {
 
-  /**
-   * Access, open paths, price and egress stay unless the push names them, and a pin ends.
-   *
-   * @param origins from {@link FieldOrigins#ofNextPush}
-   */
-  public static AgentUpdate ofPush(
-      Agent before, ObjectNode plan, AgentOptions options, FieldOrigins origins) {
-    return of(before, FieldOwners.PUSHERS, plan, options, origins);
+  /** Access, open paths, price and egress stay unless the push names them, and a pin ends. */
+  public static AgentUpdate ofPush(Agent before, ObjectNode plan, AgentOptions options) {
+    return of(before, MarkReader.read(before), plan, options);
   }
 
   /**
@@ -57,18 +50,13 @@ public record AgentUpdate(
     var given = Json.PLAIN.<ObjectNode>valueToTree(Map.of("env", variables));
     return of(
         before,
-        Set.of(manager),
+        MarkReader.read(before, Set.of(manager)),
         Json.PLAIN.valueToTree(spec),
-        new AgentOptions(given, List.of(), List.of(), AgentOptions.OmittedData.GOES),
-        StoredOrigins.read(before).ofNextPush(Set.of(), Set.of()));
+        new AgentOptions(given, List.of(), List.of(), AgentOptions.OmittedData.GOES));
   }
 
   private static AgentUpdate of(
-      Agent before,
-      Set<FieldManager> pushers,
-      ObjectNode planned,
-      AgentOptions options,
-      FieldOrigins origins) {
+      Agent before, FieldOrigins origins, ObjectNode planned, AgentOptions options) {
     var plan = planned.deepCopy();
     var given = options.fields().deepCopy();
     for (var name : List.of("source", "access", "visibility", "openPaths", "price")) {
@@ -94,15 +82,9 @@ public record AgentUpdate(
             options.overSettings(),
             removed,
             options.omittedData());
-    var deployed = before == null ? DeployedAgent.none() : DeployedAgent.of(before, pushers);
-    var desired = DesiredAgent.of(new SourcePlan(kind, plan), complete, deployed);
+    var deployed = DeployedAgent.of(before, origins);
     return new AgentUpdate(
-        before,
-        pushers,
-        desired,
-        origins
-            .withSettings(desired.set().paths())
-            .withPushed(FieldSet.of(desired.stated()).paths()));
+        before, origins, DesiredAgent.of(new SourcePlan(kind, plan), complete, deployed));
   }
 
   /** The fields to apply, in a new map. */
@@ -123,10 +105,10 @@ public record AgentUpdate(
     if (before == null) {
       return true;
     }
-    var owners = StoredOrigins.owners(before, pushers);
+    var owners = origins.owners();
     var own = owners.of(entry -> FieldOwners.isApplyOf(manager, entry)).at("spec");
     var others = owners.of(entry -> !FieldOwners.isApplyOf(manager, entry)).at("spec");
-    return DeployedAgent.of(before, pushers).kind()
+    return DeployedAgent.of(before, origins).kind()
             == SourcePlan.Kind.of(desired.stated().path("source"))
         && own.apply(desired.stated(), Json.PLAIN.valueToTree(before.getSpec()), others)
             .equals(desired.spec());
@@ -137,7 +119,7 @@ public record AgentUpdate(
    * changes to {@link FieldOwners#PATCHER}, which counts as a push, so no second write is needed.
    */
   ObjectNode patch(FieldManager manager, Map<String, String> annotations) {
-    var owners = StoredOrigins.owners(before, pushers);
+    var owners = origins.owners();
     JsonNode noted = Json.PLAIN.valueToTree(annotations);
     JsonNode had = Json.PLAIN.valueToTree(before.getMetadata().getAnnotations());
     var kept =
@@ -152,6 +134,8 @@ public record AgentUpdate(
         .keySet()
         .forEach(name -> stated.withObject("/f:metadata/f:annotations").putObject("f:" + name));
 
+    var changed = mergePatch(had, kept, noted);
+    MarkWriter.ofPatch(new FieldSet(stated)).forEach(changed::put);
     var patch = Json.object();
     patch.set(
         "spec",
@@ -159,9 +143,7 @@ public record AgentUpdate(
     patch
         .putObject("metadata")
         .put("resourceVersion", before.getMetadata().getResourceVersion())
-        .<ObjectNode>set(
-            "annotations",
-            mergePatch(had, kept, noted).put(ResourceAnnotations.PATCHED_FIELDS, stated.toString()))
+        .<ObjectNode>set("annotations", changed)
         .set(
             "managedFields",
             Json.PLAIN.valueToTree(

@@ -12,12 +12,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 import network.mandala.agent.spec.FieldOwners;
-import network.mandala.agent.spec.StoredOrigins;
+import network.mandala.agent.spec.MarkReader;
+import network.mandala.agent.spec.MarkWriter;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentCondition;
 import network.mandala.crds.agent.AgentEgress;
@@ -66,13 +68,15 @@ public final class AgentWriter {
             : before.getMetadata();
     long expected = before == null ? 1 : read.getGeneration() + 1;
     var noted = new TreeMap<>(annotations.apply(expected));
-    noted.putAll(StoredOrigins.ofPush(StoredOrigins.read(before), update.origins()));
+    if (!update.origins().settings().isEmpty()) {
+      noted.putAll(MarkWriter.ofSettings(update.desired().set()));
+    }
     var written =
         update.canBeAppliedBy(manager)
             ? manager.apply(client, Agent.class, read, noted, update.stated())
             : tidy(
                 FieldOwners.PATCHER.mergeStrictly(agent(name), update.patch(manager, noted)),
-                now -> adopt(now, StoredOrigins.owners(now, update.pushers())));
+                now -> adopt(now, update.origins().owners().pushers()));
     if (AccessFields.of(written).restricts()) {
       written = tidy(written, this::shareAccess);
     }
@@ -121,12 +125,13 @@ public final class AgentWriter {
    * it is safe alone. Fails with 409 if the Agent has changed since it was read.
    */
   public Agent adopt(Agent read) {
-    return adopt(read, StoredOrigins.owners(read, FieldOwners.PUSHERS));
+    return adopt(read, FieldOwners.PUSHERS);
   }
 
-  private Agent adopt(Agent read, FieldOwners owners) {
-    var annotations = Collections.singletonMap(ResourceAnnotations.PATCHED_FIELDS, null);
-    return owners
+  private Agent adopt(Agent read, Set<FieldManager> pushers) {
+    var annotations = MarkWriter.ofPatch(null);
+    return MarkReader.read(read, pushers)
+        .owners()
         .adoptedBy(manager)
         .map(
             entries ->

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import network.mandala.agent.application.Applications;
+import network.mandala.agent.spec.MarkReader;
 import network.mandala.agent.spec.SetFields;
-import network.mandala.agent.spec.StoredOrigins;
 import network.mandala.crds.agent.Agent;
 import network.mandala.http.Json;
 import network.mandala.manifest.Dependencies;
@@ -132,7 +132,7 @@ public record SourcePush(ProjectApi project, PushSteps steps) {
   /** They count as an option, so they repeat what was set. */
   private List<Integer> portsOfWorker(String name) {
     return TenantError.ifFound(() -> project.agents().get(name))
-        .filter(agent -> StoredOrigins.read(agent).settings().contains("ports"))
+        .filter(agent -> MarkReader.read(agent).settings().contains("ports"))
         .map(agent -> agent.getSpec().ports())
         .orElse(List.of());
   }

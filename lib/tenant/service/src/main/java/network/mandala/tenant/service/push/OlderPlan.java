@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import network.mandala.agent.spec.StoredOrigins;
+import network.mandala.agent.spec.MarkReader;
 import network.mandala.crds.agent.Agent;
 import network.mandala.tenant.api.request.PushFlags;
 
@@ -39,7 +39,7 @@ public final class OlderPlan {
       // A variable would hide the secret of its name.
       names.stream().filter(name -> !spec.env().containsKey(name)).forEach(env::remove);
     }
-    var earlier = new TreeSet<>(StoredOrigins.read(before).plannedVariables());
+    var earlier = new TreeSet<>(MarkReader.read(before).plannedVariables());
     if (spec.source().commit() != null) {
       // The operator planned these, and they go with the repository.
       earlier.addAll(spec.env().keySet());

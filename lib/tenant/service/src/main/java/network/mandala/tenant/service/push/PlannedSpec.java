@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.agent.spec.AgentOptions;
 import network.mandala.agent.spec.FieldOrigins;
-import network.mandala.agent.spec.StoredOrigins;
+import network.mandala.agent.spec.MarkReader;
 import network.mandala.agent.volume.DataPart;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentStatus;
@@ -76,7 +76,7 @@ public record PlannedSpec(Push push, Agent before) {
             spec.source().git() == null ? spec.env() : RememberedOptions.of(agent).environment());
     variables
         .keySet()
-        .removeAll(isPlanned(agent) ? StoredOrigins.read(agent).plannedVariables() : Set.of());
+        .removeAll(isPlanned(agent) ? MarkReader.read(agent).plannedVariables() : Set.of());
     var secrets = new ArrayList<>(spec.secretEnv().keySet());
     secrets.addAll(spec.models() == null ? List.of() : Deployed.MODEL_VARIABLES);
     boolean served =
@@ -118,7 +118,7 @@ public record PlannedSpec(Push push, Agent before) {
 
   static boolean isPlanned(Agent agent) {
     return agent != null
-        && (StoredOrigins.read(agent).lastPush().contains(FieldOrigins.Fact.DETECTED)
+        && (MarkReader.read(agent).lastPush().contains(FieldOrigins.Fact.DETECTED)
             || agent.getSpec().source().git() != null);
   }
 

@@ -13,9 +13,10 @@ import java.util.function.DoubleSupplier;
 import java.util.stream.Stream;
 import network.mandala.agent.spec.AgentOptions;
 import network.mandala.agent.spec.FieldOrigins;
+import network.mandala.agent.spec.MarkReader;
+import network.mandala.agent.spec.MarkWriter;
 import network.mandala.agent.spec.NightlyBackups;
 import network.mandala.agent.spec.SetFields;
-import network.mandala.agent.spec.StoredOrigins;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.GitSource;
 import network.mandala.crds.metadata.ResourceAnnotations;
@@ -128,10 +129,7 @@ public record PushedAgent(
     var overSettings = before == null ? List.<String>of() : OptionPaths.of(push.flags(), before);
     var update =
         AgentUpdate.ofPush(
-            before,
-            plan,
-            new AgentOptions(asked, overSettings, removed, planned.omittedData()),
-            origins(asked));
+            before, plan, new AgentOptions(asked, overSettings, removed, planned.omittedData()));
     var recorded = AccessFields.onlyAsked(update.stated(), fields);
     recorded.remove("egress");
     return new Result(update, notes(update.desired().notes(), backups), recorded);
@@ -189,7 +187,7 @@ public record PushedAgent(
       new RunChoice(null, true, null).putInSpec(spec);
     }
     spec.put("secretEnv", requested.secretEnv(earlier, secrets));
-    if (!projectSecrets.isEmpty() || (StoredOrigins.read(before).options().contains("envFrom"))) {
+    if (!projectSecrets.isEmpty() || MarkReader.read(before).repeatable().contains("envFrom")) {
       var kept = sources().filter(source -> requested.manifest() == null || !isUploaded(source));
       var added =
           projectSecrets.stream()
@@ -202,15 +200,15 @@ public record PushedAgent(
     return spec;
   }
 
-  /** What of this push is the plan's, so that the next one does not repeat it as an option. */
-  private FieldOrigins origins(ObjectNode asked) {
+  /** They say what of this push is the plan's, so that the next one does not repeat it. */
+  private Map<String, String> marks() {
     var earlier = earlier();
     var planned = new PlannedSpec(push, before);
-    var variables = new TreeSet<>(planned.variables(asked));
+    var variables =
+        new TreeSet<>(planned.variables(Json.PLAIN.valueToTree(asked(Map.of(), List.of()))));
     variables.removeAll(push.flags().secrets().keySet());
     variables.addAll(requested.variablesOfManifest(earlier));
     var paths = planned.replanned(requested.program(earlier), requested.run(earlier));
-    variables.forEach(name -> paths.add("env." + name));
     var facts = EnumSet.noneOf(FieldOrigins.Fact.class);
     if (push.planned() != null) {
       facts.add(FieldOrigins.Fact.DETECTED);
@@ -218,11 +216,12 @@ public record PushedAgent(
     if (hasGivenPortsOfImage()) {
       facts.add(FieldOrigins.Fact.IMAGE_PORTS_GIVEN);
     }
-    return StoredOrigins.read(before).ofNextPush(paths, facts);
+    return MarkWriter.ofPush(paths, variables, facts);
   }
 
   public Map<String, String> annotations(String caller, long generation) {
     var annotations = AgentWriter.author(caller, generation);
+    annotations.putAll(marks());
     var choice = push.flags().application();
     if (before != null && choice.rules() == null) {
       // An older command line does not say it again.

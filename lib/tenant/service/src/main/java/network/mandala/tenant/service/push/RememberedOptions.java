@@ -8,8 +8,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import network.mandala.agent.spec.FieldOrigins;
+import network.mandala.agent.spec.FieldSet;
+import network.mandala.agent.spec.MarkReader;
 import network.mandala.agent.spec.SpecPath;
-import network.mandala.agent.spec.StoredOrigins;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.reference.SecretKey;
@@ -20,7 +21,7 @@ import network.mandala.tenant.api.request.RunChoice;
 
 /**
  * The values that an Agent's {@link FieldOrigins} ascribe to earlier pushes, in the form of
- * options.
+ * options. A manifest may have given them.
  *
  * @param program what pushes said about it, not what was planned from its files
  * @param fromManifest the variables that a manifest gave, not a person
@@ -42,25 +43,26 @@ public record RememberedOptions(
     if (agent == null) {
       return NONE;
     }
-    var origins = StoredOrigins.read(agent);
+    var origins = MarkReader.read(agent);
     var spec = agent.getSpec();
-    var options = origins.options();
+    var repeatable = origins.repeatable();
+    var pushed = origins.owners().pushed().at("spec");
     var run = RunChoice.of(spec);
     return new RememberedOptions(
-        program(spec, options),
-        pushed("env.", spec.env(), origins),
+        program(spec, repeatable),
+        within(spec.env(), pushed.at("env")),
         origins.plannedVariables(),
-        options.contains("models") ? ModelsChoice.of(spec.models()) : null,
-        pushed("secretEnv.", spec.secretEnv(), origins),
+        repeatable.contains("models") ? ModelsChoice.of(spec.models()) : null,
+        within(spec.secretEnv(), pushed.at("secretEnv")),
         new RunChoice(
-            options.contains("schedule") ? run.schedule() : null,
-            options.contains("scaling.sessionAffinity") ? run.sessionAffinity() : null,
-            options.contains("resources.memory") ? run.memory() : null));
+            repeatable.contains("schedule") ? run.schedule() : null,
+            repeatable.contains("scaling.sessionAffinity") ? run.sessionAffinity() : null,
+            repeatable.contains("resources.memory") ? run.memory() : null));
   }
 
   /** What --port or --no-port said for the image of an agent, which may be null; else empty. */
   public static Optional<List<Integer>> portsOfImage(Agent agent) {
-    return StoredOrigins.read(agent).lastPush().contains(FieldOrigins.Fact.IMAGE_PORTS_GIVEN)
+    return MarkReader.read(agent).lastPush().contains(FieldOrigins.Fact.IMAGE_PORTS_GIVEN)
         ? Optional.of(agent.getSpec().ports())
         : Optional.empty();
   }
@@ -88,18 +90,16 @@ public record RememberedOptions(
             keys.contains("memory") ? null : run.memory()));
   }
 
-  private static <V> Map<String, V> pushed(
-      String prefix, Map<String, V> variables, FieldOrigins origins) {
-    var paths = origins.pushed();
-    var pushed = new TreeMap<>(variables);
-    pushed.keySet().removeIf(name -> !paths.contains(prefix + name));
-    return pushed;
+  private static <V> Map<String, V> within(Map<String, V> variables, FieldSet fields) {
+    var kept = new TreeMap<>(variables);
+    kept.keySet().removeIf(name -> !fields.has(name));
+    return kept;
   }
 
-  private static ProgramChoice program(AgentSpec spec, Set<String> options) {
+  private static ProgramChoice program(AgentSpec spec, Set<String> repeatable) {
     JsonNode fields = Json.PLAIN.valueToTree(spec);
     UnaryOperator<String> given =
-        path -> options.contains(path) ? SpecPath.get(fields, path).textValue() : null;
+        path -> repeatable.contains(path) ? SpecPath.get(fields, path).textValue() : null;
     var command = spec.command();
     return new ProgramChoice(
         null,
@@ -107,8 +107,10 @@ public record RememberedOptions(
         null,
         given.apply("build.entry"),
         given.apply("build.command"),
-        options.contains("command") && StartCommand.isForShell(command) ? command.getLast() : null,
-        options.contains("ports") ? spec.ports() : null,
+        repeatable.contains("command") && StartCommand.isForShell(command)
+            ? command.getLast()
+            : null,
+        repeatable.contains("ports") ? spec.ports() : null,
         given.apply("build.builder"));
   }
 }

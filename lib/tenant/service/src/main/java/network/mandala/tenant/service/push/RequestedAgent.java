@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import network.mandala.crds.reference.SecretKey;
 import network.mandala.manifest.Service;
 import network.mandala.plan.Language;
+import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.request.PlanFacts;
 import network.mandala.tenant.api.request.ProgramChoice;
 import network.mandala.tenant.api.request.PushFlags;
@@ -163,7 +164,7 @@ public record RequestedAgent(
     variables.putAll(links);
     variables.putAll(flags.environment());
     flags.unset().forEach(variables::remove);
-    variables.keySet().removeAll(secrets().names(said(earlier)));
+    variables.keySet().removeAll(secretNames(earlier));
     return variables;
   }
 
@@ -172,22 +173,40 @@ public record RequestedAgent(
     return manifest == null ? earlier : earlier.byHand();
   }
 
-  private RequestedSecrets secrets() {
-    return new RequestedSecrets(name, manifest, flags);
-  }
-
   /**
-   * {@code spec.secretEnv}.
+   * {@code spec.secretEnv}. The secrets of earlier pushes stay until they are given again, given in
+   * the open, or unset.
    *
    * @param written where the secrets of this push are
    */
   public Map<String, SecretKey> secretEnv(
       RememberedOptions earlier, Map<String, SecretKey> written) {
-    return secrets().all(said(earlier), written);
+    var variables = new TreeMap<String, SecretKey>();
+    if (manifest != null) {
+      variables.putAll(manifest.secretEnv());
+    }
+    variables.keySet().removeAll(said(earlier).environment().keySet());
+    variables.putAll(said(earlier).secretEnv());
+    variables.keySet().removeAll(flags.environment().keySet());
+    variables.keySet().removeAll(flags.unset());
+    variables.putAll(written);
+    return variables;
   }
 
-  /** Refuses what cannot work for want of a secret. */
+  private Set<String> secretNames(RememberedOptions earlier) {
+    var names = new TreeSet<>(secretEnv(earlier, Map.of()).keySet());
+    names.addAll(flags.secrets().keySet());
+    return names;
+  }
+
+  /** Refuses a push without a value that the manifest leaves to the person. */
   public void requireSecrets(RememberedOptions earlier) {
-    secrets().requireValues(said(earlier), environment(earlier).keySet());
+    var missing = new TreeSet<>(manifest == null ? Set.of() : manifest.secrets());
+    missing.removeAll(secretNames(earlier));
+    missing.removeAll(environment(earlier).keySet());
+    TenantError.require(
+        missing.isEmpty(),
+        "agent %s needs secrets that it was never given: add --secret %s"
+            .formatted(name, String.join(" --secret ", missing)));
   }
 }

@@ -11,9 +11,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import network.mandala.agent.spec.FieldConflicts;
+import network.mandala.agent.spec.MarkReader;
+import network.mandala.agent.spec.MarkWriter;
 import network.mandala.agent.spec.SetFields;
 import network.mandala.agent.spec.SpecPath;
-import network.mandala.agent.spec.StoredOrigins;
 import network.mandala.agent.volume.AgentClaim;
 import network.mandala.agent.volume.DataPart;
 import network.mandala.crds.agent.Agent;
@@ -198,8 +199,7 @@ public record SettingChange(SetFields before, SetFields after, List<String> note
 
   /** What to write beside {@link #patch}. */
   public Map<String, String> annotations(Agent agent) {
-    var origins = StoredOrigins.read(agent);
-    return StoredOrigins.changes(origins, origins.withSettings(after.paths()).withEdits(paths()));
+    return MarkWriter.ofEdits(MarkReader.read(agent), after, paths());
   }
 
   /** The volumes and databases that the agent loses. */

@@ -7,7 +7,6 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import network.mandala.agent.spec.StoredOrigins;
 import network.mandala.crds.agent.Access;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSpec;
@@ -174,7 +173,7 @@ class PlannedSpecTest {
 
     assertThat(spec.get("ports")).hasToString(ports);
     assertThat(spec).doesNotContainKey(PlannedSpec.STATED);
-    assertThat(marks(desired).get("mandala.network/planned").contains("ports"))
+    assertThat(desired.annotations("me", 2).get("mandala.network/planned").contains("ports"))
         .isEqualTo(stated.equals("ports"));
   }
 
@@ -201,7 +200,7 @@ class PlannedSpecTest {
       var pushed =
           new PushedAgent(PushedAgent.requested("demo", "shop", push), push, before, () -> 0);
 
-      before.getMetadata().setAnnotations(marks(pushed));
+      before.getMetadata().setAnnotations(pushed.annotations("me", 2));
     }
 
     assertThat(RememberedOptions.portsOfImage(before).isPresent()).isEqualTo(remembered);
@@ -249,11 +248,6 @@ class PlannedSpecTest {
     var push = new Push(null, null, flags, null, artifact, PLAN, false, false, planned, null);
 
     assertThat(PodReplacement.isExpected("demo", before, push)).isEqualTo(replaces);
-  }
-
-  private static Map<String, String> marks(PushedAgent pushed) {
-    var origins = pushed.decide(Map.of(), List.of(), null).update().origins();
-    return StoredOrigins.ofPush(StoredOrigins.read(pushed.before()), origins);
   }
 
   private static String spec(String planned, boolean deleteData) {
