@@ -65,21 +65,18 @@ public final class QuotaDiagnosis {
   /** For a scheduled run without a pod; empty if the pod fits the quota. */
   public static Optional<Problem> ofRun(Observed observed) {
     var pod = observed.schedule().getSpec().getJobTemplate().getSpec().getTemplate().getSpec();
-    var words = shortage(observed, observed.namespace(), pod).words();
-    return words.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            new Problem(
-                AgentReason.QUOTA_EXCEEDED,
-                "A run is due, but the project's quota is used up: %s. %s"
-                    .formatted(words, ADVICE)));
+    return lack(observed, pod)
+        .map(
+            words ->
+                new Problem(
+                    AgentReason.QUOTA_EXCEEDED,
+                    "A run is due, but the project's quota is used up: %s. %s"
+                        .formatted(words, ADVICE)));
   }
 
   /** For a Job without a pod; empty if the pod fits the quota. */
   public static Optional<Problem> ofJob(ObservedJobs observed, Job job, String subject) {
-    return Optional.of(
-            shortage(observed, observed.namespace(), job.getSpec().getTemplate().getSpec()).words())
-        .filter(words -> !words.isEmpty())
+    return lack(observed, job.getSpec().getTemplate().getSpec())
         .map(
             words ->
                 new Problem(
@@ -90,16 +87,14 @@ public final class QuotaDiagnosis {
   /** For a database without a pod; empty if the pod fits the quota. */
   public static Optional<Problem> ofDatabase(
       ObservedJobs observed, DatabaseEngine engine, StatefulSet server) {
-    var words =
-        shortage(observed, observed.namespace(), server.getSpec().getTemplate().getSpec()).words();
-    return words.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            new Problem(
-                AgentReason.QUOTA_EXCEEDED,
-                "%s cannot start because the project's quota is used up: %s. Lower spec.databases.%s.memory or"
-                        .formatted(engine.title(), words, engine.word())
-                    + " spec.resources with 'mandala agent set', delete another workload, or ask for a higher quota."));
+    return lack(observed, server.getSpec().getTemplate().getSpec())
+        .map(
+            words ->
+                new Problem(
+                    AgentReason.QUOTA_EXCEEDED,
+                    "%s cannot start because the project's quota is used up: %s. Lower spec.databases.%s.memory or"
+                            .formatted(engine.title(), words, engine.word())
+                        + " spec.resources with 'mandala agent set', delete another workload, or ask for a higher quota."));
   }
 
   /**
@@ -127,6 +122,12 @@ public final class QuotaDiagnosis {
         .filter(failure -> failure.getMessage().contains("exceeded quota"))
         .filter(failure -> ofPodOf(observed, deployment).words().isEmpty())
         .isPresent();
+  }
+
+  /** What the quota lacks for a pod, in words; empty if it fits. */
+  private static Optional<String> lack(ObservedJobs observed, PodSpec pod) {
+    return Optional.of(shortage(observed, observed.namespace(), pod).words())
+        .filter(words -> !words.isEmpty());
   }
 
   private static QuotaShortage ofPodOf(Observed observed, Deployment deployment) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.Release;
 import network.mandala.crds.agent.ReleaseChange;
@@ -78,7 +79,11 @@ public final class Releases {
     var all = new ArrayList<Release>();
     int highest = highestNumber(releases);
     for (var release : releases.reversed()) {
-      all.addFirst(release.number() == null ? withNumber(release, ++highest) : release);
+      var draft = new Draft(release);
+      if (release.number() == null) {
+        draft.number = ++highest;
+      }
+      all.addFirst(draft.build());
     }
     return List.copyOf(all);
   }
@@ -100,11 +105,13 @@ public final class Releases {
 
   /** Fails a release until another attempt is asked for. */
   public static List<Release> withFailure(List<Release> releases, String id, String attempt) {
-    return releases.stream()
-        .map(
-            release ->
-                release.id().equals(id) ? inState(release, ReleaseState.FAILED, attempt) : release)
-        .toList();
+    return edit(
+        releases,
+        id,
+        draft -> {
+          draft.state = ReleaseState.FAILED;
+          draft.failedAttempt = attempt;
+        });
   }
 
   /** Ends the rollouts that were given up for this release. */
@@ -120,79 +127,40 @@ public final class Releases {
 
   /** Pins a release's image, unless it already has a digest. */
   public static List<Release> withImage(List<Release> releases, String id, String image) {
-    return releases.stream()
-        .map(
-            release ->
-                release.id().equals(id) && !release.image().contains("@")
-                    ? new Release(
-                        id,
-                        image,
-                        release.frontendImage(),
-                        release.configHash(),
-                        release.createdAt(),
-                        release.state(),
-                        release.createdBy(),
-                        release.deployment(),
-                        release.commit(),
-                        release.neverServed(),
-                        release.failedAttempt(),
-                        release.number(),
-                        release.earlierNumbers(),
-                        release.change())
-                    : release)
-        .toList();
+    return edit(releases, id, draft -> draft.image = pinned(draft.image, image));
   }
 
   /** Pins a release's frontend image, unless it already has a digest. */
   public static List<Release> withFrontendImage(List<Release> releases, String id, String image) {
-    return releases.stream()
-        .map(
-            release ->
-                release.id().equals(id)
-                        && release.frontendImage() != null
-                        && !release.frontendImage().contains("@")
-                    ? new Release(
-                        id,
-                        release.image(),
-                        image,
-                        release.configHash(),
-                        release.createdAt(),
-                        release.state(),
-                        release.createdBy(),
-                        release.deployment(),
-                        release.commit(),
-                        release.neverServed(),
-                        release.failedAttempt(),
-                        release.number(),
-                        release.earlierNumbers(),
-                        release.change())
-                    : release)
-        .toList();
+    return edit(releases, id, draft -> draft.frontendImage = pinned(draft.frontendImage, image));
   }
 
   /** Sets where a release came from. Null keeps what is known. */
   public static List<Release> withOrigin(
       List<Release> releases, String id, String deployment, String commit) {
+    return edit(
+        releases,
+        id,
+        draft -> {
+          draft.deployment = deployment == null ? draft.deployment : deployment;
+          draft.commit = commit == null ? draft.commit : commit;
+        });
+  }
+
+  private static String pinned(String known, String resolved) {
+    return known == null || known.contains("@") ? known : resolved;
+  }
+
+  private static List<Release> edit(List<Release> releases, String id, Consumer<Draft> change) {
     return releases.stream()
         .map(
-            release ->
-                release.id().equals(id)
-                    ? new Release(
-                        id,
-                        release.image(),
-                        release.frontendImage(),
-                        release.configHash(),
-                        release.createdAt(),
-                        release.state(),
-                        release.createdBy(),
-                        deployment == null ? release.deployment() : deployment,
-                        commit == null ? release.commit() : commit,
-                        release.neverServed(),
-                        release.failedAttempt(),
-                        release.number(),
-                        release.earlierNumbers(),
-                        release.change())
-                    : release)
+            release -> {
+              var draft = new Draft(release);
+              if (release.id().equals(id)) {
+                change.accept(draft);
+              }
+              return draft.build();
+            })
         .toList();
   }
 
@@ -215,52 +183,65 @@ public final class Releases {
   }
 
   private static Release inState(Release release, ReleaseState state) {
-    return inState(release, state, null);
-  }
-
-  private static Release inState(Release release, ReleaseState state, String failedAttempt) {
-    return new Release(
-        release.id(),
-        release.image(),
-        release.frontendImage(),
-        release.configHash(),
-        release.createdAt(),
-        state,
-        release.createdBy(),
-        release.deployment(),
-        release.commit(),
-        state == ReleaseState.ACTIVE ? null : release.neverServed(),
-        failedAttempt,
-        release.number(),
-        release.earlierNumbers(),
-        release.change());
+    var draft = new Draft(release);
+    draft.state = state;
+    draft.failedAttempt = null;
+    if (state == ReleaseState.ACTIVE) {
+      draft.neverServed = null;
+    }
+    return draft.build();
   }
 
   private static int highestNumber(List<Release> releases) {
     return releases.stream().map(Release::number).filter(Objects::nonNull).reduce(0, Math::max);
   }
 
-  private static Release withNumber(Release release, int number) {
-    return new Release(
-        release.id(),
-        release.image(),
-        release.frontendImage(),
-        release.configHash(),
-        release.createdAt(),
-        release.state(),
-        release.createdBy(),
-        release.deployment(),
-        release.commit(),
-        release.neverServed(),
-        release.failedAttempt(),
-        number,
-        release.earlierNumbers(),
-        release.change());
-  }
-
   /** The index of the oldest one that does not serve. */
   private static int oldestIdle(List<Release> releases) {
     int last = releases.size() - 1;
     return releases.get(last).state() == ReleaseState.ACTIVE ? last - 1 : last;
+  }
+
+  /** The fields of a recorded release that can change. */
+  private static final class Draft {
+    private final Release before;
+    private String image;
+    private String frontendImage;
+    private ReleaseState state;
+    private String deployment;
+    private String commit;
+    private Boolean neverServed;
+    private String failedAttempt;
+    private Integer number;
+
+    Draft(Release before) {
+      this.before = before;
+      image = before.image();
+      frontendImage = before.frontendImage();
+      state = before.state();
+      deployment = before.deployment();
+      commit = before.commit();
+      neverServed = before.neverServed();
+      failedAttempt = before.failedAttempt();
+      number = before.number();
+    }
+
+    Release build() {
+      return new Release(
+          before.id(),
+          image,
+          frontendImage,
+          before.configHash(),
+          before.createdAt(),
+          state,
+          before.createdBy(),
+          deployment,
+          commit,
+          neverServed,
+          failedAttempt,
+          number,
+          before.earlierNumbers(),
+          before.change());
+    }
   }
 }
