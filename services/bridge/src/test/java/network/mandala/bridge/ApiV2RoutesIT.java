@@ -23,6 +23,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import network.mandala.accounting.money.Satoshis;
 import network.mandala.bridge.testing.Documented;
+import network.mandala.bridge.testing.ExpectedRoute;
 import network.mandala.bridge.testing.RawClient;
 import network.mandala.bridge.testing.RawClient.Answer;
 import network.mandala.bridge.testing.RunningBridge;
@@ -79,6 +80,22 @@ class ApiV2RoutesIT {
                 .toList());
 
     assertThat(documented.routes()).isEqualTo(served);
+  }
+
+  @Test
+  void everyRouteHasTheAuditOfTheTable() {
+    var routes = node.process().routes();
+
+    assertThat(ExpectedRoute.ALL)
+        .isNotEmpty()
+        .allSatisfy(
+            row -> {
+              var verbAndPath = row.route().split(" ", 2);
+              boolean audited =
+                  routes.signedPaths().contains(row.route())
+                      && routes.changes(verbAndPath[0], verbAndPath[1]);
+              assertThat(audited ? "audited" : "-").isEqualTo(row.audit());
+            });
   }
 
   @Test

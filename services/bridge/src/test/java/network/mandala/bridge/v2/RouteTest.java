@@ -51,13 +51,11 @@ class RouteTest {
 
   /** A route states its access beside its method, so the table shows a role that was forgotten. */
   @Test
-  void everyRouteHasTheAccessAndTheAuditOfTheTable() {
+  void everyRouteHasTheAccessOfTheTable() {
     assertThat(ROUTES)
-        .map(method -> List.of(method.route().value(), access(method), audit(method)))
+        .map(method -> List.of(method.route().value(), access(method)))
         .containsExactlyInAnyOrderElementsOf(
-            ExpectedRoute.ALL.stream()
-                .map(row -> List.of(row.route(), row.access(), row.audit()))
-                .toList());
+            ExpectedRoute.ALL.stream().map(row -> List.of(row.route(), row.access())).toList());
   }
 
   private static String access(RouteMethod method) {
@@ -72,11 +70,6 @@ class RouteTest {
       return "open";
     }
     return method.isForProvider() ? "provider" : "any key";
-  }
-
-  private static String audit(RouteMethod method) {
-    var route = method.route();
-    return route.open() || route.reads() || method.verb().equals("GET") ? "-" : "audited";
   }
 
   static Method[] ambiguous() {
