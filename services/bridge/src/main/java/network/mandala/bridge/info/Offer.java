@@ -31,7 +31,6 @@ public record Offer(
         String cliUrl,
     @Omittable("The provider's share of a paid call, in hundredths of a percent.")
         int callShareBasisPoints) {
-
   record OfferedPayments(
       @JsonPropertyDescription("Balances and prices are in its satoshis.") String coin,
       @JsonPropertyDescription("Whether mainnet projects have a deposit address.") boolean address,

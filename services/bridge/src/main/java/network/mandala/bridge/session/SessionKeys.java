@@ -9,7 +9,6 @@ import network.mandala.identity.TokenKeys;
  * prepend a key and drop the old one once its sessions have expired.
  */
 public final class SessionKeys {
-
   private static final Pattern HEX = Pattern.compile("[0-9a-f]{64}");
   private static final int MOST = 4;
 

@@ -14,7 +14,6 @@ import network.mandala.tenant.api.schema.Omittable;
 
 /** The members of a project and their roles. */
 public record AdminResource(Tenants tenants) {
-
   record RoleChoice(
       @Omittable(
               "owner: everything; admin: all but deleting the project and changing owners; viewer: read. Default admin.")

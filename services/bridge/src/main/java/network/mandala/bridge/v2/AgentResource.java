@@ -22,7 +22,6 @@ import network.mandala.tenant.api.error.TenantError;
 /** The agents of a project. */
 public record AgentResource(
     ProjectStore projects, Tenants tenants, AgentSecrets secrets, SignedTokens signedTokens) {
-
   /** In place of an id: what was deployed last. */
   private static final String NEWEST = "newest";
 

@@ -13,7 +13,6 @@ import network.mandala.crds.project.Project;
 
 /** Sends a member's signed-in browser on to an agent. */
 public record AgentSignInResource(ProjectStore projects, AgentSignIns signIns) {
-
   record NewAgentSignIn(
       @Size(max = 253)
           @JsonPropertyDescription("The agent's own host or a verified domain, without a port.")
@@ -28,6 +27,9 @@ public record AgentSignInResource(ProjectStore projects, AgentSignIns signIns) {
   @Route(value = "POST /v2/projects/:id/agents/:agent/sign-in", like = "agent.get")
   @Route.Doc("Sign a browser in to an agent. Needs a member's session.")
   @Route.Success(status = 201)
+  @Route.Refuses(
+      status = 409,
+      when = "The agent has no sign-in, or the host is not verifiably the agent's.")
   WithHeader<AgentSignIn> signInToAgent(Call call, Project project, NewAgentSignIn body) {
     if (call.session() == null) {
       throw Problem.forbidden(

@@ -58,6 +58,7 @@ public record AllowanceResource(
       "Let a browser pay an agent. Needs a recent session of an admin of the project that pays.")
   @Route.Header(text = IdempotencyKey.SAME_RESULT)
   @Route.Success(status = 201)
+  @Route.Refuses(status = 409, when = "The agent is on another network, or the month is ending.")
   WithHeader<AllowanceView> createAllowance(Call call, Project payer, NewAllowance body) {
     var target = new Target(body.project(), body.agent(), body.host());
     if (call.session() == null) {

@@ -21,7 +21,6 @@ import network.mandala.tenant.api.schema.OneOf;
 
 /** A project's balance and ledger entries. */
 public record BillingResource(Ledger ledger, SignedTokens signedTokens) {
-
   record FundsView(
       @JsonPropertyDescription("Available satoshis; negative is debt.") long satoshis,
       @JsonPropertyDescription("Reserved satoshis.") @Min(0) long held,

@@ -13,20 +13,18 @@ import network.mandala.tenant.service.ProviderCodes;
 
 /** The provider's invitations and vouchers. */
 public record CodeResource(ProviderCodes codes, SignedTokens signedTokens) {
-
   private static final String NOTE = "For the provider's records; one line.";
-  private static final long TEN_YEARS = 3650L * 24 * 60 * 60;
   private static final String LIFETIME = "At most ten years. Default: never.";
 
   record NewInvitation(
       @Omittable(NOTE) @Size(max = ProviderCodes.LONGEST_NOTE) String note,
-      @Omittable(LIFETIME) @Min(1) @Max(TEN_YEARS) Long expiresInSeconds,
+      @Omittable(LIFETIME) @Min(1) @Max(ProviderCodes.LONGEST_LIFE_SECONDS) Long expiresInSeconds,
       @Omittable("Admits this key at once; then there is no code.") @Size(max = 66)
           String identityKey) {}
 
   record NewVoucher(
       @Omittable(NOTE) @Size(max = ProviderCodes.LONGEST_NOTE) String note,
-      @Omittable(LIFETIME) @Min(1) @Max(TEN_YEARS) Long expiresInSeconds,
+      @Omittable(LIFETIME) @Min(1) @Max(ProviderCodes.LONGEST_LIFE_SECONDS) Long expiresInSeconds,
       @Min(1) @Max(ProviderCodes.MOST_SATOSHIS) Long satoshis) {}
 
   @Route("POST /v2/provider/invitations")
@@ -71,6 +69,7 @@ public record CodeResource(ProviderCodes codes, SignedTokens signedTokens) {
 
   @Route("DELETE /v2/provider/vouchers/:id")
   @Route.Doc("Revoke a voucher.")
+  @Route.Refuses(status = 409, when = "It is redeemed already.")
   CodeView revokeVoucher(Call call) {
     return revoke(CodeKind.VOUCHER, call);
   }

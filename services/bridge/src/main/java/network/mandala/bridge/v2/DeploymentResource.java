@@ -23,7 +23,6 @@ public record DeploymentResource(
     ProjectStore projects,
     SignedTokens signedTokens,
     Clock clock) {
-
   static final String ID = "^[0-9a-f]{32}$";
 
   record DeploymentView(

@@ -13,7 +13,6 @@ import network.mandala.wallet.deposit.PaymentCheck;
 
 /** A project's address for anyone who wants to pay, and the provider's payment check. */
 public record DepositResource(Ledger ledger, PaymentCheck check) {
-
   record PaymentCheckView(
       @JsonPropertyDescription("A finding's `remedy` is empty if all is well.")
           List<PaymentFinding> findings) {}

@@ -11,7 +11,6 @@ import network.mandala.tenant.api.schema.OneOf;
 
 /** The custom domains of a project. */
 public record DomainResource(DomainClaims claims) {
-
   record DomainChoice(
       @Omittable("Target component. Default agent.")
           @OneOf(namesOf = DomainTarget.class)

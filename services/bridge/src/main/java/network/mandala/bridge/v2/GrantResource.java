@@ -87,6 +87,9 @@ public record GrantResource(
   @Route(value = "POST /v2/projects/:id/grants", role = TenantRole.VIEWER)
   @Route.Doc("Allow what an OAuth client asks for. Needs a member's key or recent session.")
   @Route.Success(status = 201)
+  @Route.Refuses(
+      status = 409,
+      when = "The project has no such agent, or the member has too many grants.")
   WithHeader<GrantView> createGrant(Call call, Project project, Fields<NewGrant> in) {
     var member = call.identity().hex();
     var body = in.read();

@@ -20,6 +20,7 @@ public record JoinResource(ProjectStore projects, Tenants tenants, RefusedKeys r
 
   @Route(value = "POST /v2/projects/:id/join/preview", reads = true)
   @Route.Doc("Show what an invitation link gives. It changes nothing.")
+  @Route.Refuses(status = 403, when = "The caller is a token, or the project is blocked.")
   @Route.Refuses(status = 404, when = "The link has ended, or never existed.")
   Membership previewJoin(Call call, JoinCode body) {
     var code = code(call, body);
@@ -29,6 +30,7 @@ public record JoinResource(ProjectStore projects, Tenants tenants, RefusedKeys r
   @Route("POST /v2/projects/:id/join")
   @Route.Doc(
       "Join with an invitation link. Any key may. A member uses the link up only if it gives a higher role.")
+  @Route.Refuses(status = 403, when = "The caller is a token, or the project is blocked.")
   @Route.Refuses(status = 404, when = "The link has ended, or never existed.")
   Membership joinProject(Call call, JoinCode body) {
     var code = code(call, body);

@@ -15,7 +15,6 @@ import network.mandala.tenant.api.schema.OneOf;
 
 /** The pod logs of a project. */
 public record LogResource(ResourceLogs logs) {
-
   record LogFilter(
       @Omittable("Component. Default agent.") @OneOf(namesOf = LogSource.class) @Default("agent")
           LogSource source,

@@ -15,7 +15,6 @@ import network.mandala.tenant.api.schema.Omittable;
 
 /** The caller's passkeys, and signing in with one. Bytes travel as Base64url. */
 public record PasskeyResource(ConsoleAddress address, Passkeys passkeys, SessionResource signIn) {
-
   record PasskeyChallenge(
       @JsonPropertyDescription("Base64url; valid once, for five minutes.") String challenge,
       String rpId,

@@ -29,7 +29,6 @@ public record ProjectResource(
     ProjectRemoval removal,
     Users users,
     SignedTokens signedTokens) {
-
   record NewProject(
       @Omittable("Display name.") @Size(max = ProjectCreation.LONGEST_NAME) String name,
       @Omittable("BSV network for payments. Immutable. Default main.") @Default("main")
@@ -59,6 +58,7 @@ public record ProjectResource(
   @Route.Refuses(
       status = 409,
       when = "The Idempotency-Key created a project that was deleted, or that the caller has left.")
+  @Route.Refuses(status = 422, when = "The Idempotency-Key was used for a different request.")
   @Route.Refuses(
       status = 503,
       when =

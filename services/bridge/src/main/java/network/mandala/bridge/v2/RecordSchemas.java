@@ -9,7 +9,10 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import network.mandala.crds.project.Block;
+import network.mandala.crds.project.Network;
 import network.mandala.http.Json;
+import network.mandala.ledger.deposit.PaymentFinding;
 import network.mandala.tenant.api.Schemas;
 import network.mandala.tenant.api.schema.OneOf;
 
@@ -33,7 +36,11 @@ final class RecordSchemas {
    */
   ObjectNode request(Class<?> record) {
     var reference = of(record);
-    var schema = named.get(name(record)).put("additionalProperties", false);
+    var schema = named.get(name(record));
+    // A Block is also part of a reply, which may gain members.
+    if (record != Block.class) {
+      schema.put("additionalProperties", false);
+    }
     Member.allOf(record).stream()
         .filter(member -> member.type() == String.class)
         .forEach(member -> schema.withObject("/properties/" + member.name()).put("minLength", 1));
@@ -95,6 +102,10 @@ final class RecordSchemas {
         schema.withArrayProperty("required").add(member.name());
       }
       properties.set(member.name(), property);
+    }
+    // The ledger's module cannot use OneOf.
+    if (type == PaymentFinding.class) {
+      properties.set("network", of(Network.class));
     }
     if (type instanceof ParameterizedType page) {
       properties.withObjectProperty("items").set("items", of(RouteMethod.argumentOf(page)));

@@ -14,7 +14,6 @@ import network.mandala.runtime.http.Reply;
 
 /** The routes outside any project: registration, the offer and API documentation. */
 public record RootResource(Users users, Offers offers, Supplier<byte[]> document) {
-
   record Registration(
       @Pattern(Formats.IDENTITY_KEY) @JsonPropertyDescription("The key.") String identityKey) {}
 

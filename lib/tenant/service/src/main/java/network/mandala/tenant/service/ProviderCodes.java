@@ -25,7 +25,10 @@ public final class ProviderCodes {
   /** 100 coins: more is a typing error. */
   public static final long MOST_SATOSHIS = 10_000_000_000L;
 
-  private static final Duration LONGEST_LIFE = Duration.ofDays(3650);
+  /** Ten years, as a number that an annotation can name. */
+  public static final long LONGEST_LIFE_SECONDS = 3650L * 24 * 60 * 60;
+
+  private static final Duration LONGEST_LIFE = Duration.ofSeconds(LONGEST_LIFE_SECONDS);
 
   private final JdbiCodes codes;
   private final SecretSource secrets;
