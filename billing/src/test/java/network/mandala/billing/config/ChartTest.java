@@ -21,6 +21,7 @@ class ChartTest {
     var config = ConfigReader.load(FILE, Map.of(), BillingConfig::read);
 
     assertThat(config.prometheus().url().getHost()).isEqualTo("p.example.com");
+    assertThat(config.prometheus().tenantHeader()).isEqualTo("X-Scope-OrgID");
     assertThat(config.prices()).isNotEmpty();
   }
 

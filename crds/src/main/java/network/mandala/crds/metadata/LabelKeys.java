@@ -64,11 +64,7 @@ public final class LabelKeys {
    * frontend, so releases that differ only there share it. An agent's Deployment has the annotation
    * only if the two IDs differ.
    */
-  @Key(
-      on = "Pod Deployment ControllerRevision",
-      writers = "operator",
-      readers = "operator",
-      format = "text")
+  @Key(on = "Pod", writers = "operator", readers = "operator", format = "text")
   public static final String RELEASE = "mandala.network/release";
 
   /** Which of a spore's two sets it belongs to: blue or green. */

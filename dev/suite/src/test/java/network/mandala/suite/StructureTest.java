@@ -108,6 +108,7 @@ class StructureTest {
 
     assertThat(marks.keySet())
         .filteredOn(module -> marks.get(module).contains(false))
+        .as("modules with a package that is not @NullMarked, of which none may be new")
         .hasSize(MODULES_WITH_UNMARKED_PACKAGES);
   }
 

@@ -99,13 +99,8 @@ final class LogArchiver implements AutoCloseable {
     var options =
         new ListOptionsBuilder()
             .withLabelSelector(
-                Labels.MANAGED_BY
-                    + "="
-                    + Labels.MANDALA
-                    + ","
-                    + LabelKeys.COMPONENT
-                    + "="
-                    + COMPONENT)
+                "%s=%s,%s=%s"
+                    .formatted(Labels.MANAGED_BY, Labels.MANDALA, LabelKeys.COMPONENT, COMPONENT))
             .withLimit(PAGE);
     do {
       var page = client.configMaps().inAnyNamespace().list(options.build());

@@ -33,8 +33,10 @@ public final class Labels {
   /** A database backup or restore. */
   public static final String COMPONENT_DATABASE_JOB = PodLabels.COMPONENT_DATABASE_JOB;
 
+  /** The value of {@link LabelKeys#SANDBOX} or {@link LabelKeys#EGRESS} on a confined pod. */
   public static final String RESTRICTED = "restricted";
 
+  /** The value of {@link LabelKeys#EGRESS} on the pods of an egress proxy. */
   public static final String PROXY = "proxy";
 
   /** Selects what the Project reconciler makes, and nothing that belongs to a workload. */
