@@ -140,7 +140,7 @@ class ApiPageTest {
     page.append("- **%s**\n".formatted(name));
     for (var member : schema.get("properties").properties()) {
       boolean always = schema.path("required").toString().contains('"' + member.getKey() + '"');
-      var type = type(member.getValue());
+      var type = member.getValue().path("contentEncoding").asText(type(member.getValue()));
       page.append("  - `").append(member.getKey()).append(always ? "`" : "`?");
       page.append(type.equals("string") ? "" : " (" + type + ")");
       var text = member.getValue().path("description").asText();
