@@ -9,7 +9,8 @@ import network.mandala.source.override.stated.Application;
 
 /**
  * The stage check. It returns notices in the order in which a person sees them. An application that
- * has served evidently builds and starts, so most doubts arise only before that.
+ * has served evidently builds and starts, so most doubts arise only before that. The checks write
+ * to a {@code Facts.Builder}, of which only the notices are kept.
  */
 public record Checks(Application application, Constraints constraints) {
 

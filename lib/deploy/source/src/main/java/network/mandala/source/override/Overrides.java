@@ -60,7 +60,7 @@ public record Overrides(Application application, Constraints constraints) {
   /** Chooses the way to run the application, and sees that it keeps the deployed main service. */
   public Facts chooseWay(Description description) {
     var way = new ServedGuide(application, constraints).choose(description);
-    MainService.requireDeployed(application, constraints, way);
+    MainService.refuseRemoval(application, constraints, way);
     return way;
   }
 
@@ -83,14 +83,18 @@ public record Overrides(Application application, Constraints constraints) {
         : FixedSecrets.findLogin(application, facts.main());
   }
 
-  /** Takes the steps that have to know which deployed secrets stay. */
+  /**
+   * Takes the steps that have to know which deployed secrets stay. If the repository has a login,
+   * it also closes the Agent to all but members.
+   */
   public Facts finishSecrets(Facts kept, Optional<String> login) {
     var facts = GeneratedSecrets.dropHidden(application, kept);
     return login.map(reason -> FixedSecrets.close(application, facts, reason)).orElse(facts);
   }
 
   /**
-   * Gives up the builds that a published image replaces, so it follows the checks of the source.
+   * Gives up the builds that a published image replaces, so it follows the checks of the source. It
+   * also sorts the services into their start order, and refuses a cycle and an unknown service.
    */
   public Facts finishServices(Facts checked) {
     var facts = StartOrder.sort(ImageChoice.usePublished(checked));

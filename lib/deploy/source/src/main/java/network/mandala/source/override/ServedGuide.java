@@ -20,7 +20,11 @@ import network.mandala.source.override.derived.DatabaseWiring;
 import network.mandala.source.override.stated.Application;
 import network.mandala.source.override.stated.StatedVariables;
 
-/** Holds an application to the example that it has served by, when its documents are edited. */
+/**
+ * Chooses the way to run any described application, also on its first push. If documents show the
+ * ways, it holds an application that has served to its example, and refuses an edit that would
+ * change it.
+ */
 public record ServedGuide(Application application, Constraints constraints) {
   /** Chooses the way to run the application that is nearest to the deployed one. */
   Facts choose(Description description) {

@@ -8,7 +8,10 @@ import network.mandala.source.detect.Engine;
 import network.mandala.source.detect.Facts;
 import network.mandala.source.override.stated.Application;
 
-/** The stage upgrade, which alone sees what is deployed. It runs before and after override. */
+/**
+ * The stage upgrade. It turns what is deployed into {@link Constraints}, which rules of detect,
+ * override and check query, and it keeps the deployed secrets. It runs before and after override.
+ */
 public final class Upgrade {
   private Upgrade() {}
 

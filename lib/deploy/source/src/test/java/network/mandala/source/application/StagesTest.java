@@ -38,11 +38,14 @@ class StagesTest {
   }
 
   @Test
-  void onlyUpgradeSeesWhatIsDeployed() throws IOException {
+  void theOtherStagesLearnWhatIsDeployedOnlyFromTheConstraints() throws IOException {
     assertThat(classesWith("", "mandala\\.plan\\.Deployed;"))
         .filteredOn(name -> !name.startsWith("upgrade/"))
         .containsExactly("application/ApplicationPlanner", "application/Stages");
     assertThat(classesWith("", "\\bDeployedVariables\\b")).containsExactly("detect/Constraints");
+    assertThat(classesWith("", "\\.earlier\\(\\)|::earlier\\b"))
+        .filteredOn(name -> !name.startsWith("upgrade/"))
+        .containsExactly("application/ApplicationPlanner");
   }
 
   @Test
@@ -66,6 +69,25 @@ class StagesTest {
             "detect/compose/PassedOverFile",
             "detect/description/DescriptionReader",
             "detect/description/RenderReader");
+  }
+
+  /** This list only shrinks. A class that only passes the constraints on is not in it. */
+  @Test
+  void fewRulesOfOverrideAskTheConstraints() throws IOException {
+    assertThat(classesWith("override", "\\bconstraints(\\(\\))?\\s*(\\.|::)\\w"))
+        .containsExactly(
+            "override/Overrides",
+            "override/ServedGuide",
+            "override/derived/DatabaseWiring",
+            "override/derived/ExpectedVariables",
+            "override/derived/GuideAdditions",
+            "override/derived/ImageChoice",
+            "override/derived/LanguageBuild",
+            "override/derived/Ports",
+            "override/secret/DeployedSecrets",
+            "override/secret/PublishedSecrets",
+            "override/secret/SecretNotices",
+            "override/stated/MainService");
   }
 
   @Test

@@ -93,8 +93,7 @@ public final class MainService {
   }
 
   /** Another service would get its Agent, and with that its address and its volume. */
-  public static void requireDeployed(
-      Application application, Constraints constraints, Facts facts) {
+  public static void refuseRemoval(Application application, Constraints constraints, Facts facts) {
     var main = PlanFile.keyOf(constraints.mainService());
     if (constraints.served()
         && application.stated().removes(main)
