@@ -17,6 +17,10 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Compares the whole plans of small applications with golden files. {@code NAME.in.txt} is a {@link
  * SampleApplication}, and {@code NAME.out.txt} its {@link PlanReport}. {@code -Dgolden.write}
  * rewrites the latter.
+ *
+ * <p>A name that begins with {@code field-} or {@code example-} names an application and claims
+ * nothing of its plan, since this test sees neither agent-manifest.json nor a running program. An
+ * input that begins with "This plan is wrong" pins a known fault.
  */
 class GoldenPlansTest {
   private static final Path GOLDEN = Path.of("src/test/resources/golden");

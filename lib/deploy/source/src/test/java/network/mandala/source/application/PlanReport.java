@@ -19,7 +19,7 @@ import network.mandala.source.SourceFiles;
 /**
  * The plans of the application shop as text: a first push, a later one under each edition of the
  * rules, and one that does not know the deployed variables. A later push shows only the lines in
- * which it differs from another plan.
+ * which it differs from another plan. A refusal that every push repeats is shown alone.
  */
 record PlanReport(SourceFiles first, SourceFiles later, PlanRequest request, Deployed options) {
   private static final String NAME = "shop";
@@ -28,6 +28,8 @@ record PlanReport(SourceFiles first, SourceFiles later, PlanRequest request, Dep
     var lines = lines(() -> plan(first, options));
     var report = new ArrayList<>(List.of("== first push"));
     report.addAll(lines);
+    var firstOnly = String.join("\n", report) + "\n";
+    var isRefused = lines.getFirst().startsWith("refused (");
     for (int edition = 3; edition >= 1; edition--) {
       var firstPush = options.withParentRules(edition);
       var next = lines(() -> plan(later, after(plan(first, firstPush), firstPush)));
@@ -38,7 +40,8 @@ record PlanReport(SourceFiles first, SourceFiles later, PlanRequest request, Dep
     var unknown = lines(() -> plan(later, after(plan(first, options), options).withEarlier(null)));
     report.add("== later push without the earlier variables, against edition 3");
     report.addAll(changes(lines(() -> plan(later, after(plan(first, options), options))), unknown));
-    return String.join("\n", report) + "\n";
+    var hasChanges = report.stream().anyMatch(line -> line.matches("(?s)[-+] .*"));
+    return isRefused && !hasChanges ? firstOnly : String.join("\n", report) + "\n";
   }
 
   /** A plan that changes also shows the order of its notices, by their first words. */
