@@ -62,13 +62,14 @@ public final class ResourceAnnotations {
   @Key(on = "Agent", writers = "client", readers = "operator", format = "text")
   public static final String PLAN = "mandala.network/plan";
 
-  /** The fields that a push's patch stated. Without it, they no longer count as pushed. */
+  /** The fields that a push's patch stated, until that push has adopted them. */
   @Key(on = "Agent", writers = "client", readers = "client", format = "JSON")
   public static final String PATCHED_FIELDS = "mandala.network/patched-fields";
 
   /**
    * What the last push left to its plan, by names such as {@code buildCommand}, and {@code
-   * application} if it had no manifest. Without it, the next push repeats those values as options.
+   * application} if it was a folder without a manifest. Without it, the next push repeats those
+   * values as options.
    */
   @Key(on = "Agent", writers = "client", readers = "client operator", format = "list")
   public static final String PLANNED = "mandala.network/planned";

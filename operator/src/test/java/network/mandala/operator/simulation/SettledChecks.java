@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import network.mandala.agent.spec.MarkReader;
 import network.mandala.crds.agent.Access;
+import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.agent.PodLabels;
 import network.mandala.crds.metadata.LabelKeys;
@@ -17,6 +18,7 @@ import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.http.Json;
 import network.mandala.operator.simulation.Invariants.Rule;
 import network.mandala.operator.simulation.Step.Action;
+import network.mandala.tenant.service.push.RememberedOptions;
 
 /** Checks the invariants about the state that the cluster has come to. */
 final class SettledChecks {
@@ -112,14 +114,15 @@ final class SettledChecks {
   /** People give MODE only with {@code env set}, and leave the ports and DB to their plans. */
   private void checkOrigins(JsonNode agent) {
     var origins = MarkReader.read(agent);
-    var repeatable = origins.repeatable();
+    var repeatable = RememberedOptions.of(Json.PLAIN.convertValue(agent, Agent.class)).byHand();
     boolean hasGivenMode =
         Store.name(agent).equals(People.AGENT) && agent.at("/spec/env").has("MODE");
     invariants.require(
         origins.settings().containsAll(people.settingsOf(agent).keySet())
-            && repeatable.contains("env.MODE") == hasGivenMode
-            && Stream.of("ports", "env.DB")
-                .noneMatch(path -> repeatable.contains(path) || origins.settings().contains(path)),
+            && repeatable.environment().containsKey("MODE") == hasGivenMode
+            && !repeatable.environment().containsKey("DB")
+            && repeatable.program().ports() == null
+            && Stream.of("ports", "env.DB").noneMatch(origins.settings()::contains),
         Rule.TRUE_ORIGINS,
         "%s has the settings %s, and a push may repeat %s",
         Store.name(agent),

@@ -43,12 +43,11 @@ public record FieldOrigins(
   /**
    * The paths that pushes own and have not marked as planned. A push without a manifest repeats
    * those that an option can name. The marks do not say whether an option gave them: a manifest's
-   * command is among them too.
+   * command is among them too, and so are the {@link #plannedVariables}.
    */
   public Set<String> repeatable() {
     var paths = owners.pushed().at("spec").paths();
     paths.removeAll(plannedPaths);
-    plannedVariables.forEach(name -> paths.removeAll(Set.of("env." + name, "secretEnv." + name)));
     return paths;
   }
 

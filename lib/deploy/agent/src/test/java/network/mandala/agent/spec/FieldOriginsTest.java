@@ -21,11 +21,11 @@ class FieldOriginsTest {
       delimiter = '|',
       textBlock =
           """
-          45642b3 marks only variables | manifest-variables: A | {ports: [80], env: {A: a, B: b}} | [env.B, ports] | []
+          45642b3 marks only variables | manifest-variables: A | {ports: [80], env: {A: a, B: b}} | [env.A, env.B, ports] | []
           4ab611b0 marks planned fields | planned: 'ports,runtimeVersion' | {ports: [80], command: [a], build: {runtimeVersion: '22'}} | [command] | []
           aafff766 marks detection | planned: 'application,buildCommand' | {build: {command: a, entry: b}} | [build.entry] | [DETECTED]
           d252304c marks the ports of an image | given-ports: 'true' | {ports: [80]} | [ports] | [IMAGE_PORTS_GIVEN]
-          a manifest may give a secret | manifest-variables: 'A,GONE' | {secretEnv: {A: {key: k}}} | [] | []
+          a manifest may give a secret | manifest-variables: 'A,GONE' | {secretEnv: {A: {key: k}}} | [secretEnv.A] | []
           kubectl took fields over | planned: ports | {env: {A: a}} | [env.A] | []
           """)
   void isDerivedFromThePushOfEachReleaseAndWritesTheSameMarks(
@@ -101,7 +101,6 @@ class FieldOriginsTest {
 
     MarkWriter.giveVariables(annotations(agent), MarkReader.read(agent), Set.of("A"));
 
-    assertThat(MarkReader.read(agent).repeatable()).containsExactly("env.A", "ports");
     assertThat(MarkReader.read(agent).plannedVariables()).containsExactly("B");
   }
 

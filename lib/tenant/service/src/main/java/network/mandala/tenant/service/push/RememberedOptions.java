@@ -1,20 +1,16 @@
 package network.mandala.tenant.service.push;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import network.mandala.agent.spec.FieldOrigins;
 import network.mandala.agent.spec.FieldSet;
 import network.mandala.agent.spec.MarkReader;
-import network.mandala.agent.spec.SpecPath;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.reference.SecretKey;
-import network.mandala.http.Json;
 import network.mandala.tenant.api.request.ModelsChoice;
 import network.mandala.tenant.api.request.ProgramChoice;
 import network.mandala.tenant.api.request.RunChoice;
@@ -97,20 +93,18 @@ public record RememberedOptions(
   }
 
   private static ProgramChoice program(AgentSpec spec, Set<String> repeatable) {
-    JsonNode fields = Json.PLAIN.valueToTree(spec);
-    UnaryOperator<String> given =
-        path -> repeatable.contains(path) ? SpecPath.get(fields, path).textValue() : null;
+    var build = spec.build();
     var command = spec.command();
     return new ProgramChoice(
         null,
-        given.apply("build.runtimeVersion"),
+        repeatable.contains("build.runtimeVersion") ? build.runtimeVersion() : null,
         null,
-        given.apply("build.entry"),
-        given.apply("build.command"),
+        repeatable.contains("build.entry") ? build.entry() : null,
+        repeatable.contains("build.command") ? build.command() : null,
         repeatable.contains("command") && StartCommand.isForShell(command)
             ? command.getLast()
             : null,
         repeatable.contains("ports") ? spec.ports() : null,
-        given.apply("build.builder"));
+        repeatable.contains("build.builder") ? build.builder() : null);
   }
 }

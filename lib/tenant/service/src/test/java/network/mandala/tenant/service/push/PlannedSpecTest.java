@@ -207,6 +207,20 @@ class PlannedSpecTest {
   }
 
   @Test
+  void anEmptyBuildCommandIsRemembered() {
+    var before =
+        Serialization.unmarshal(
+            """
+            metadata:
+              managedFields: [{manager: mandala-cli, operation: Apply, fieldsV1: {"f:spec": {"f:build": {"f:command": {}}}}}]
+            spec: {source: {artifact: a}, build: {command: ""}}
+            """,
+            Agent.class);
+
+    assertThat(RememberedOptions.of(before).program().buildCommand()).isEmpty();
+  }
+
+  @Test
   void theNextPushPlansTheVersionAndThePortsThatNobodyGave() {
     var push = new Push(null, null, null, null, "a", PLAN, false, false);
 
