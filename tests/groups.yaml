@@ -110,7 +110,7 @@ groups:
   - name: applications
     about: Compose, PostgreSQL, release commands and Git with previews on the cluster
     minutes: 16
-    sources: [services/builder, lib/deploy/source, lib/deploy/plan, lib/tenant/service, operator]
+    sources: [services/builder, lib/deploy/source, lib/deploy/plan, lib/tenant/service, lib/deploy/agent, operator]
     classes: ["tests.e2e.{Compose,Postgres,Git,ReleaseCommand}IT"]
     cluster: installed
     images: ["node:22-build", "buildah:1", "postgres:18", "mongo:8", "redis:8", "gitea:1"]
@@ -150,7 +150,7 @@ groups:
   - name: console
     about: A newcomer and the provider in Chromium, with axe, passkeys and a wallet; a journey in Firefox
     minutes: 26
-    sources: [services/console, services/bridge, lib/money/wallet, lib/tenant/api, lib/tenant/service,
+    sources: [services/console, services/bridge, lib/money/wallet, lib/tenant/api, lib/tenant/service, lib/deploy/agent,
       docs/README.md, docs/concepts.md, docs/concepts.svg, docs/tenants/console.md, docs/reference/credentials.md]
     prepare: [cluster/packages.sh chromium firefox=firefox-esr]
     script: services/console/test.sh
@@ -195,7 +195,7 @@ groups:
   - name: contract
     about: Every tenant operation with a key and with the role; tokens and MCP
     minutes: 7
-    sources: [lib/tenant/api, lib/tenant/service, lib/tenant/client, lib/tenant/mcp, services/bridge, cli/tenant, charts]
+    sources: [lib/tenant/api, lib/tenant/service, lib/deploy/agent, lib/money/wallet, lib/tenant/client, lib/tenant/mcp, services/bridge, cli/tenant, charts]
     classes: ["tests.e2e.{TenantContract,TokenJourney}IT"]
     cluster: installed
     images: ["redis:8"]
@@ -374,7 +374,7 @@ groups:
   - name: access-model
     about: Random steps of members, credentials and money against a model; takes SEED and STEPS
     minutes: 9
-    sources: [services/bridge, lib/tenant, lib/money]
+    sources: [services/bridge, lib/tenant, lib/deploy/agent, lib/money]
     classes: [bridge.accessmodel.RandomAccessModelIT]
 
   - name: payments

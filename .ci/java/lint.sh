@@ -11,7 +11,7 @@ for part in lib java; do
   . "cluster/$part.sh"
 done
 EXEMPT=.ci/java/exempt.txt
-MOST_EXEMPT=2863 # This number only falls.
+MOST_EXEMPT=2824 # This number only falls.
 NULLAWAY="-Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true" # It checks the packages that are @NullMarked.
 ERROR_PRONE=(
   -Xplugin:ErrorProne "$NULLAWAY"
