@@ -109,7 +109,7 @@ class ArchitectureTest {
           .resideInAPackage(OPERATOR + ".agent.decide.workload")
           .should()
           .dependOnClassesThat()
-          .belongToAnyOf(Observed.class);
+          .haveSimpleNameStartingWith("Observed");
 
   @ArchTest
   static final ArchRule theRulesOfASubjectDoNotGetTheWholeSnapshot =
