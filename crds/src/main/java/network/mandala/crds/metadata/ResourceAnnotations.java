@@ -90,7 +90,7 @@ public final class ResourceAnnotations {
   @Key(
       on = "Agent",
       writers = "operator client admin",
-      readers = "operator admin",
+      readers = "operator client admin",
       format = "words")
   public static final String GIT_FIELDS = "mandala.network/git-fields";
 

@@ -51,6 +51,7 @@ import network.mandala.ledger.project.JdbiProjectAddresses;
 import network.mandala.ledger.project.LedgerProject;
 import network.mandala.ledger.testing.MySqlServer;
 import network.mandala.operator.project.ProjectGate;
+import network.mandala.operator.reconcile.Labels;
 import network.mandala.operator.reconcile.WorkloadKind;
 import network.mandala.operator.testing.RecordedEvents;
 import network.mandala.operator.testing.TestInstallation;
@@ -703,25 +704,30 @@ class FundingOnTheApiServerIT {
     tenant.run("other", spec.formatted(50));
     var key = modelKey(tenant, "bot");
     var pods = podTemplate(tenant, "bot");
-    var secret = api.client().secrets().inNamespace(tenant.namespace()).withName("bot-models");
 
     tenant.run("bot", spec.formatted(5));
 
-    await()
-        .atMost(SOON)
-        .until(
-            () ->
-                "5"
-                    .equals(
-                        secret
-                            .require()
-                            .getMetadata()
-                            .getAnnotations()
-                            .get(ObjectAnnotations.MODEL_BUDGET)));
+    awaitBudget(tenant, "bot", 5);
     assertThat(modelKey(tenant, "bot").id()).isEqualTo(key.id());
-    assertThat(modelKey(tenant, "bot").limits().dailyBudget()).isEqualTo(sat(5));
     assertThat(modelKey(tenant, "other").limits().dailyBudget()).isEqualTo(sat(50));
     assertThat(podTemplate(tenant, "bot")).isEqualTo(pods);
+
+    // Without this label, the operator's cache lacks the Secret.
+    api.client()
+        .secrets()
+        .inNamespace(tenant.namespace())
+        .withName("other-models")
+        .edit(
+            secret ->
+                secret
+                    .edit()
+                    .editMetadata()
+                    .removeFromLabels(Labels.MANAGED_BY)
+                    .endMetadata()
+                    .build());
+    tenant.run("other", spec.formatted(7));
+
+    awaitBudget(tenant, "other", 7);
 
     tenant.run("bot", "{source: {image: a}}");
 
@@ -731,6 +737,12 @@ class FundingOnTheApiServerIT {
 
     awaitAgentsWithKeys(key.projectId());
     tenant.leave();
+  }
+
+  private void awaitBudget(Tenant tenant, String agent, long satoshis) {
+    await()
+        .atMost(SOON)
+        .until(() -> modelKey(tenant, agent).limits().dailyBudget().equals(sat(satoshis)));
   }
 
   private static void awaitAgentsWithKeys(String project, String... agents) {

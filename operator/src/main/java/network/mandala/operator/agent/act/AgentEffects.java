@@ -27,7 +27,6 @@ import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.kubernetes.FieldManager;
 import network.mandala.operator.agent.decide.AgentAction;
-import network.mandala.operator.agent.decide.ModelKeyActions;
 import network.mandala.operator.agent.decide.plan.AgentReplicas;
 import network.mandala.operator.agent.observe.AgentEventSources;
 import network.mandala.operator.agent.observe.LeftoverHttpRoutes;
@@ -153,10 +152,8 @@ public record AgentEffects(
           report(status);
         }
         case AgentAction.IssueModelKey issue -> supplied.addAll(modelKeys.issue(issue, name));
-        case AgentAction.LimitModelKey(var account, var models, var secret) -> {
-          modelKeys.limit(account, name, models);
-          annotate(secret, Map.of(ObjectAnnotations.MODEL_BUDGET, ModelKeyActions.budget(models)));
-        }
+        case AgentAction.LimitModelKey(var account, var models) ->
+            modelKeys.limit(account, name, models);
         case AgentAction.RevokeModelKey(var account) -> modelKeys.revoke(account, name);
         case AgentAction.FetchFromGit(var fetch) -> supplied.addAll(grants.forFetch(fetch, now));
         case AgentAction.ApplyChildren children ->
@@ -174,7 +171,7 @@ public record AgentEffects(
         case AgentAction.MarkClaimInUse(var claim, var changes) -> claims.annotate(claim, changes);
         case AgentAction.StopJob(var job) -> stop(job);
         case AgentAction.ResumeJob(var job) -> resume(job);
-        case AgentAction.MarkRequests(var marks) -> annotate(agent, marks);
+        case AgentAction.MarkRequests(var marks) -> MANAGER.annotate(client.resource(agent), marks);
         case AgentAction.ResolveTag(var image) -> tags.ask(agent, image);
         case AgentAction.ForgetTags() -> tags.forget(agent);
         case AgentAction.OrderCertificate(var request) -> certificates.order(request);
@@ -201,10 +198,6 @@ public record AgentEffects(
 
     private void patchMetadata(HasMetadata object, Map<String, ?> metadata) {
       MANAGER.merge(client.resource(object), Map.of("metadata", metadata));
-    }
-
-    private void annotate(HasMetadata object, Map<String, String> annotations) {
-      patchMetadata(object, Map.of("annotations", annotations));
     }
 
     private void report(AgentStatus status) {
@@ -262,7 +255,8 @@ public record AgentEffects(
       log.info(
           "Quota is available again: retrying pod creation for {}",
           workload.getMetadata().getName());
-      annotate(workload, Map.of(ObjectAnnotations.TOUCHED, now.toString()));
+      MANAGER.annotate(
+          client.resource(workload), Map.of(ObjectAnnotations.TOUCHED, now.toString()));
     }
 
     private void adopt(Agent main) {

@@ -113,18 +113,19 @@ public sealed interface AgentAction {
   record RecordRelease(List<HasMetadata> records, AgentStatus status) implements Preparation {}
 
   /**
-   * Creates a model API key in the ledger unless a fresh read finds its Secret, and supplies the
-   * Secret.
+   * Creates a model API key in the ledger, and supplies its Secret. If a fresh read finds the
+   * Secret after all, that key stays, and gets the budget of a changed spec.
    */
   record IssueModelKey(
-      String account, AgentModels models, Secret placeholder, List<Deployment> readers)
+      String account,
+      AgentModels models,
+      Secret placeholder,
+      List<Deployment> readers,
+      boolean specChanged)
       implements Preparation {}
 
-  /**
-   * Gives the model API key its budget in the ledger and notes it on the Secret, if the spec has
-   * changed or the note differs.
-   */
-  record LimitModelKey(String account, AgentModels models, Secret secret) implements Preparation {}
+  /** Gives the model API key its budget in the ledger, if the status has not yet seen the spec. */
+  record LimitModelKey(String account, AgentModels models) implements Preparation {}
 
   /**
    * Revokes the model API key in the ledger, once neither the spec nor a pod uses it, or when the

@@ -8,9 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import network.mandala.crds.agent.AgentModels;
 import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.operator.agent.decide.observed.Observed;
@@ -52,18 +50,15 @@ public final class ModelKeyActions {
       var placeholder = placeholder(observed);
       return Optional.of(
           new AgentAction.IssueModelKey(
-              account, models, placeholder, readers(placeholder, children)));
+              account,
+              models,
+              placeholder,
+              readers(placeholder, children),
+              observed.specChanged()));
     }
-    // The status may have recorded a change of the spec that the ledger did not get.
-    var noted = Labels.annotation(stored.get(), ObjectAnnotations.MODEL_BUDGET);
     return stored
-        .filter(_ -> observed.specChanged() || !(noted.isEmpty() || noted.equals(budget(models))))
-        .map(secret -> new AgentAction.LimitModelKey(account, models, secret));
-  }
-
-  /** The value of {@link ObjectAnnotations#MODEL_BUDGET}. */
-  public static String budget(AgentModels models) {
-    return Objects.toString(models.dailyBudgetSatoshis(), "0");
+        .filter(_ -> observed.specChanged())
+        .map(_ -> new AgentAction.LimitModelKey(account, models));
   }
 
   /** The objects that a new key changes: its Secret, and the Deployments that read it. */
@@ -71,10 +66,6 @@ public final class ModelKeyActions {
     var value = Base64.getEncoder().encodeToString(key.getBytes(StandardCharsets.US_ASCII));
     var secret = action.placeholder().edit().addToData(ModelAccess.KEY, value).build();
     secret.getMetadata().getAnnotations().put(ObjectAnnotations.MODEL_KEY, Long.toString(id));
-    secret
-        .getMetadata()
-        .getAnnotations()
-        .put(ObjectAnnotations.MODEL_BUDGET, budget(action.models()));
     return withReaders(action, secret);
   }
 

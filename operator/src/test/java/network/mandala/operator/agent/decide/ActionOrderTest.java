@@ -16,7 +16,6 @@ import io.fabric8.kubernetes.api.model.batch.v1.JobStatusBuilder;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import network.mandala.agent.volume.AgentClaim;
@@ -104,14 +103,6 @@ class ActionOrderTest {
             "a model key that an old pod uses",
             withKey("").with(podWithModels()),
             "RecordRelease " + rollout + END),
-        arguments(
-            "a budget that the ledger has",
-            settled(withBudgets(5, "5")),
-            rollout + "ForgetTags Requeue"),
-        arguments(
-            "a budget that only the status has recorded",
-            settled(withBudgets(5, "50")),
-            "LimitModelKey " + rollout + "ForgetTags Requeue"),
         arguments("an idle agent", idle(), CHILDREN + " Sleep WriteStatus ForgetTags Requeue"),
         arguments(
             "pods that fit again, just retried",
@@ -298,17 +289,6 @@ class ActionOrderTest {
 
   private static Secret secret(String name) {
     return new SecretBuilder().withNewMetadata().withName(name).endMetadata().build();
-  }
-
-  private static AnAgent withBudgets(int wanted, String noted) {
-    var agent = withKey("models: {dailyBudgetSatoshis: %d}".formatted(wanted));
-    agent
-        .observed()
-        .secrets()
-        .getFirst()
-        .getMetadata()
-        .setAnnotations(Map.of(ObjectAnnotations.MODEL_BUDGET, noted));
-    return agent;
   }
 
   private static Pod podWithModels() {

@@ -34,15 +34,17 @@ class ReconcilePageTest {
       This page lists every action in that order. Most reconciles need only a few, and one that finds nothing changed writes nothing.
       The operator may stop after any write, and the next reconcile continues from what it observes.
 
+      The *children* are the objects that the operator keeps for an agent: its Deployments, CronJob, Jobs, databases' StatefulSets, claims, Secrets, Services,
+      EndpointSlice, routes, NetworkPolicy, autoscaler, disruption budget, Lease, and the ControllerRevisions that store its releases. An action that *supplies*
+      a child writes nothing to the cluster for it, but hands it to `ApplyChildren`.
+
+      A *rejection* is a failure that a user can fix, such as a full quota. An action with an entry in the last column reports it in the condition `Ready`,
+      and the later actions with an entry are skipped. "The rollout stops" means only that. "The children are not applied" means that `CreateBackupClaim`
+      and `MarkClaimInUse` are skipped too. Any other failure, and every failure of an action without an entry, ends the reconcile, which is retried with backoff.
+
       | Action | What it does, and when | If it is rejected |
       |---|---|---|
       %s
-      ## Failures
-
-      A rejection is a failure that a user can fix, such as a full quota. An action with an entry in the last column reports it in the condition `Ready`,
-      and the later actions with an entry are skipped. "The children are not applied" means that `CreateBackupClaim` and `MarkClaimInUse` are skipped too.
-      Any other failure ends the reconcile, which is then retried with backoff.
-
       ## Deleting an agent
 
       The actions are %s.

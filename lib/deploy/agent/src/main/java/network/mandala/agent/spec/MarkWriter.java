@@ -15,7 +15,7 @@ import network.mandala.crds.metadata.ResourceAnnotations;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Spells the annotations from which {@link FieldOrigins} is derived. Every release reads them, also
+ * Spells the annotations from which {@link FieldOrigins} is derived. Earlier versions read them
  * after a rollback, so their formats cannot change. Pure.
  */
 public final class MarkWriter {

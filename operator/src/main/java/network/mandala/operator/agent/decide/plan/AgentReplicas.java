@@ -58,7 +58,7 @@ public final class AgentReplicas {
     // An autoscaler does not scale up from zero.
     int count = isAutoscaled ? observed.spec().scaling().min() : fixed(observed, content);
     var live = observed.deployment();
-    // After a suspension its databases come first.
+    // After a suspension its databases come first. They are not checked while pods run.
     boolean mayStart =
         (live == null || Deployments.replicas(live) == 0)
             && AgentDatabases.areReadyFor(observed.databases(), content);
