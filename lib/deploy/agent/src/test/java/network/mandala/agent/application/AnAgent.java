@@ -8,6 +8,7 @@ import network.mandala.crds.agent.ServedVersion;
 import network.mandala.crds.metadata.ResourceAnnotations;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.http.Json;
+import org.jspecify.annotations.Nullable;
 
 /** Builds an Agent of the project demo. */
 final class AnAgent {
@@ -45,7 +46,7 @@ final class AnAgent {
   }
 
   /** Call it for the oldest release first. The last one serves. */
-  AnAgent released(String release, String commit) {
+  AnAgent released(String release, @Nullable String commit) {
     json.withArray("/status/releases").insertObject(0).put("id", release).put("commit", commit);
     return serving(release);
   }

@@ -69,7 +69,7 @@ public final class Destination {
     try {
       return Address.parse(text);
     } catch (IllegalArgumentException e) {
-      throw new InvalidChainData(e.getMessage());
+      throw new InvalidChainData(String.valueOf(e.getMessage()));
     }
   }
 
