@@ -70,6 +70,7 @@ class ArchitectureTest {
               "java.io",
               "java.lang..",
               "java.math",
+              "java.nio",
               "java.nio.charset",
               "java.time..",
               "java.util..");
