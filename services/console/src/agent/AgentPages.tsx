@@ -1,4 +1,5 @@
 import { useLocation } from 'preact-iso';
+import { withoutCommands } from '../advice';
 import { now } from '../api/query';
 import type { Agent } from '../api/schema';
 import { ApplicationPicture } from '../application/ApplicationPicture';
@@ -20,7 +21,6 @@ import { DataTab } from './DataTab';
 import { health } from './health';
 import { LogsTab } from './LogsTab';
 import { OverviewTab } from './OverviewTab';
-import { withoutCommands } from './problems';
 import { BUILD_STEPS, buildStep, headline } from './progress';
 import { withReleaseNames } from './releases';
 import { ReleasesTab } from './ReleasesTab';

@@ -1,10 +1,10 @@
+import { withoutCommands } from '../advice';
 import type { Agent } from '../api/schema';
 import { engineName } from '../database/engines';
 import { dateTime, printable } from '../format';
 import { Panel } from '../ui/Panel';
 import { Status, type Tone } from '../ui/Status';
 import { Table } from '../ui/Table';
-import { withoutCommands } from './problems';
 
 const TONES: Record<string, Tone> = { Scheduled: 'ok', Overdue: 'bad' };
 

@@ -1,4 +1,5 @@
 import { useLocation } from 'preact-iso';
+import { withoutCommands } from '../advice';
 import { useAction } from '../api/action';
 import type { Members, OperationName } from '../api/client';
 import type { Agent } from '../api/schema';
@@ -10,7 +11,7 @@ import { DialogButton } from '../ui/Dialog';
 import { Button } from '../ui/Form';
 import { Advice, Notice, type Tone } from '../ui/Status';
 import { cause, health, lastGoodRelease } from './health';
-import { explanation, isAboutData, type Problem, stillServing, valuesOf, withoutCommands } from './problems';
+import { explanation, isAboutData, type Problem, stillServing, valuesOf } from './problems';
 import { withReleaseNames } from './releases';
 import { RollbackButton } from './ReleasesTab';
 import { outlastsDeploys } from './settings';

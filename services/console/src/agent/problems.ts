@@ -1,27 +1,10 @@
-/** The server's problems in the words of a page, which has buttons where a terminal has commands. */
-import { withPlaces } from '../advice';
+/** What a page says of an agent's problem, beside the button of its remedy. */
+import { withoutCommands } from '../advice';
 import type { Result } from '../api/client';
 import type { Agent } from '../api/schema';
 import { printable, withLocalTimes } from '../format';
 
 export type Problem = Result<'agent.problems'>[number];
-
-const FOR_A_TERMINAL = /(^|[ '`])mandala [a-z]|\bwith --[a-z]/;
-
-const withoutSentences = (text: string, isDropped: (sentence: string) => boolean) =>
-  text
-    .split(/(?<=\.) /)
-    .filter((sentence) => !isDropped(sentence))
-    .join(' ');
-
-/** Hints go whole. Elsewhere the advice stays if its command can be cut out. A log after the first line stays whole. */
-export const withoutCommands = (message: string): string =>
-  message.replace(/^.*/, (words) =>
-    withoutSentences(
-      words.replace(/(: see|, or| with| through) 'mandala [^']*'/g, ''),
-      (sentence) => sentence.startsWith('Hint: ') || FOR_A_TERMINAL.test(sentence),
-    ),
-  );
 
 /** The settings of volumes and databases are on the Data tab. */
 export const isAboutData = ({ status }: Agent, { reason }: Problem): boolean =>
@@ -38,8 +21,8 @@ export function stillServing(ready: string, { message, log }: Problem): string |
 /** What has happened, without commands or the advice to set a field that the remedy sets. */
 export function explanation({ message = '', remedy }: Problem): string {
   const fields = Object.keys(valuesOf(remedy));
-  const words = withoutSentences(withoutCommands(message), (sentence) => fields.some((field) => sentence.includes(field)));
-  return withLocalTimes(printable(withPlaces(words)));
+  const sentences = message.split(/(?<=\.) /).filter((sentence) => !fields.some((field) => sentence.includes(field)));
+  return withLocalTimes(printable(withoutCommands(sentences.join(' '))));
 }
 
 /** The settings that a remedy changes, by path. */

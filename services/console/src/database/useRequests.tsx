@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { withoutCommands } from '../agent/problems';
+import { withoutCommands } from '../advice';
 import type { Result } from '../api/client';
 import { printable } from '../format';
 import { Notice } from '../ui/Status';

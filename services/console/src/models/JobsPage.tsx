@@ -1,6 +1,6 @@
 import { useSignal } from '@preact/signals';
+import { withoutCommands } from '../advice';
 import { health } from '../agent/health';
-import { withoutCommands } from '../agent/problems';
 import type { Job } from '../api/schema';
 import { dateTime, printable, satoshis, shellWord } from '../format';
 import { useOperation, useProject } from '../project/context';

@@ -1,3 +1,4 @@
+import { withoutCommands } from '../advice';
 import { AccessPage } from '../access/AccessPage';
 import { AgentPages } from '../agent/AgentPages';
 import { request } from '../api/client';
@@ -7,7 +8,6 @@ import { BillingPage } from '../billing/BillingPage';
 import { TopUpButton } from '../billing/TopUp';
 import { DeployPage } from '../deploy/DeployPage';
 import { cause } from '../agent/health';
-import { withoutCommands } from '../agent/problems';
 import { duration, printable, satoshis } from '../format';
 import { JobsPage } from '../models/JobsPage';
 import { ModelsPage } from '../models/ModelsPage';

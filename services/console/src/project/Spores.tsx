@@ -1,5 +1,5 @@
+import { withoutCommands } from '../advice';
 import { health } from '../agent/health';
-import { withoutCommands } from '../agent/problems';
 import type { Spore } from '../api/schema';
 import { printable, webAddress } from '../format';
 import { DialogButton } from '../ui/Dialog';

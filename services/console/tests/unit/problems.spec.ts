@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { explanation, isAboutData, stillServing, withoutCommands } from '../../src/agent/problems';
+import { explanation, isAboutData, stillServing } from '../../src/agent/problems';
 import { memoryLimitBytes } from '../../src/agent/summary';
 import type { Agent } from '../../src/api/schema';
 
@@ -8,22 +8,6 @@ test('a button takes the place of the advice to set its field', () => {
   const remedy = { arguments: { values: { 'resources.memoryLimit': '1Gi' } } as never };
   expect(explanation({ crashes: 1, message, remedy })).toBe('It used more than 512Mi of memory.');
   expect(explanation({ crashes: 1, message, remedy: {} })).toContain('Raise the memory limit under Settings, Size, or reduce');
-});
-
-test('a problem keeps its advice without the commands, and a hint goes whole', () => {
-  const message = "It is full. Delete a backup with 'mandala database delete-backup web', or make room with 'mandala agent set web'.";
-  expect(explanation({ crashes: 0, message })).toBe('It is full. Delete a backup, or make room.');
-  expect(withoutCommands("It is full. Hint: Do so with 'mandala agent set' or here. It waits.")).toBe('It is full. It waits.');
-});
-
-test("a status loses its commands, but a program's log does not", () => {
-  const messages = [
-    "It resumes when the limit is raised: see 'mandala project limit demo'.",
-    "Nothing runs. 'mandala project get demo' shows why.",
-    'It may be slow. If it needs more: mandala agent set web healthCheck.startupSeconds=SECONDS. If it is no server, push with --no-port.',
-    'Its last lines were:\nFailed. Start it with --force.',
-  ];
-  expect(messages.map(withoutCommands)).toEqual(['It resumes when the limit is raised.', 'Nothing runs.', 'It may be slow.', messages[3]]);
 });
 
 test('a failure says once that an earlier release serves', () => {
