@@ -48,7 +48,7 @@ public record Inspector(Function<PodCommand, ExecSession> exec, UnusedDatabases 
       unchecked.addAll(result.unchecked());
       if (starting.equals(Optional.of(pod))) {
         StartingPort.finding(
-                name, pod.getSpec().getContainers().getFirst(), result.scan().sockets())
+                agent, pod.getSpec().getContainers().getFirst(), result.scan().sockets())
             // One that has been restarted is more likely to crash than to be slow.
             .filter(found -> !found.kind().equals(Finding.STARTING) || !wasRestarted(pod))
             .ifPresent(findings::add);

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import network.mandala.crds.agent.Agent;
 import network.mandala.tenant.api.view.Inspection.Finding;
 
 /** Tells a program that is slow to start from one that listens on another port. Pure. */
@@ -24,7 +25,7 @@ final class StartingPort {
    *
    * @param container has not passed its startup probe
    */
-  static Optional<Finding> finding(String agent, Container container, Sockets sockets) {
+  static Optional<Finding> finding(Agent agent, Container container, Sockets sockets) {
     return Optional.ofNullable(container.getStartupProbe())
         .filter(_ -> sockets.isKnown())
         .flatMap(StartingPort::port)
@@ -40,7 +41,7 @@ final class StartingPort {
               var others = others(sockets);
               return others.isEmpty()
                   ? starting(agent, port, container.getStartupProbe())
-                  : elsewhere(agent, port, others, container);
+                  : elsewhere(agent.getMetadata().getName(), port, others, container);
             });
   }
 
@@ -65,12 +66,23 @@ final class StartingPort {
         .toList();
   }
 
-  private static Finding starting(String agent, int port, Probe probe) {
+  /** Only a health check has a time to start, and domains, a frontend and a price need a port. */
+  private static Finding starting(Agent agent, int port, Probe probe) {
+    var spec = agent.getSpec();
+    var moreTime =
+        spec.healthCheck() == null
+            ? ": mandala agent set %s healthCheck.path=PATH healthCheck.startupSeconds=SECONDS"
+            : ": mandala agent set %s healthCheck.startupSeconds=SECONDS";
+    boolean needsPort =
+        !spec.domains().isEmpty() || spec.frontend() != null || spec.price() != null;
     return new Finding(
         Finding.STARTING,
         String.valueOf(port),
-        "The program has opened no port yet, so it may only be slow to start. If it needs more than %d seconds: mandala agent set %s healthCheck.startupSeconds=SECONDS. If it is no server (a bot, a worker), push with --no-port."
-            .formatted(probe.getFailureThreshold() * probe.getPeriodSeconds(), agent));
+        "The program has opened no port yet, so it may only be slow to start. If it needs more than %d seconds%s.%s"
+            .formatted(
+                probe.getFailureThreshold() * probe.getPeriodSeconds(),
+                moreTime.formatted(agent.getMetadata().getName()),
+                needsPort ? "" : " If it is no server (a bot, a worker), push with --no-port."));
   }
 
   private static Finding onLoopback(int port) {

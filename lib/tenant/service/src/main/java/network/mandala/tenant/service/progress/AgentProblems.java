@@ -40,9 +40,7 @@ public final class AgentProblems {
         .forEach(problem -> byReason.putIfAbsent(problem.reason(), problem));
     var problems = byReason.values();
     // Otherwise the agent is suspended, or is rolling out what may be the remedy.
-    boolean isSettled =
-        !problems.isEmpty()
-            || StatusConditions.isTrue(agent.getStatus().conditions(), AgentCondition.READY.word());
+    boolean isSettled = !problems.isEmpty() || isReady(agent);
     return Stream.concat(
             betweenCrashes(agent).stream()
                 .filter(_ -> isSettled)
@@ -93,6 +91,8 @@ public final class AgentProblems {
     }
     var reason =
         crashes.getFirst().ranOutOfMemory() ? AgentReason.OUT_OF_MEMORY : AgentReason.CRASH_LOOPING;
+    // Until the agent is ready, the spec's limit may not be the one that ended the serving release.
+    boolean isLimitUnknown = reason == AgentReason.OUT_OF_MEMORY && !isReady(agent);
     return Optional.of(
         new AgentProblem(
             agent.getMetadata().getName(),
@@ -101,6 +101,10 @@ public final class AgentProblems {
             null,
             crashes.getLast().at(),
             crashes.size(),
-            new Remedies(agent).of(reason)));
+            isLimitUnknown ? new Remedies(agent).showSettings() : new Remedies(agent).of(reason)));
+  }
+
+  private static boolean isReady(Agent agent) {
+    return StatusConditions.isTrue(agent.getStatus().conditions(), AgentCondition.READY.word());
   }
 }

@@ -157,7 +157,7 @@ record Remedies(Agent agent) {
     return forAgent(Remedy.SHOW_LOGS, "Show logs", "log.read");
   }
 
-  private Remedy showSettings() {
+  Remedy showSettings() {
     return forAgent(Remedy.SHOW_SETTINGS, "Show settings", "agent.settings");
   }
 

@@ -93,6 +93,25 @@ class InspectorTest {
     assertThat(inspection.toString()).doesNotContain("--delete-data");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ''                       | healthCheck.path=PATH healthCheck.startupSeconds | true
+          healthCheck: {path: /up} | shop healthCheck.startupSeconds                  | true
+          scaling: {sleep: {}}     | startupSeconds                                   | true
+          domains: [a.test]        | startupSeconds                                   | false
+          frontend: {image: a}     | startupSeconds                                   | false
+          price: {}                | startupSeconds                                   | false
+          """)
+  void aSlowStartGetsOnlyAdviceThatItsAgentCanTake(String spec, String words, boolean mayLosePort) {
+    var inspection = inspect(agent(spec, ""), HEADING + "end ;", pod("a", STARTING));
+
+    assertFinds(inspection, Finding.STARTING, words);
+    assertThat(inspection.toString().contains("--no-port")).isEqualTo(mayLosePort);
+  }
+
   @Test
   void anImageWithAVolumeIsToldToAddFoldersAndKeepThoseThatItHas() {
     var inspection =

@@ -2,9 +2,11 @@ package network.mandala.tenant.service.progress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.core.type.TypeReference;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.http.Json;
@@ -12,12 +14,14 @@ import network.mandala.kubernetes.tenant.ConditionMessage;
 import network.mandala.tenant.api.Catalog;
 import network.mandala.tenant.api.view.AgentProblem;
 import network.mandala.tenant.api.view.Remedy;
+import network.mandala.tenant.service.settings.SettingChange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class AgentProblemsTest {
 
+  private static final TypeReference<Map<String, String>> TEXTS = new TypeReference<>() {};
   private static final String CRASH =
       "{at: '2026-03-01T11:59:00Z', pod: p, release: r, reason: Exited, exitCode: 7}";
 
@@ -237,6 +241,36 @@ class AgentProblemsTest {
     agent.getMetadata().setGeneration(2L);
 
     assertThat(AgentProblems.of(agent)).isEmpty();
+  }
+
+  @Test
+  void aRemedyThatIsAppliedAgainChangesNothing() {
+    var remedy = problems("", "", failed("Ready", "OutOfMemory", "")).getFirst().remedy();
+    var values = Json.PLAIN.convertValue(remedy.arguments().get("values"), TEXTS);
+
+    var first = SettingChange.of(agent("", ""), values, Map.of(), Set.of());
+    var mended = agent("resources: " + first.after().spec().get("resources"), "");
+    var second = SettingChange.of(mended, values, Map.of(), Set.of());
+
+    assertThat(first.paths()).containsExactly("resources.memoryLimit");
+    assertThat(second.paths()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "True, Running, Raise memory to 1 GiB",
+    "Unknown, RollingOut, Show settings",
+    "False, Unschedulable, Show settings"
+  })
+  void memoryIsNotRaisedAgainForTheCrashesOfAReleaseThatIsBeingReplaced(
+      String status, String reason, String label) {
+    var crash = CRASH.replace("Exited", "OutOfMemory");
+    var ready = "{type: Ready, status: '%s', reason: %s, message: So.}".formatted(status, reason);
+
+    assertThat(problems("", crash, ready, failed("DomainsReady", "DomainUnverified", "So.")))
+        .filteredOn(problem -> problem.crashes() > 0)
+        .extracting(problem -> problem.remedy().label())
+        .containsExactly(label);
   }
 
   @Test

@@ -30,6 +30,8 @@ class SettingChangeTest {
           {scaling: {replicas: 2}} | scaling.sleep={} | {scaling: {replicas: null, sleep: {}}}
           {scaling: {replicas: 0}} | scaling.sleep={} | {scaling: {sleep: {}}}
           {scaling: {sleep: {}}} | scaling.replicas=2 | {scaling: {replicas: 2}}
+          {scaling: {sleep: {}}, healthCheck: {path: /up}} | ports=[] | {ports: [], healthCheck: null, scaling: {sleep: null}}
+          {} | healthCheck.path=/up healthCheck.startupSeconds=600 | {healthCheck: {path: /up, startupSeconds: 600}}
           {} | scaling.min=3 | {scaling: {min: 3, max: 3}}
           {resources: {memoryLimit: 512Mi}} | resources.memory=1Gi | {resources: {memory: 1Gi, memoryLimit: 1Gi}}
           {resources: {memoryLimit: 2Gi}} | resources.memory=1Gi | {resources: {memory: 1Gi}}
