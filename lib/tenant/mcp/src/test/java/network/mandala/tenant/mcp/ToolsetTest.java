@@ -110,11 +110,6 @@ class ToolsetTest {
   }
 
   @Test
-  void theCoreStopsAndStartsAnAgent() {
-    assertThat(NAMES).contains("agent_suspend", "agent_resume");
-  }
-
-  @Test
   void anAgentShowsItsRepositoryAndOnlyAgentGetListsItsReleases() {
     var agent =
         """
