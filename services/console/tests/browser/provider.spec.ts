@@ -53,3 +53,15 @@ test('only the provider sees the installation, and credits, limits and blocks a 
   await tenant.page.goto(neighbor.path);
   await expect(tenant.status).toHaveText('Running', { timeout: BUILD_MS });
 });
+
+// The test cluster schedules no backups, so the overview is given a schedule, and the bridge refuses. ProviderConsoleIT starts one.
+test('the button for a backup asks the bridge, and shows its answer', async ({ provider }) => {
+  const { page } = provider;
+  await page.goto('/provider');
+  const answer = await page.waitForResponse('**/v2/provider/overview');
+  const json = { ...((await answer.json()) as object), backup: { schedule: '0 3 * * *', requested: false, running: false } };
+  await page.route(answer.url(), (route) => route.fulfill({ json }));
+  await page.reload();
+  await provider.click('Back up now', 'Back up now');
+  await provider.sees('No backups are scheduled');
+});
