@@ -21,7 +21,7 @@
 url: {{ include "mandala.bridge.url" . | quote }}
 providerKeys: {{ toJson (.Values.bridge.providerKeys | default list) }}
 refusedKeys: {{ toJson (.Values.bridge.refusedKeys | default list) }}
-{{- $postpaid := ternary .Values.network.policy.postpaidProject "" (not (empty .Values.network.enabled)) }}
+{{- $postpaid := and .Values.network.enabled (dig "policy" "postpaidProject" "" .Values.network) }}
 ownProjects: {{ append (.Values.inference.sharedProjects | default list) $postpaid | compact | toJson }}
 calls:
   shareBasisPoints: {{ int (dig "shareBasisPoints" 1000 (.Values.bridge.calls | default dict)) }}
