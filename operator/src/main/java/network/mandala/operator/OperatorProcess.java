@@ -19,19 +19,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.Agent;
 import network.mandala.http.HttpClients;
 import network.mandala.kubernetes.StoreRecords;
-import network.mandala.kubernetes.certificate.InstallationCertificates;
-import network.mandala.kubernetes.provider.ConsoleExchange;
 import network.mandala.operator.admission.AdmissionWebhook;
 import network.mandala.operator.agent.AgentController;
-import network.mandala.operator.build.BuildLimits;
 import network.mandala.operator.canary.Canary;
 import network.mandala.operator.capacity.DiskWatch;
 import network.mandala.operator.certificate.Certificates;
@@ -43,7 +38,6 @@ import network.mandala.operator.funding.LedgerClient;
 import network.mandala.operator.image.InstallationRegistry;
 import network.mandala.operator.job.JobController;
 import network.mandala.operator.project.ProjectController;
-import network.mandala.operator.provider.RequestedBackups;
 import network.mandala.operator.reconcile.Background;
 import network.mandala.operator.reconcile.Children;
 import network.mandala.operator.reconcile.Controllers;
@@ -53,30 +47,20 @@ import network.mandala.operator.reconcile.InstalledCrds;
 import network.mandala.operator.reconcile.NetworkWait;
 import network.mandala.operator.reconcile.Platform;
 import network.mandala.operator.registry.GarbageCollection;
-import network.mandala.operator.registry.ModelPrune;
 import network.mandala.operator.registry.ProjectDirectory;
 import network.mandala.operator.registry.PushRule;
 import network.mandala.operator.registry.RegistryCleaner;
-import network.mandala.operator.registry.RegistryEviction;
 import network.mandala.operator.registry.RegistryGrants;
 import network.mandala.operator.registry.RegistryQuota;
-import network.mandala.operator.registry.RegistryRecord;
 import network.mandala.operator.registry.RegistrySizes;
-import network.mandala.operator.registry.RegistrySweep;
 import network.mandala.operator.registry.TokenEndpoint;
 import network.mandala.operator.registry.TokenKey;
 import network.mandala.operator.registry.Usage;
 import network.mandala.operator.runner.RunnerController;
 import network.mandala.operator.spore.SporeController;
-import network.mandala.operator.telemetry.BackupMetrics;
-import network.mandala.operator.telemetry.CertificateMetrics;
-import network.mandala.operator.telemetry.GarbageCollectionMetrics;
 import network.mandala.operator.telemetry.ReconcileMetrics;
 import network.mandala.operator.telemetry.StaleResources;
-import network.mandala.operator.telemetry.VolumeCapacities;
-import network.mandala.operator.usage.NodeMeter;
 import network.mandala.runtime.HealthServer;
-import network.mandala.runtime.PeriodicTasks;
 import network.mandala.runtime.Running;
 import network.mandala.runtime.http.HttpServer;
 import network.mandala.runtime.http.HttpSettings;
@@ -94,7 +78,6 @@ public final class OperatorProcess implements Running {
   private static final Duration CRD_CHECK = Duration.ofMillis(20);
   private static final String WAITING_FOR_CACHES = "waiting for caches to sync";
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
-  private static final Duration STALE_SAMPLE = Duration.ofSeconds(10);
 
   private final OperatorConfig config;
   private final KubernetesClient client;
@@ -242,7 +225,9 @@ public final class OperatorProcess implements Running {
         new ReconcilerThreads(config.reconcile().threads(), this::findAgent, fence::runWhenOpen);
 
     var cleaner = createCleaner(grants);
-    var sizes = new RegistrySizes(cleaner, repository -> isSwept(repository, projects), clock);
+    var tasks = new BackgroundTasks(config, client, clock, metrics, lifecycle, fence, () -> ready);
+    var sizes =
+        new RegistrySizes(cleaner, repository -> tasks.isSwept(repository, projects), clock);
     disk =
         new DiskWatch(
             client,
@@ -277,11 +262,11 @@ public final class OperatorProcess implements Running {
     var usage = registerWorkloads(context, lifecycle.closeOnShutdown(certificates), threads);
     projects.followAgents(operator);
     agents = Controllers.sourcesOf(operator, Agent.class).getControllerEventSource();
-    var registryRecord = scheduleRegistryRecord(cleaner);
-    scheduleBackgroundTasks(context, canary, usage, registryRecord);
-    scheduleRegistryTasks(cleaner, quota, usage, collection, projects, registryRecord);
-    scheduleBackupMetrics();
-    scheduleProviderTasks();
+    var registryRecord = tasks.scheduleRegistryRecord(cleaner);
+    tasks.scheduleUpkeep(context, canary, usage, registryRecord);
+    tasks.scheduleRegistryTasks(cleaner, quota, disk, usage, collection, projects, registryRecord);
+    tasks.scheduleBackupMetrics();
+    tasks.scheduleProviderTasks();
 
     // Every replica serves this too. It stops before the caches that it reads.
     if (config.webhook().enabled()) {
@@ -401,132 +386,6 @@ public final class OperatorProcess implements Running {
     lifecycle.onShutdown(() -> threads.finish(fence.isOpen() ? STOP_TIMEOUT : Duration.ZERO));
     lifecycle.closeOnShutdown(jobs);
     return usage;
-  }
-
-  private RegistryRecord scheduleRegistryRecord(RegistryCleaner cleaner) {
-    var leading = new AtomicBoolean();
-    lifecycle.onLeading(() -> leading.set(true));
-    var records = new StoreRecords(client, config.leaderElection().namespace());
-    var record =
-        new RegistryRecord(cleaner, records, () -> leading.get() && fence.isOpen(), metrics, clock);
-    lifecycle.onShutdown(
-        new PeriodicTasks().every(Duration.ZERO, RegistryRecord.INTERVAL, "registry-record", record)
-            ::cancel);
-    return record;
-  }
-
-  private void scheduleBackgroundTasks(
-      ControllerContext context, Canary canary, Usage usage, RegistryRecord record) {
-    var tasks = new PeriodicTasks().every(STALE_SAMPLE, "stale-sampler", context.stale()::sample);
-    lifecycle.onShutdown(tasks::cancel);
-    var pause = context.platform().deletionPause();
-    var times = StoreRecords.clock(client, config.leaderElection().namespace());
-    lifecycle.onLeading(
-        () -> tasks.every(DeletionPause.INTERVAL, "clock-record", () -> pause.recordTime(times)));
-    var registry = config.registry();
-    if (!registry.sweepInterval().isZero()) {
-
-      var sweep =
-          new RegistrySweep(
-              context.cleaner(),
-              usage,
-              registry.keepUnneeded(),
-              sharedCache(),
-              () -> ready && !record.isLost() && !pause.isOn(),
-              clock);
-      lifecycle.onLeading(
-          () -> tasks.every(registry.sweepInterval(), "registry-sweep", fenced(sweep)));
-    }
-    if (config.canary().enabled()) {
-      lifecycle.closeOnShutdown(canary);
-      lifecycle.onLeading(canary::start);
-    }
-  }
-
-  /** For a task that deletes from the registry, which the fence cannot intercept. */
-  private Runnable fenced(Runnable task) {
-    return () -> fence.runWhenOpen(task);
-  }
-
-  private boolean isSwept(String repository, ProjectController projects) {
-    return !config.registry().sweepInterval().isZero()
-        && !sharedCache().contains(repository)
-        && projects.find(repository.split("/", 2)[0]).isPresent();
-  }
-
-  private Set<String> sharedCache() {
-    return BuildLimits.of(config).sharedCache().map(Set::of).orElse(Set.of());
-  }
-
-  /** On every replica, because each issues tokens. */
-  private void scheduleRegistryTasks(
-      RegistryCleaner cleaner,
-      RegistryQuota quota,
-      Usage usage,
-      GarbageCollection collection,
-      ProjectController projects,
-      RegistryRecord record) {
-    var sweeping = new AtomicBoolean();
-    lifecycle.onLeading(() -> sweeping.set(!config.registry().sweepInterval().isZero()));
-    var eviction =
-        new RegistryEviction(
-            cleaner,
-            quota,
-            usage,
-            sharedCache(),
-            () -> ready && sweeping.get() && fence.isOpen() && !record.isLost(),
-            clock);
-    var prune =
-        new ModelPrune(
-            client,
-            cleaner,
-            quota.sizes(),
-            usage,
-            () -> ready && !record.isLost() ? projects.all() : Stream.empty(),
-            clock);
-    var tasks =
-        new PeriodicTasks()
-            .every(DiskWatch.INTERVAL, "disk-room", disk)
-            .every(RegistrySizes.INTERVAL, "registry-sizes", quota.sizes(), eviction)
-            .every(
-                Duration.ZERO,
-                GarbageCollection.INTERVAL,
-                "registry-gc",
-                () -> collection.run(() -> record.isLost() || cleaner.isEmpty()));
-    lifecycle.onLeading(() -> tasks.every(ModelPrune.INTERVAL, "registry-prune", fenced(prune)));
-    lifecycle.onShutdown(tasks::cancel);
-  }
-
-  private void scheduleProviderTasks() throws IOException {
-    var namespace = config.leaderElection().namespace();
-    var tasks = new PeriodicTasks(KubernetesClientException.class::isInstance);
-    var backups = new RequestedBackups(client, namespace, clock);
-    lifecycle.onLeading(() -> tasks.every(RequestedBackups.INTERVAL, "requested-backups", backups));
-    if (config.prometheus().server().url() != null) {
-      var meter = new NodeMeter(new ConsoleExchange(client, namespace), config.prometheus(), clock);
-      lifecycle.closeOnShutdown(meter);
-      lifecycle.onLeading(
-          () -> tasks.every(Duration.ZERO, NodeMeter.INTERVAL, "node-usage", meter));
-    }
-    lifecycle.onShutdown(tasks::cancel);
-  }
-
-  private void scheduleBackupMetrics() {
-    var backups = new BackupMetrics(client, config.leaderElection().namespace(), metrics);
-    var collections = new GarbageCollectionMetrics(client, config.registry().namespace(), metrics);
-    var volumes = new VolumeCapacities(client, config.leaderElection().namespace(), metrics);
-    var certificates =
-        new CertificateMetrics(
-            new InstallationCertificates(client, config.leaderElection().namespace()),
-            clock,
-            metrics);
-
-    lifecycle.onShutdown(
-        new PeriodicTasks()
-                .every(BackupMetrics.INTERVAL, "backup-metrics", backups, collections, volumes)
-                .every(
-                    Duration.ZERO, CertificateMetrics.INTERVAL, "certificate-metrics", certificates)
-            ::cancel);
   }
 
   /** The port of health and metrics. */
