@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.Stream;
 import network.mandala.crds.condition.Actor;
 import network.mandala.crds.condition.ConditionReason;
 import network.mandala.crds.condition.StatusConditions;
@@ -38,16 +39,22 @@ record GpuTurns(List<Member> members) {
   /** A pod ends, and the scheduler retries the waiting one, within this time. */
   private static final Duration HANDOVER = Duration.ofSeconds(20);
 
-  /** A pod that is pending for longer may fit on no node, so only calls get it further turns. */
-  private static final Duration MAX_PENDING = Duration.ofHours(1);
+  /** After a missed turn, only a call that comes this much later gets a pod another one. */
+  private static final Duration RETRY = Duration.ofMinutes(10);
 
   /**
    * @param runner has a sleep status
    * @param lastUse the epoch if none was reported
    * @param pods those that hold GPUs, also terminating ones
+   * @param unscheduled its pods that have no node
    * @param nodeSelector that of its project
    */
-  record Member(Runner runner, Instant lastUse, List<Pod> pods, Map<String, String> nodeSelector) {
+  record Member(
+      Runner runner,
+      Instant lastUse,
+      List<Pod> pods,
+      List<Pod> unscheduled,
+      Map<String, String> nodeSelector) {
     private SleepPhase phase() {
       return runner.getStatus().sleep().phase();
     }
@@ -69,9 +76,19 @@ record GpuTurns(List<Member> members) {
       return runner.getMetadata().getNamespace().equals(other.getMetadata().getNamespace());
     }
 
-    private boolean isStuck(Instant now) {
-      var limit = now.minus(MAX_PENDING);
-      return phase() == SleepPhase.PENDING && since().isBefore(limit) && lastUse.isBefore(limit);
+    /** Its phase may be newer, because it changes with the scheduler's message. */
+    private Instant pendingSince() {
+      return unscheduled.stream()
+          .map(GpuTurns::createdAt)
+          .min(Comparator.naturalOrder())
+          .orElseGet(this::since);
+    }
+
+    /** Its pod may have ended just now, and a quota counts an ended pod for a moment. */
+    private boolean mayCountInQuota(Instant now) {
+      long timeout = Formats.duration(runner.getSpec().limits().timeout()).toSeconds();
+      var drained = since().plusSeconds(Math.min(timeout, RunnerSettings.MAX_DRAIN_SECONDS));
+      return !phase().wantsPods() && now.isBefore(drained.plus(HANDOVER));
     }
 
     /** A pod on a lost node stays past its deadline, and must not hold up the others. */
@@ -85,7 +102,8 @@ record GpuTurns(List<Member> members) {
   /**
    * Whether the runner must wait before it creates a pod: until its own pods have ended, so that it
    * cannot overtake the runner for which it fell asleep, and until the quota has room for it and
-   * for those of its project that came first.
+   * for those of its project that came first. If the quota has refused its pod, it says so until
+   * another runner of the project has GPUs.
    */
   boolean mustQueue(Runner runner, List<ResourceQuota> quotas, Instant now) {
     var self = members.stream().filter(member -> member.is(runner)).findAny();
@@ -100,7 +118,9 @@ record GpuTurns(List<Member> members) {
                 it -> it.phase() == SleepPhase.QUEUED ? it.since().isBefore(since) : awaitsPod(it))
             .mapToInt(it -> it.resources().gpu())
             .sum();
-    return (ahead > 0 || others.stream().anyMatch(it -> it.holdsGpus(now)))
+    boolean wasRefused = self.filter(it -> it.phase() == SleepPhase.STARTING).isPresent();
+    boolean isHandover = ahead > 0 || others.stream().anyMatch(it -> it.mayCountInQuota(now));
+    return ((isHandover && !wasRefused) || others.stream().anyMatch(it -> it.holdsGpus(now)))
         && ahead + runner.getSpec().resources().gpu() > freeQuota(runner, quotas, used -> used);
   }
 
@@ -131,9 +151,12 @@ record GpuTurns(List<Member> members) {
   }
 
   /** Whether another member has GPUs that this runner's pending pod could use. */
-  boolean offersNodeTo(Runner runner) {
+  boolean offersNodeTo(Runner runner, Instant now) {
     return members.stream()
         .filter(waiter -> waiter.is(runner))
+        .filter(
+            waiter ->
+                findMissedTurn(waiter).map(it -> now.isBefore(it.plus(HANDOVER))).orElse(true))
         .anyMatch(
             waiter ->
                 members.stream()
@@ -169,7 +192,10 @@ record GpuTurns(List<Member> members) {
   }
 
   private Optional<Member> findYielder(Member waiter, Instant now) {
-    if (!waiter.phase().waitsForGpu() || waiter.isStuck(now)) {
+    if (!waiter.phase().waitsForGpu()
+        || findMissedTurn(waiter)
+            .filter(it -> !waiter.lastUse().isAfter(it.plus(RETRY)))
+            .isPresent()) {
       return Optional.empty();
     }
     var useful =
@@ -183,10 +209,35 @@ record GpuTurns(List<Member> members) {
     return useful.stream().anyMatch(it -> isYielding(it, waiter, now))
         ? Optional.empty()
         : useful.stream()
-            .filter(it -> hasHadTurn(it, waiter, now))
+            .filter(it -> hasHadTurn(it, now))
             .min(
                 Comparator.comparing(Member::lastUse)
                     .thenComparing(it -> it.runner().getMetadata().getUid()));
+  }
+
+  /**
+   * When GPUs that suit a pending pod last became free or went to a younger pod, unless an older
+   * one has got some since. Such a pod may fit on no node. The other members show it: one without
+   * GPUs has given them up by the start of its phase.
+   */
+  private Optional<Instant> findMissedTurn(Member waiter) {
+    if (waiter.phase() != SleepPhase.PENDING) {
+      return Optional.empty();
+    }
+    var since = waiter.pendingSince();
+    var others =
+        members.stream().filter(it -> !it.is(waiter.runner()) && suits(it, waiter)).toList();
+    var freed =
+        others.stream()
+            .filter(it -> it.pods().isEmpty() && it.phase() != SleepPhase.PENDING)
+            .map(Member::since)
+            .filter(since::isBefore);
+    var pods = others.stream().flatMap(it -> it.pods().stream()).toList();
+    var overtaken =
+        pods.stream().filter(pod -> createdAt(pod).isAfter(since)).map(GpuTurns::scheduledAt);
+    return Stream.concat(freed, overtaken)
+        .max(Comparator.naturalOrder())
+        .filter(missed -> pods.stream().noneMatch(pod -> scheduledAt(pod).isAfter(missed)));
   }
 
   /** Whether the waiter could use the holder's GPUs. One that names no GPU memory may have any. */
@@ -208,12 +259,12 @@ record GpuTurns(List<Member> members) {
     return justFellAsleep || (!member.phase().wantsPods() && member.holdsGpus(now));
   }
 
-  private static boolean hasHadTurn(Member holder, Member waiter, Instant now) {
+  private static boolean hasHadTurn(Member holder, Instant now) {
     return !holder.pods().isEmpty()
         && (holder.phase() == SleepPhase.AWAKE
             ? cutsNoCall(holder, now)
             : holder.phase() == SleepPhase.STARTING && isFailing(holder.runner()))
-        && !now.isBefore(holder.since().plus(turn(holder, waiter)));
+        && !now.isBefore(holder.since().plus(turn(holder)));
   }
 
   /** A terminating pod finishes its calls, unless they may take longer than it can drain. */
@@ -234,21 +285,22 @@ record GpuTurns(List<Member> members) {
   }
 
   /** A turn lasts as long as its start took, so that a GPU serves at least half of the time. */
-  private static Duration turn(Member holder, Member waiter) {
-    var pod = holder.pods().getFirst();
-    var created = Instant.parse(pod.getMetadata().getCreationTimestamp());
-    // The scheduler passed over the waiting pod, which thus probably does not fit on that node.
-    if (waiter.phase() == SleepPhase.PENDING && waiter.since().isBefore(created)) {
-      return MAX_TURN;
-    }
-    var scheduled =
-        pod.getStatus().getConditions().stream()
-            .filter(it -> "PodScheduled".equals(it.getType()) && it.getLastTransitionTime() != null)
-            .map(PodCondition::getLastTransitionTime)
-            .map(Instant::parse)
-            .findAny()
-            .orElse(created);
-    long start = Duration.between(scheduled, holder.since()).toSeconds();
+  private static Duration turn(Member holder) {
+    long start =
+        Duration.between(scheduledAt(holder.pods().getFirst()), holder.since()).toSeconds();
     return Duration.ofSeconds(Math.clamp(start, MIN_TURN.toSeconds(), MAX_TURN.toSeconds()));
+  }
+
+  private static Instant createdAt(Pod pod) {
+    return Instant.parse(pod.getMetadata().getCreationTimestamp());
+  }
+
+  private static Instant scheduledAt(Pod pod) {
+    return pod.getStatus().getConditions().stream()
+        .filter(it -> "PodScheduled".equals(it.getType()) && it.getLastTransitionTime() != null)
+        .map(PodCondition::getLastTransitionTime)
+        .map(Instant::parse)
+        .findAny()
+        .orElseGet(() -> createdAt(pod));
   }
 }

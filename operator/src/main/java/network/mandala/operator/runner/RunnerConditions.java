@@ -1,6 +1,7 @@
 package network.mandala.operator.runner;
 
 import io.fabric8.kubernetes.api.model.Condition;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import network.mandala.crds.condition.Actor;
@@ -34,7 +35,8 @@ final class RunnerConditions {
    * @param sleep null unless it may sleep
    * @param fault a failure from applying the plan, or null
    */
-  static List<Condition> of(Observed observed, RunnerPlan plan, SleepStatus sleep, Problem fault) {
+  static List<Condition> of(
+      Observed observed, RunnerPlan plan, SleepStatus sleep, Problem fault, Instant now) {
     return switch (plan) {
       case RunnerPlan.Leave leave -> unmet(observed, leave.why());
       case RunnerPlan.Fetch fetch -> unmet(observed, fault == null ? fetch.progress() : fault);
@@ -52,7 +54,7 @@ final class RunnerConditions {
         }
         var release = RunnerDeployment.releaseOf(run.pods());
         if (sleep != null && sleep.phase() != SleepPhase.AWAKE) {
-          yield notAwake(observed, sleep);
+          yield notAwake(observed, sleep, now);
         }
         if (!observed.servesOnly(release)) {
           yield unmet(observed, RunnerDiagnosis.of(observed, release));
@@ -72,7 +74,7 @@ final class RunnerConditions {
   }
 
   /** Once its release has loaded the model, sleeping and waking leave every condition True. */
-  private static List<Condition> notAwake(Observed observed, SleepStatus sleep) {
+  private static List<Condition> notAwake(Observed observed, SleepStatus sleep, Instant now) {
     if (sleep.phase() == SleepPhase.ASLEEP) {
       return sleep.loaded()
           ? onDemand(
@@ -83,7 +85,7 @@ final class RunnerConditions {
     boolean waitsForTurn =
         sleep.phase() == SleepPhase.QUEUED
             || (sleep.phase() == SleepPhase.PENDING
-                && observed.turns().offersNodeTo(observed.runner()));
+                && observed.turns().offersNodeTo(observed.runner(), now));
     var why =
         waitsForTurn
             ? new Problem(

@@ -122,10 +122,19 @@ final class RunnerEventSources {
   }
 
   List<Pod> podsWithGpusOf(Runner runner) {
-    return podsIn(runner.getMetadata().getNamespace()).stream()
-        .filter(pod -> runner.getMetadata().getName().equals(Labels.label(pod, LabelKeys.RUNNER)))
-        .filter(RunnerEventSources::hasGpu)
+    return podsOf(runner).filter(RunnerEventSources::hasGpu).toList();
+  }
+
+  List<Pod> unscheduledPodsOf(Runner runner) {
+    return podsOf(runner)
+        .filter(pod -> Labels.COMPONENT_RUNNER.equals(Labels.label(pod, LabelKeys.COMPONENT)))
+        .filter(pod -> pod.getSpec() != null && pod.getSpec().getNodeName() == null)
         .toList();
+  }
+
+  private Stream<Pod> podsOf(Runner runner) {
+    return podsIn(runner.getMetadata().getNamespace()).stream()
+        .filter(pod -> runner.getMetadata().getName().equals(Labels.label(pod, LabelKeys.RUNNER)));
   }
 
   /** The runners that request this GPU resource. */

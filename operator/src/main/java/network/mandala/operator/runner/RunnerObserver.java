@@ -91,6 +91,7 @@ final class RunnerObserver {
                         member,
                         sources.activityOf(member).flatMap(Observed::lastUse).orElse(Instant.EPOCH),
                         sources.podsWithGpusOf(member),
+                        sources.unscheduledPodsOf(member),
                         Namespaces.projectOf(member.getMetadata().getNamespace())
                             .flatMap(sources::project)
                             .map(project -> project.getSpec().isolation().nodeSelector())

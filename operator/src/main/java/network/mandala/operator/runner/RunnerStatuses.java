@@ -51,7 +51,7 @@ final class RunnerStatuses {
         Stall.of(RunnerReason.class)
             .merge(
                 before.conditions(),
-                RunnerConditions.of(observed, plan, sleep, fault),
+                RunnerConditions.of(observed, plan, sleep, fault, now),
                 observed.generation(),
                 now),
         sleep);

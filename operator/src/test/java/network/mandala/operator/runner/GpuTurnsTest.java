@@ -17,7 +17,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A runner is written as its name, its phase, and what differs from {@link #USUAL}. */
 class GpuTurnsTest {
-  /** Times are seconds ago. "pod" is when it was created, and "ends" its deadline. */
+  /**
+   * Times are seconds ago. "pod" is when it was created, "placed" when it got a node, and "ends"
+   * its deadline. "waits" is when a pod without a node was created.
+   */
   private static final Map<String, String> USUAL =
       Map.of(
           "project", "demo", "since", "5", "used", "0", "gpu", "1", "memory", "null", "timeout",
@@ -44,27 +47,54 @@ class GpuTurnsTest {
           unless there is none    | a Awake since=900 pod=905 timeout=1h used=21; w Pending              | a
           too few GPUs            | a Awake since=900 pod=905; w Pending gpu=2                           | ''
           too little memory       | a Awake since=900 pod=905 memory=24Gi; w Pending memory=80Gi         | ''
-          it was passed over      | a Awake since=599 pod=605; w Pending since=700                       | ''
-          but does not starve     | a Awake since=600 pod=605; w Pending since=700                       | a
-          it may never fit        | a Awake since=900 pod=905; w Pending since=3601 used=3601            | ''
-          unless it is called     | a Awake since=900 pod=905; w Pending since=3601 used=3600            | a
-          or has just been changed| a Awake since=900 pod=905; w Pending used=3601                       | a
           another project's node  | a Awake since=900 pod=905 project=b; w Pending                       | a
           nodes that it cannot use| a Awake since=900 pod=905 project=b; w Pending nodes=own             | ''
           another project's quota | a Awake since=900 pod=905 project=b; w Queued                        | ''
           the same quota          | a Awake since=900 pod=905; w Queued gpu=2                            | a
           """)
   void oneRunnerYieldsForOneThatWaits(String situation, String runners, String yielders) {
-    var turns = turns(runners);
+    assertThat(yielders(runners)).as(situation).isEqualTo(yielders);
+  }
 
-    assertThat(
-            turns.members().stream()
-                .map(GpuTurns.Member::runner)
-                .filter(runner -> turns.mustYield(runner, quotaOfTwo(0), NOW))
-                .map(runner -> runner.getMetadata().getName())
-                .collect(Collectors.joining(" ")))
-        .as(situation)
-        .isEqualTo(yielders);
+  /** The pod of w has waited for 800 seconds, and b has had its turn all along. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          a slept before w came      | a Asleep since=801                    | since=800          | b
+          a yielded in vain          | a Asleep since=700                    | since=800 used=800 | ''
+          a is about to start again  | a Starting since=1                    | since=800 used=800 | ''
+          a has its GPU back         | a Awake since=690 pod=695             | since=800 used=800 | ''
+          and the phase of w is new  | a Awake since=690 pod=695             | since=5 used=800   | ''
+          an earlier waiter took it  | a Asleep since=20; c Starting pod=801 placed=9 | since=800 | b
+          a is on other nodes        | a Asleep since=700 nodes=own          | since=800 used=800 | b
+          w is called too soon       | a Asleep since=600                    | since=800          | ''
+          w is called ten minutes on | a Asleep since=601                    | since=800          | b
+          which was in vain too      | a Asleep since=700; c Asleep since=60 | since=800          | ''
+          """)
+  void nobodyYieldsForAPodThatLeftAFreeGpuUnused(
+      String situation, String others, String waiter, String yielders) {
+    var runners = "%s; b Awake since=900 pod=905 project=b used=9; w Pending waits=800 %s";
+
+    assertThat(yielders(runners.formatted(others, waiter))).as(situation).isEqualTo(yielders);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"pod=905, true", "pod=19, true", "pod=20, false"})
+  void aPodThatWasPassedOverNoLongerCountsAsWaitingForItsTurn(String holder, boolean waits) {
+    var turns = turns("w Pending waits=800; a Awake " + holder);
+
+    assertThat(turns.offersNodeTo(turns.members().getFirst().runner(), NOW)).isEqualTo(waits);
+  }
+
+  private static String yielders(String runners) {
+    var turns = turns(runners);
+    return turns.members().stream()
+        .map(GpuTurns.Member::runner)
+        .filter(runner -> turns.mustYield(runner, quotaOfTwo(0), NOW))
+        .map(runner -> runner.getMetadata().getName())
+        .collect(Collectors.joining(" "));
   }
 
   @ParameterizedTest
@@ -75,7 +105,12 @@ class GpuTurnsTest {
           there is room            | 1 | tiny Asleep; a Awake pod=9            | false
           there is none            | 0 | tiny Asleep; a Awake pod=9            | true
           nobody could make room   | 0 | tiny Asleep; a Awake pod=9 project=b  | false
-          a sleeper frees nothing  | 0 | tiny Queued; a Asleep                 | false
+          an ended pod still counts| 0 | tiny Queued; a Asleep                 | true
+          also after a long call   | 0 | tiny Queued; a Asleep since=139       | true
+          or if it is called again | 0 | tiny Queued since=9; a Queued         | true
+          a refusal stays visible  | 0 | tiny Starting; a Queued since=6       | false
+          until another has a GPU  | 0 | tiny Starting; a Awake pod=9          | true
+          a sleeper frees nothing  | 0 | tiny Queued; a Asleep since=140       | false
           nor does a refused one   | 1 | tiny Queued; a Starting reason=QuotaExceeded | false
           its own pod still ends   | 1 | tiny Asleep pod=9 ends=-60            | true
           another came first       | 1 | tiny Queued; a Queued since=6         | true
@@ -139,12 +174,19 @@ class GpuTurnsTest {
                 ago(given.get("since")),
                 given.get("reason"));
     var pod =
-        "metadata: {creationTimestamp: %s, deletionTimestamp: %s}\nstatus: {}"
-            .formatted(ago(given.get("pod")), ago(given.get("ends")));
+        """
+        metadata: {creationTimestamp: %s, deletionTimestamp: %s}
+        status: {conditions: [{type: PodScheduled, lastTransitionTime: %s}]}
+        """
+            .formatted(ago(given.get("pod")), ago(given.get("ends")), ago(given.get("placed")));
+    var waiting = "metadata: {creationTimestamp: %s}".formatted(ago(given.get("waits")));
     return new GpuTurns.Member(
         Serialization.unmarshal(runner, Runner.class),
         NOW.minusSeconds(Long.parseLong(given.get("used"))),
         given.containsKey("pod") ? List.of(Serialization.unmarshal(pod, Pod.class)) : List.of(),
+        given.containsKey("waits")
+            ? List.of(Serialization.unmarshal(waiting, Pod.class))
+            : List.of(),
         given.containsKey("nodes") ? Map.of("pool", given.get("nodes")) : Map.of());
   }
 
