@@ -171,7 +171,7 @@ public final class AgentController {
         Duration.ofMinutes(1),
         "log-archive",
         () -> logs.catchUp(eventSources.pods().toList()));
-    repeat(context, ModelKeys.CHECK_INTERVAL, "model-keys", modelKeys::deleteRevoked);
+    repeat(context, ModelKeys.CHECK_INTERVAL, "model-keys", modelKeys::followLedger);
     repeat(context, Duration.ofHours(1), "log-expiry", logs::expire);
     var grants =
         new BuildGrants(context.registry().grants(), settings.registryHost(), settings.build());

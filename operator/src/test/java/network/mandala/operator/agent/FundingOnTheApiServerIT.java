@@ -799,6 +799,11 @@ class FundingOnTheApiServerIT {
     assertThat(modelKey(tenant, "other").limits().dailyBudget()).isEqualTo(sat(50));
     assertThat(podTemplate(tenant, "bot")).isEqualTo(pods);
 
+    // A restore of an older ledger does the same.
+    ledger.apiKeys().limitAgent(key.projectId(), "bot", key.limits());
+
+    awaitBudget(tenant, "bot", 5);
+
     // Without this label, the operator's cache lacks the Secret.
     api.client()
         .secrets()

@@ -16,6 +16,7 @@ import network.mandala.crds.agent.AgentModels;
 import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.kubernetes.FieldManager;
+import network.mandala.ledger.apikey.AgentKey;
 import network.mandala.ledger.apikey.ApiKeys;
 import network.mandala.ledger.apikey.KeyLimits;
 import network.mandala.ledger.database.LedgerUnavailable;
@@ -47,12 +48,14 @@ public record ModelKeys(
 
   void limit(AgentAction.LimitModelKey action, String agent) {
     keys().limitAgent(action.account(), agent, limits(action.models()));
-    var note = Map.of(ObjectAnnotations.MODEL_BUDGET, ModelKeyActions.budgetOf(action.models()));
     action
         .stored()
-        .ifPresent(
-            secret ->
-                new FieldManager(Labels.FIELD_MANAGER).annotate(client.resource(secret), note));
+        .ifPresent(secret -> noteBudget(secret, ModelKeyActions.budgetOf(action.models())));
+  }
+
+  private void noteBudget(Secret secret, String budget) {
+    new FieldManager(Labels.FIELD_MANAGER)
+        .annotate(client.resource(secret), Map.of(ObjectAnnotations.MODEL_BUDGET, budget));
   }
 
   /** A ledger outage does not block the agent's deletion. */
@@ -70,10 +73,11 @@ public record ModelKeys(
   }
 
   /**
-   * Deletes each Secret whose key is revoked, upon which its agent is reconciled and gets a new
-   * one. Asks the ledger once for all agents. Runs on the leader.
+   * Deletes each Secret whose key is revoked, and corrects each noted budget that the ledger does
+   * not have. Its agent is then reconciled, and gets a new key or its budget. Asks the ledger once
+   * for all agents. Runs on the leader.
    */
-  public void deleteRevoked() {
+  public void followLedger() {
     // Before the query: a key is in the ledger before it is in a Secret.
     var secrets = new HashMap<String, List<Secret>>();
     sources
@@ -90,22 +94,41 @@ public record ModelKeys(
             agents ->
                 secrets.forEach(
                     (project, ofProject) ->
-                        ofProject.stream()
-                            .filter(
-                                secret -> isRevoked(secret, agents.getOrDefault(project, Map.of())))
-                            .forEach(this::delete)));
+                        ofProject.forEach(
+                            secret -> follow(secret, agents.getOrDefault(project, Map.of())))));
+  }
+
+  private void follow(Secret secret, Map<String, AgentKey> validKeyByAgent) {
+    try {
+      if (isRevoked(secret, validKeyByAgent)) {
+        delete(secret);
+      } else {
+        findOtherBudget(secret, validKeyByAgent.get(Labels.label(secret, LabelKeys.AGENT)))
+            .ifPresent(budget -> noteBudget(secret, budget));
+      }
+    } catch (KubernetesClientException e) {
+      log.warn(
+          "Secret {} is checked again later: {}", secret.getMetadata().getName(), e.getMessage());
+    }
   }
 
   /**
    * After a restore with a later ledger, the agent's valid key may be another than the Secret's.
    */
-  public static boolean isRevoked(Secret secret, Map<String, Long> validKeyByAgent) {
+  public static boolean isRevoked(Secret secret, Map<String, AgentKey> validKeyByAgent) {
     var valid = validKeyByAgent.get(Labels.label(secret, LabelKeys.AGENT));
     var id = Labels.annotation(secret, ObjectAnnotations.MODEL_KEY);
-    return valid == null || !(id.isEmpty() || id.equals(valid.toString()));
+    return valid == null || !(id.isEmpty() || id.equals(Long.toString(valid.id())));
   }
 
-  private Optional<Map<String, Map<String, Long>>> loadAgentsWithKeys(Set<String> projectIds) {
+  /** The ledger's budget, if the Secret notes another, as it does after a restore. */
+  public static Optional<String> findOtherBudget(Secret secret, AgentKey key) {
+    var noted = Labels.annotation(secret, ObjectAnnotations.MODEL_BUDGET);
+    return Optional.of(Long.toString(key.dailyBudget().value()))
+        .filter(budget -> !noted.isEmpty() && !noted.equals(budget));
+  }
+
+  private Optional<Map<String, Map<String, AgentKey>>> loadAgentsWithKeys(Set<String> projectIds) {
     try {
       return ledgerClient.apiKeys().map(keys -> keys.agentsWithKeys(projectIds));
     } catch (LedgerUnavailable e) {
@@ -116,16 +139,12 @@ public record ModelKeys(
 
   private void delete(Secret secret) {
     var metadata = secret.getMetadata();
-    try {
-      // The version keeps a late cache from deleting the next key.
-      client.resource(secret).lockResourceVersion(metadata.getResourceVersion()).delete();
-      log.info(
-          "Deleted Secret {} in namespace {}: its key is revoked",
-          metadata.getName(),
-          metadata.getNamespace());
-    } catch (KubernetesClientException e) {
-      log.warn("Secret {} is checked again later: {}", metadata.getName(), e.getMessage());
-    }
+    // The version keeps a late cache from deleting the next key.
+    client.resource(secret).lockResourceVersion(metadata.getResourceVersion()).delete();
+    log.info(
+        "Deleted Secret {} in namespace {}: its key is revoked",
+        metadata.getName(),
+        metadata.getNamespace());
   }
 
   private static boolean holdsKey(Secret secret) {

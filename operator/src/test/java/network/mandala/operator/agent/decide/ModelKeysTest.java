@@ -6,7 +6,10 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import network.mandala.accounting.money.Satoshis;
 import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.ledger.apikey.AgentKey;
 import network.mandala.operator.agent.AnAgent;
 import network.mandala.operator.agent.act.ModelKeys;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,7 +60,22 @@ class ModelKeysTest {
             .endMetadata()
             .build();
 
-    assertThat(ModelKeys.isRevoked(secret, Map.of(agent, validId))).isEqualTo(revoked);
+    assertThat(ModelKeys.isRevoked(secret, Map.of(agent, new AgentKey(validId, Satoshis.ZERO))))
+        .isEqualTo(revoked);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"50, 50,", "50, 5000, 5000", "50, 0, 0", "0, 0,", "'', 50,"})
+  void aNotedBudgetFollowsARestoredLedger(String noted, long inLedger, String corrected) {
+    var secret =
+        new SecretBuilder()
+            .withNewMetadata()
+            .addToAnnotations("mandala.network/model-budget", noted)
+            .endMetadata()
+            .build();
+
+    assertThat(ModelKeys.findOtherBudget(secret, new AgentKey(7, Satoshis.of(inLedger))))
+        .isEqualTo(Optional.ofNullable(corrected));
   }
 
   private static Deployment deployment(String spec) {

@@ -42,8 +42,8 @@ public interface ApiKeys {
   /** Changes what an agent may spend from now on. */
   void limitAgent(String projectId, String agent, KeyLimits limits);
 
-  /** For each of these projects' IDs, the ID of each agent's key that is not revoked. One query. */
-  Map<String, Map<String, Long>> agentsWithKeys(Set<String> projectIds);
+  /** For each of these projects' IDs, each agent's key that is not revoked. One query. */
+  Map<String, Map<String, AgentKey>> agentsWithKeys(Set<String> projectIds);
 
   /** Revokes an agent's key, if it has one. */
   void revokeOfAgent(String projectId, String agent);

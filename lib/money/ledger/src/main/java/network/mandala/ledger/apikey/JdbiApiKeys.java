@@ -159,7 +159,7 @@ public final class JdbiApiKeys implements ApiKeys {
   }
 
   @Override
-  public Map<String, Map<String, Long>> agentsWithKeys(Set<String> projectIds) {
+  public Map<String, Map<String, AgentKey>> agentsWithKeys(Set<String> projectIds) {
     if (projectIds.isEmpty()) {
       return Map.of();
     }
@@ -167,20 +167,23 @@ public final class JdbiApiKeys implements ApiKeys {
         handle ->
             handle
                 .createQuery(
-                    "select id, project_id, agent from api_key where project_id in (<projects>) and agent != '' and revoked_at is null")
+                    "select id, project_id, agent, daily_budget from api_key where project_id in (<projects>) and agent != '' and revoked_at is null")
                 .bindList("projects", projectIds)
                 .map(
                     (row, _) ->
                         Map.entry(
                             row.getString("project_id"),
-                            Map.entry(row.getString("agent"), row.getLong("id"))))
+                            Map.entry(
+                                row.getString("agent"),
+                                new AgentKey(
+                                    row.getLong("id"), Satoshis.of(row.getLong("daily_budget"))))))
                 .collect(
                     Collectors.groupingBy(
                         Map.Entry::getKey,
                         Collectors.toMap(
                             key -> key.getValue().getKey(),
                             key -> key.getValue().getValue(),
-                            Math::max))));
+                            (one, other) -> one.id() > other.id() ? one : other))));
   }
 
   @Override

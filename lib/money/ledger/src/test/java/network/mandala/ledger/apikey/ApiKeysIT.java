@@ -177,12 +177,13 @@ class ApiKeysIT {
   @Test
   void oneQueryTellsWhichAgentsStillHaveAKey() {
     keys.createForAgent(project, "shop", KeyLimits.NONE);
-    long newest = keys.createForAgent(project, "shop", KeyLimits.NONE).key().id();
+    long newest =
+        keys.createForAgent(project, "shop", new KeyLimits(0, sat(0), sat(50))).key().id();
     keys.revoke(keys.createForAgent(project, "blog", KeyLimits.NONE).key().id());
     keys.create(project, "laptop", KeyLimits.NONE, null);
 
     assertThat(keys.agentsWithKeys(Set.of(project, "unknown")))
-        .isEqualTo(Map.of(project, Map.of("shop", newest)));
+        .isEqualTo(Map.of(project, Map.of("shop", new AgentKey(newest, sat(50)))));
     assertThat(keys.agentsWithKeys(Set.of())).isEmpty();
   }
 
