@@ -67,6 +67,14 @@ class LlamaProcessTest {
     }
   }
 
+  @Test
+  void thePortIsNoneThatLinuxGivesToOutgoingConnections() throws IOException {
+    try (var client = HttpClient.newHttpClient();
+        var process = start(client, "true")) {
+      assertThat(process.address().getPort()).isBetween(1024, 32_767);
+    }
+  }
+
   private static LlamaProcess start(HttpClient client, String script) throws IOException {
     var program = new LlamaProgram(List.of("/bin/sh", "-c", script, "sh"), Map.of());
     var header = new ModelFile("llama", 1, "Q8_0", 4096, false, 1, 1);
