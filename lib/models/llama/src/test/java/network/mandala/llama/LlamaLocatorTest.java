@@ -39,6 +39,18 @@ class LlamaLocatorTest {
     assertThat(locator.locate(detour.resolve("llama-server"))).isEqualTo(installed);
   }
 
+  @Test
+  void twoDotsAfterALinkLeadToTheParentOfItsTarget() throws IOException {
+    program("bin/llama-server");
+    var meant = program("opt/bin/llama-server");
+    var target = Files.createDirectory(folder.resolve("opt/lib"));
+    var detour = Files.createSymbolicLink(folder.resolve("link"), target).resolve("../bin");
+    var locator = new LlamaLocator(Map.of("PATH", detour.toString()), null, "--llama-server");
+
+    assertThat(locator.locate(null)).isEqualTo(meant.toRealPath());
+    assertThat(locator.locate(detour.resolve("llama-server"))).isEqualTo(meant.toRealPath());
+  }
+
   private Path program(String name) throws IOException {
     Files.createDirectories(folder.resolve(name).getParent());
     var file = Files.createFile(folder.resolve(name));

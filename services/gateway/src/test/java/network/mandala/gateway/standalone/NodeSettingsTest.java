@@ -3,6 +3,9 @@ package network.mandala.gateway.standalone;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -12,6 +15,7 @@ import network.mandala.identity.fedai.KeyProfile;
 import network.mandala.identity.fedai.SchnorrPublicKey;
 import network.mandala.inference.client.RunnerKind;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -151,7 +155,7 @@ class NodeSettingsTest {
     var external = read("NODE_RUNNER=llama_cpp NODE_LLAMA_THREADS=2", "");
     var own =
         read(
-            "NODE_RUNNER=llama_cpp NODE_MODEL_PATH=/node/../m/Qwen.1.GGUF NODE_RUNNER_URL=http://localhost:8085 HOME=/h",
+            "NODE_RUNNER=llama_cpp NODE_MODEL_PATH=/m/Qwen.1.GGUF NODE_RUNNER_URL=http://localhost:8085 HOME=/h",
             "sandbox: {mode: restricted, allowedRunners: llama_cpp, allowedEndpoints: 'http://a'}");
 
     assertThat(external.llama()).isNull();
@@ -160,6 +164,16 @@ class NodeSettingsTest {
     assertThat(own.llama().modelId()).isEqualTo("Qwen.1");
     assertThat(own.llama().environment()).containsOnlyKeys("HOME");
     assertThat(own.warnings()).noneMatch(warning -> warning.contains("no effect"));
+  }
+
+  @Test
+  void twoDotsAfterALinkLeadToTheModelBesideItsTarget(@TempDir Path folder) throws IOException {
+    var target = Files.createDirectories(folder.resolve("disk/node"));
+    var link = Files.createSymbolicLink(folder.resolve("link"), target);
+
+    var settings = read("NODE_RUNNER=llama_cpp NODE_MODEL_PATH=" + link + "/../m.gguf", "");
+
+    assertThat(settings.llama().file()).isEqualTo(target.toRealPath().resolveSibling("m.gguf"));
   }
 
   private static NodeSettings read(String variables, String yaml) {
