@@ -18,12 +18,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Checks one answer against its request's JSON schemas. It loads nothing from outside the request,
  * and all of its checks share one limit of work. Not thread-safe.
  */
 final class StrictSchemas {
+  private static final Logger log = LoggerFactory.getLogger(StrictSchemas.class);
+  private static final int LOGGED_FRAMES = 12;
+
   private static final int MAX_KEYWORDS = 200_000;
   private static final int MAX_DEPTH = 200;
   private static final Duration MAX_TIME = Duration.ofSeconds(5);
@@ -143,8 +148,15 @@ final class StrictSchemas {
       return schema.validate(context, value, OutputFormat.DEFAULT).stream()
           .findFirst()
           .map(error -> "breaks the schema at #" + error.getSchemaLocation().getFragment());
-    } catch (RuntimeException | StackOverflowError e) {
+    } catch (TooMuchWork | StackOverflowError _) {
       return Optional.of("takes too much work to check against this schema");
+    } catch (RuntimeException e) {
+      // The exception's message may quote the schema or the answer.
+      log.warn(
+          "The check of a strict schema failed with {} at {}",
+          e.getClass().getName(),
+          Stream.of(e.getStackTrace()).limit(LOGGED_FRAMES).toList());
+      return Optional.of("could not be checked against this schema");
     }
   }
 
@@ -153,7 +165,13 @@ final class StrictSchemas {
     if (steps == UNTIMED_STEPS) {
       deadlineNanos = nanoTime.getAsLong() + MAX_TIME.toNanos();
     } else if (steps > UNTIMED_STEPS && nanoTime.getAsLong() - deadlineNanos > 0) {
-      throw new IllegalStateException("the check takes too long");
+      throw new TooMuchWork();
+    }
+  }
+
+  private static final class TooMuchWork extends RuntimeException {
+    TooMuchWork() {
+      super("the check has reached a limit", null, false, false);
     }
   }
 
@@ -186,7 +204,7 @@ final class StrictSchemas {
       step();
       keywords++;
       if (keywords > MAX_KEYWORDS || getEvaluationSchema().size() > MAX_DEPTH) {
-        throw new IllegalStateException("the check is too large");
+        throw new TooMuchWork();
       }
     }
   }

@@ -107,7 +107,10 @@ class DemandsTest {
         "{'$ref':'#/$defs/missing'}",
         "{'pattern':'('}",
         "{'pattern':'^?^?'}",
-        "{'pattern':'(a)\\\\1'}"
+        "{'pattern':'(a)\\\\1'}",
+        "{'patternProperties':{'(':{}}}",
+        "{'$defs':{'a':{'pattern':'('}},'items':{'$ref':'#/$defs/a'}}",
+        "{'$defs':{'a':{'pattern':'('}},'$dynamicRef':'#/$defs/a'}"
       })
   void aSchemaThatCannotBeCheckedIsRefusedAndNothingIsFetched(String schema) {
     var fetched = new AtomicInteger();
