@@ -1,5 +1,6 @@
 package network.mandala.gateway.http;
 
+import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -15,13 +16,16 @@ public final class GatewayHandler implements Consumer<Exchange> {
 
   private static final Pattern LENGTH = Pattern.compile("\\d{1,9}");
 
+  /** By default, the calls ahead wait up to two minutes for their model, and run for two more. */
+  private static final Duration LARGE_BODY_WAIT = Duration.ofMinutes(4);
+
   private final HttpSettings settings;
   private final LargeBodies largeBodies;
   private final Function<Request, Reply> routes;
 
   public GatewayHandler(HttpSettings settings, Function<Request, Reply> routes) {
     this.settings = settings;
-    this.largeBodies = new LargeBodies(settings, Runtime.getRuntime().maxMemory());
+    this.largeBodies = new LargeBodies(settings, Runtime.getRuntime().maxMemory(), LARGE_BODY_WAIT);
     this.routes = routes;
   }
 

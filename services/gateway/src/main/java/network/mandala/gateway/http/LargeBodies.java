@@ -3,15 +3,22 @@ package network.mandala.gateway.http;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import network.mandala.gateway.request.Refused;
 import network.mandala.runtime.http.HttpSettings;
 
 /**
  * Shares memory among model calls whose pictures make their bodies large. A body is copied several
- * times, so all get a twelfth of the heap, and one project half of that. Thread-safe.
+ * times, so all get a twelfth of the heap, and one project half of that. The others wait unread,
+ * and the project that holds least goes next. Thread-safe.
  */
 final class LargeBodies {
   /** A longer body is large, also if the configured limit is higher. */
@@ -20,11 +27,17 @@ final class LargeBodies {
   /** The server drains no more of a body, so a client would not see a refusal beyond it. */
   private static final int MAX_DATA_BYTES = 60 << 20;
 
+  /** The kernel buffers the start of each body that waits. */
+  private static final int MAX_WAITING = 128;
+
   private final HttpSettings settings;
   private final long totalBytes;
+  private final Duration maxWait;
   private final Map<String, Long> bytesByProject = new HashMap<>();
+  private final List<Unread> waiting = new ArrayList<>();
 
-  LargeBodies(HttpSettings settings, long heapBytes) {
+  LargeBodies(HttpSettings settings, long heapBytes, Duration maxWait) {
+    this.maxWait = maxWait;
     this.settings = settings;
     this.totalBytes = heapBytes / 12;
   }
@@ -34,17 +47,52 @@ final class LargeBodies {
     return new Unread(stream, length);
   }
 
-  private synchronized void reserve(String project, long bytes) {
-    long used = bytesByProject.values().stream().mapToLong(Long::longValue).sum();
-    if (used + bytes > totalBytes
-        || bytesByProject.getOrDefault(project, 0L) + bytes > totalBytes / 2) {
-      throw new Refused(429, "too-many-large-bodies");
+  /** A project gets another place in the queue only while it has fewer than remain free. */
+  private synchronized void reserve(Unread body, long bytes) {
+    long own = waiting.stream().filter(other -> other.project.equals(body.project)).count();
+    if (own >= MAX_WAITING - waiting.size()) {
+      throw tooMany();
     }
-    bytesByProject.merge(project, bytes, Long::sum);
+    waiting.add(body);
+    try {
+      long end = System.nanoTime() + maxWait.toNanos();
+      while (!isNext(body) || !fits(body.project, bytes)) {
+        long left = end - System.nanoTime();
+        if (left <= 0) {
+          throw tooMany();
+        }
+        TimeUnit.NANOSECONDS.timedWait(this, left);
+      }
+      bytesByProject.merge(body.project, bytes, Long::sum);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw tooMany();
+    } finally {
+      waiting.remove(body);
+      notifyAll();
+    }
+  }
+
+  private boolean isNext(Unread body) {
+    return body.equals(Collections.min(waiting, Comparator.comparingLong(it -> held(it.project))));
+  }
+
+  private boolean fits(String project, long bytes) {
+    long used = bytesByProject.values().stream().mapToLong(Long::longValue).sum();
+    return used + bytes <= totalBytes && held(project) + bytes <= totalBytes / 2;
+  }
+
+  private long held(String project) {
+    return bytesByProject.getOrDefault(project, 0L);
+  }
+
+  private static Refused tooMany() {
+    return new Refused(429, "too-many-large-bodies");
   }
 
   private synchronized void release(String project, long bytes) {
     bytesByProject.computeIfPresent(project, (_, held) -> held == bytes ? null : held - bytes);
+    notifyAll();
   }
 
   /** Holds its share from reading until it is closed. Not thread-safe. */
@@ -60,7 +108,7 @@ final class LargeBodies {
     }
 
     /**
-     * @throws Refused if the body is too large or does not arrive, or if there is no room for it
+     * @throws Refused if the body is too large or does not arrive, or if it gets no turn in time
      */
     String read(String payer) {
       long maxText = settings.mostBodyBytes();
@@ -69,8 +117,8 @@ final class LargeBodies {
             "the body has more than %d bytes".formatted(maxText + MAX_DATA_BYTES));
       }
       long bytes = Math.min(Math.min(length, maxText + InlineData.KEPT_BYTES), totalBytes / 2);
-      reserve(payer, bytes);
       project = payer;
+      reserve(this, bytes);
       reserved = bytes;
       try (var in = stream.get()) {
         return InlineData.keepNewest(in, maxText, settings.bodyTime());

@@ -2,29 +2,86 @@ package network.mandala.gateway.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.ByteArrayInputStream;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import network.mandala.runtime.http.HttpSettings;
 import org.junit.jupiter.api.Test;
 
 class LargeBodiesTest {
   private static final String SIX_MEBIBYTES = "\"" + "A".repeat(6 << 20) + "\"";
 
-  private final LargeBodies bodies =
-      new LargeBodies(HttpSettings.standard("localhost", 0), 230 << 20);
+  private static final HttpSettings SETTINGS = HttpSettings.standard("localhost", 0);
+
+  private final List<String> opened = new CopyOnWriteArrayList<>();
+  private LargeBodies bodies = new LargeBodies(SETTINGS, 230 << 20, Duration.ofMinutes(1));
 
   @Test
-  void oneProjectLeavesRoomForAnotherAndGetsItsShareBack() {
-    try (var first = body(SIX_MEBIBYTES);
-        var second = body(SIX_MEBIBYTES);
-        var others = body(SIX_MEBIBYTES)) {
+  void aBodyWaitsUnreadForItsProjectsShareWhileAnotherProjectGoesAhead() {
+    try (var first = body(SIX_MEBIBYTES)) {
+      first.read("a");
+      startWaiting("a", "second");
+      startWaiting("a", "third");
+
+      read("b", "other");
+
+      assertThat(opened).containsExactly("other");
+    }
+    await().until(() -> opened.size() == 3);
+    assertThat(opened).containsExactly("other", "second", "third");
+  }
+
+  @Test
+  void theProjectThatHoldsLeastGoesNext() {
+    try (var ofA = body(" ".repeat(1 << 20));
+        var ofB = body(SIX_MEBIBYTES);
+        var ofC = body(SIX_MEBIBYTES)) {
+      ofA.read("a");
+      ofB.read("b");
+      ofC.read("c");
+      try (var ofD = body(SIX_MEBIBYTES)) {
+        ofD.read("d");
+        startWaiting("a", "busy");
+        startWaiting("e", "idle");
+      }
+
+      await().until(() -> opened.size() == 2);
+      assertThat(opened).containsExactly("idle", "busy");
+    }
+  }
+
+  @Test
+  void aProjectLeavesPlacesInTheQueueForOthers() {
+    try (var ofA = body(SIX_MEBIBYTES);
+        var ofB = body(SIX_MEBIBYTES)) {
+      ofA.read("a");
+      ofB.read("b");
+      IntStream.range(0, 64).forEach(_ -> startWaiting("a", "queued"));
+
+      assertThatThrownBy(() -> read("a", "refused")).hasMessage("too-many-large-bodies");
+      startWaiting("b", "queued");
+    }
+    await().until(() -> opened.size() == 65);
+  }
+
+  @Test
+  void aBodyThatWaitedTooLongIsRefusedAndHoldsNothing() {
+    bodies = new LargeBodies(SETTINGS, 230 << 20, Duration.ofMillis(1));
+    try (var first = body(SIX_MEBIBYTES)) {
       first.read("a");
 
-      assertThatThrownBy(() -> second.read("a")).hasMessage("too-many-large-bodies");
-      assertThat(others.read("b").length()).isEqualTo(SIX_MEBIBYTES.length());
+      assertThatThrownBy(() -> read("a", "late")).hasMessage("too-many-large-bodies");
+      assertThatThrownBy(() -> read("a", "later")).hasMessage("too-many-large-bodies");
     }
-    assertThat(body(SIX_MEBIBYTES).read("a").length()).isEqualTo(SIX_MEBIBYTES.length());
+    read("a", "next");
+    assertThat(opened).containsExactly("next");
   }
 
   @Test
@@ -35,6 +92,25 @@ class LargeBodiesTest {
 
     assertThat(read.replace(SIX_MEBIBYTES, "kept"))
         .isEqualTo("[" + text + "\"" + InlineData.DROPPED + "\"," + text + "kept]");
+  }
+
+  private void startWaiting(String project, String name) {
+    var thread = Thread.ofVirtual().start(() -> read(project, name));
+    await()
+        .pollInterval(Duration.ofMillis(1))
+        .until(() -> thread.getState() == Thread.State.TIMED_WAITING);
+  }
+
+  /** Takes and returns the share of six mebibytes. */
+  private void read(String project, String name) {
+    Supplier<InputStream> stream =
+        () -> {
+          opened.add(name);
+          return InputStream.nullInputStream();
+        };
+    try (var body = bodies.of(stream, 6 << 20)) {
+      body.read(project);
+    }
   }
 
   private LargeBodies.Unread body(String json) {
