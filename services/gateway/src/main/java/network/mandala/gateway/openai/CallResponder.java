@@ -175,6 +175,13 @@ final class CallResponder {
     }
   }
 
+  /** Ends the call for free, without running it. */
+  void abandon() {
+    try (paid) {
+      paid.release();
+    }
+  }
+
   /** Output that was generated before a timeout is kept, as if the token limit had cut it. */
   private OutputAccumulator streamed(
       ModelBackend runner, ObjectNode body, Consumer<OutputDelta> pieces) {

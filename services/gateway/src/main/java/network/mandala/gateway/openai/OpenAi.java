@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import network.mandala.crds.runner.Ability;
 import network.mandala.crds.runner.JobType;
 import network.mandala.gateway.anthropic.AnthropicError;
@@ -22,6 +23,7 @@ import network.mandala.gateway.chat.OutputWriter;
 import network.mandala.gateway.chat.ToolChoice;
 import network.mandala.gateway.http.Reply;
 import network.mandala.gateway.http.Request;
+import network.mandala.gateway.metering.Payer;
 import network.mandala.gateway.pool.Pools;
 import network.mandala.gateway.pool.ServedModel;
 import network.mandala.gateway.request.RateLimit;
@@ -82,18 +84,28 @@ public final class OpenAi {
     Reply reply;
     try {
       reply = route(request);
-    } catch (ApiError e) {
-      reply = reply(e, request.path());
-    } catch (LedgerUnavailable e) {
-      log.warn("Rejected a request: {}", e.getMessage());
-      reply =
-          reply(e.isLost() ? ApiError.ledgerUnavailable() : ApiError.internal(), request.path());
     } catch (RuntimeException e) {
-      log.error("A request failed", e);
-      reply = reply(ApiError.internal(), request.path());
+      reply = reply(errorOf(e), request.path());
     }
-    metrics.answered(reply.status());
+    // A stream is counted when it ends, because it may still be refused.
+    if (reply instanceof Reply.Whole) {
+      metrics.answered(reply.status());
+    }
     return reply;
+  }
+
+  private static ApiError errorOf(RuntimeException failure) {
+    return switch (failure) {
+      case ApiError e -> e;
+      case LedgerUnavailable e -> {
+        log.warn("Rejected a request: {}", e.getMessage());
+        yield e.isLost() ? ApiError.ledgerUnavailable() : ApiError.internal();
+      }
+      default -> {
+        log.error("A request failed", failure);
+        yield ApiError.internal();
+      }
+    };
   }
 
   /** Uses the error format of the client's API. */
@@ -219,39 +231,55 @@ public final class OpenAi {
             call.unreportedInputTokens(model),
             call.maxInputTokens() + call.maxPictureTokens(model),
             max);
-    PaidCall paid;
-    try {
-      var payer = calls.balance(bounds, model, key);
-      paid = calls.begin(bounds, payer, () -> pools.take(model.id(), project));
-    } catch (Refused e) {
-      var error = ApiError.of(e, call.model());
-      throw key.agent().isEmpty() ? error : error.forAgent();
-    }
+    var payer = reserve(bounds, model, key);
+    Supplier<PaidCall> paid = () -> awaitSlot(bounds, payer, model, project);
     if (call.endpoint() == Endpoint.EMBEDDINGS) {
-      return embeddings(call, paid);
+      return embeddings(call, paid.get());
     }
     if (call.endpoint() == Endpoint.RERANK) {
-      return rerank(call, paid, answerId);
+      return rerank(call, paid.get(), answerId);
     }
     attempts.forEach(each -> each.body().put("max_tokens", max).put("cache_salt", cacheSalt(key)));
-    var answering =
-        new CallResponder(
-            model,
-            attempts,
-            demands,
-            () -> freeFailures.take(key.projectId()),
-            paid,
-            writer(call, answerId, userAgent),
-            answerId,
-            clock);
+    var writer = writer(call, answerId, userAgent);
+    Supplier<CallResponder> answering =
+        () ->
+            new CallResponder(
+                model,
+                attempts,
+                demands,
+                () -> freeFailures.take(key.projectId()),
+                paid.get(),
+                writer,
+                answerId,
+                clock);
+    if (call.stream()) {
+      boolean maySleep = pools.maySleep(model.id(), project);
+      return new Reply.Flow(sink -> flow(answering, writer, call.endpoint(), maySleep, sink));
+    }
     // The runners that support JSON output, llama.cpp and vLLM, also support streaming.
-    return call.stream()
-        ? new Reply.Flow(sink -> flow(answering, sink, call.endpoint()))
-        : Reply.json(
-            200,
-            model.can(Ability.JSON) && call.wantsPlainText()
-                ? answering.collected()
-                : answering.whole());
+    return Reply.json(
+        200,
+        model.can(Ability.JSON) && call.wantsPlainText()
+            ? answering.get().collected()
+            : answering.get().whole());
+  }
+
+  private Payer reserve(CostLimits bounds, ServedModel model, ApiKey key) {
+    try {
+      return calls.balance(bounds, model, key);
+    } catch (Refused e) {
+      var error = ApiError.of(e, model.id());
+      throw key.agent().isEmpty() ? error : error.forAgent();
+    }
+  }
+
+  private PaidCall awaitSlot(
+      CostLimits bounds, Payer payer, ServedModel model, Optional<String> project) {
+    try {
+      return calls.begin(bounds, payer, () -> pools.take(model.id(), project));
+    } catch (Refused e) {
+      throw ApiError.of(e, model.id());
+    }
   }
 
   /** Limits prompt cache reuse to calls of the same project. */
@@ -314,11 +342,45 @@ public final class OpenAi {
     }
   }
 
-  private static void flow(CallResponder answering, Reply.EventSink sink, Endpoint endpoint) {
-    try {
-      answering.flow(sink);
-    } catch (ApiError e) {
-      throw new Reply.Instead(reply(e, endpoint.path()));
+  /**
+   * Only the stream of a model that may sleep gets pings while it waits. After a ping, a refusal is
+   * an error event, which fewer clients retry.
+   *
+   * @param answering waits for a slot
+   */
+  private void flow(
+      Supplier<CallResponder> answering,
+      OutputWriter writer,
+      Endpoint endpoint,
+      boolean maySleep,
+      Reply.EventSink sink) {
+    int status = 200;
+    var pinging = new PingingSink(sink, clock);
+    try (pinging) {
+      if (maySleep) {
+        pinging.startPinging();
+      }
+      var responder = answering.get();
+      if (pinging.isClientGone()) {
+        responder.abandon();
+      } else {
+        responder.flow(pinging);
+      }
+    } catch (RuntimeException e) {
+      if (pinging.hasBegun()) {
+        throw e;
+      }
+      var error = errorOf(e);
+      var reply = reply(error, endpoint.path());
+      status = reply.status();
+      if (!pinging.hasPinged()) {
+        throw new Reply.Instead(reply);
+      }
+      writer.begin().forEach(event -> sink.send(event.name(), event.data()));
+      var failed = writer.failed(error);
+      sink.send(failed.name(), failed.data());
+    } finally {
+      metrics.answered(status);
     }
   }
 }
