@@ -2,7 +2,6 @@ package network.mandala.gateway.http;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -122,7 +121,10 @@ final class LargeBodies {
       reserved = bytes;
       try (var in = stream.get()) {
         return InlineData.keepNewest(in, maxText, settings.bodyTime());
-      } catch (IOException | UncheckedIOException e) {
+      } catch (Refused e) {
+        throw e;
+      } catch (IOException | RuntimeException e) {
+        // The server throws an exception of its own if the client has left, as one that waited may.
         throw new Refused(408, "incomplete-body");
       }
     }

@@ -85,6 +85,20 @@ class LargeBodiesTest {
   }
 
   @Test
+  void aBodyWhoseClientHasLeftIsIncomplete() {
+    var cutOff =
+        new InputStream() {
+          @Override
+          public int read() {
+            throw new IllegalStateException("the server's own exception at the end of its input");
+          }
+        };
+
+    assertThatThrownBy(() -> bodies.of(() -> cutOff, 6 << 20).read("a"))
+        .hasMessage("incomplete-body");
+  }
+
+  @Test
   void olderDataIsDroppedAndTextStaysAsItWas() {
     var text = "\"ä \\\" \\\\\",\"" + "ü ".repeat(300) + "\",";
 
