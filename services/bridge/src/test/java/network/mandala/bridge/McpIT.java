@@ -155,7 +155,7 @@ class McpIT {
                 .at("/result/templates/chat")
                 .asText())
         .isNotEmpty();
-    assertThat(tools()).hasSize(19).doesNotContain("deploy", "spore_list");
+    assertThat(tools()).hasSize(21).doesNotContain("deploy", "spore_list");
     assertThat(refused("deploy_apply", FOR_MEMBERS.replace("members", "public")))
         .contains("cannot open");
   }

@@ -26,6 +26,8 @@ public enum Toolset {
           "agent.set",
           "agent.restart",
           "agent.rollback",
+          "agent.suspend",
+          "agent.resume",
           "log.read",
           "log.build",
           "variable.list",
@@ -70,7 +72,7 @@ public enum Toolset {
       case ALL -> Tools.INSTRUCTIONS;
       case CORE ->
           Tools.INSTRUCTIONS
-              + " Each problem of an agent names the tool that is its remedy. To stop an agent, set scaling.replicas to 0 with agent_set, and unset it to start the agent again. For tools that these lack, such as jobs, restoring a backup and deletion, ask your user to connect you to /mcp, or to start 'mandala mcp' with --toolset all.";
+              + " Each problem of an agent names the tool that is its remedy. For tools that these lack, such as jobs, restoring a backup and deletion, ask your user to connect you to /mcp, or to start 'mandala mcp' with --toolset all.";
     };
   }
 }

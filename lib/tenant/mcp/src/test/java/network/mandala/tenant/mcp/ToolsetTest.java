@@ -110,6 +110,11 @@ class ToolsetTest {
   }
 
   @Test
+  void theCoreStopsAndStartsAnAgent() {
+    assertThat(NAMES).contains("agent_suspend", "agent_resume");
+  }
+
+  @Test
   void anAgentShowsItsRepositoryAndOnlyAgentGetListsItsReleases() {
     var agent =
         """
