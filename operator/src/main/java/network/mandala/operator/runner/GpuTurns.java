@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
-import java.util.stream.Stream;
 import network.mandala.crds.condition.Actor;
 import network.mandala.crds.condition.ConditionReason;
 import network.mandala.crds.condition.StatusConditions;
@@ -216,26 +215,22 @@ record GpuTurns(List<Member> members) {
   }
 
   /**
-   * When GPUs that suit a pending pod last became free or went to a younger pod, unless an older
-   * one has got some since. Such a pod may fit on no node. The other members show it: one without
-   * GPUs has given them up by the start of its phase.
+   * When GPUs that suit a pending pod last went to a younger pod, unless an older one has got some
+   * since. Such a pod may fit on no node.
    */
   private Optional<Instant> findMissedTurn(Member waiter) {
     if (waiter.phase() != SleepPhase.PENDING) {
       return Optional.empty();
     }
     var since = waiter.pendingSince();
-    var others =
-        members.stream().filter(it -> !it.is(waiter.runner()) && suits(it, waiter)).toList();
-    var freed =
-        others.stream()
-            .filter(it -> it.pods().isEmpty() && it.phase() != SleepPhase.PENDING)
-            .map(Member::since)
-            .filter(since::isBefore);
-    var pods = others.stream().flatMap(it -> it.pods().stream()).toList();
-    var overtaken =
-        pods.stream().filter(pod -> createdAt(pod).isAfter(since)).map(GpuTurns::scheduledAt);
-    return Stream.concat(freed, overtaken)
+    var pods =
+        members.stream()
+            .filter(it -> !it.is(waiter.runner()) && suits(it, waiter))
+            .flatMap(it -> it.pods().stream())
+            .toList();
+    return pods.stream()
+        .filter(pod -> createdAt(pod).isAfter(since))
+        .map(GpuTurns::scheduledAt)
         .max(Comparator.naturalOrder())
         .filter(missed -> pods.stream().noneMatch(pod -> scheduledAt(pod).isAfter(missed)));
   }

@@ -62,18 +62,16 @@ class GpuTurnsTest {
       delimiter = '|',
       textBlock =
           """
-          a slept before w came      | a Asleep since=801                    | since=800          | b
-          a yielded in vain          | a Asleep since=700                    | since=800 used=800 | ''
-          a is about to start again  | a Starting since=1                    | since=800 used=800 | ''
+          a may never have had a GPU | a Asleep since=60                     | since=800 used=800 | b
           a has its GPU back         | a Awake since=690 pod=695             | since=800 used=800 | ''
           and the phase of w is new  | a Awake since=690 pod=695             | since=5 used=800   | ''
-          an earlier waiter took it  | a Asleep since=20; c Starting pod=801 placed=9 | since=800 | b
-          a is on other nodes        | a Asleep since=700 nodes=own          | since=800 used=800 | b
-          w is called too soon       | a Asleep since=600                    | since=800          | ''
-          w is called ten minutes on | a Asleep since=601                    | since=800          | b
-          which was in vain too      | a Asleep since=700; c Asleep since=60 | since=800          | ''
+          an earlier waiter came last| a Starting pod=20; c Starting pod=801 placed=9 | since=800 | b
+          a is on other nodes        | a Starting pod=700 nodes=own          | since=800 used=800 | b
+          w is called too soon       | a Starting pod=600                    | since=800          | ''
+          w is called ten minutes on | a Starting pod=601                    | since=800          | b
+          which was in vain too      | a Starting pod=700; c Starting pod=60 | since=800          | ''
           """)
-  void nobodyYieldsForAPodThatLeftAFreeGpuUnused(
+  void nobodyYieldsForAPodThatANewerOneHasOvertaken(
       String situation, String others, String waiter, String yielders) {
     var runners = "%s; b Awake since=900 pod=905 project=b used=9; w Pending waits=800 %s";
 
