@@ -67,7 +67,7 @@ final class LlamaFiles {
     var all = new ArrayList<Path>();
     for (var path : paths) {
       if (Files.exists(path)) {
-        all.add(LlamaLocator.absolute(path));
+        all.add(SandboxPaths.absolute(path));
         all.add(path.toRealPath());
       }
     }

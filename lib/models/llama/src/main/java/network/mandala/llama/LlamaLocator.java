@@ -42,7 +42,7 @@ public record LlamaLocator(Map<String, String> environment, Path home, String se
    */
   public Path locate(Path given) {
     if (given != null) {
-      return Optional.of(absolute(given))
+      return Optional.of(SandboxPaths.absolute(given))
           .filter(LlamaLocator::isProgram)
           .orElseThrow(
               () ->
@@ -52,31 +52,13 @@ public record LlamaLocator(Map<String, String> environment, Path home, String se
     return Stream.concat(
             Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator))
                 .filter(folder -> !folder.isEmpty())
-                .map(folder -> absolute(Path.of(folder, "llama-server"))),
+                .map(folder -> SandboxPaths.absolute(Path.of(folder, "llama-server"))),
             Stream.ofNullable(home)
                 .filter(_ -> System.getProperty("os.name").equals("Linux"))
                 .map(root -> root.resolve(SCRIPT)))
         .filter(LlamaLocator::isProgram)
         .findFirst()
         .orElseThrow(() -> missing("it is not on the PATH"));
-  }
-
-  /**
-   * Names the same file without "..", because a sandbox lacks the folders on such a detour. As in
-   * the kernel, ".." after a link leads to the parent of the link's target.
-   */
-  public static Path absolute(Path path) {
-    var given = path.toAbsolutePath();
-    var direct = given.getRoot();
-    try {
-      for (var name : given) {
-        direct = name.endsWith("..") ? direct.resolve(name).toRealPath() : direct.resolve(name);
-      }
-      return direct.normalize();
-    } catch (IOException _) {
-      // Whoever opens it reports that it is missing.
-      return given;
-    }
   }
 
   /**

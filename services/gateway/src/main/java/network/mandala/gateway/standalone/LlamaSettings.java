@@ -9,7 +9,7 @@ import java.util.Set;
 import network.mandala.gateway.config.GatewayConfig;
 import network.mandala.inference.client.RunnerKind;
 import network.mandala.legacy.FedAiVariables;
-import network.mandala.llama.LlamaLocator;
+import network.mandala.llama.SandboxPaths;
 import network.mandala.runtime.config.Variables;
 import network.mandala.runtime.sandbox.Isolation;
 
@@ -81,7 +81,7 @@ record LlamaSettings(
     var environment = new HashMap<>(given);
     environment.keySet().removeIf(name -> name.matches("(NODE|ROUTER|OTEL)_.*"));
     return new LlamaSettings(
-        LlamaLocator.absolute(Path.of(file)),
+        SandboxPaths.absolute(Path.of(file)),
         runner.model().isEmpty()
             ? file.replaceAll("^.*/|(?i)(?<=[^/])\\.gguf$", "")
             : runner.model(),
