@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -47,7 +46,7 @@ final class LargeBodies {
   }
 
   /** A project gets another place in the queue only while it has fewer than remain free. */
-  private synchronized void reserve(Unread body, long bytes) {
+  private synchronized void reserve(Unread body) {
     long own = waiting.stream().filter(other -> other.project.equals(body.project)).count();
     if (own >= MAX_WAITING - waiting.size()) {
       throw tooMany();
@@ -55,14 +54,14 @@ final class LargeBodies {
     waiting.add(body);
     try {
       long end = System.nanoTime() + maxWait.toNanos();
-      while (!isNext(body) || !fits(body.project, bytes)) {
+      while (!isNext(body) || !fits(body)) {
         long left = end - System.nanoTime();
         if (left <= 0) {
           throw tooMany();
         }
         TimeUnit.NANOSECONDS.timedWait(this, left);
       }
-      bytesByProject.merge(body.project, bytes, Long::sum);
+      bytesByProject.merge(body.project, body.bytes, Long::sum);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw tooMany();
@@ -72,13 +71,18 @@ final class LargeBodies {
     }
   }
 
+  /** A body that waits for its own project's share holds up nobody. */
   private boolean isNext(Unread body) {
-    return body.equals(Collections.min(waiting, Comparator.comparingLong(it -> held(it.project))));
+    return waiting.stream()
+        .filter(it -> held(it.project) + it.bytes <= totalBytes / 2)
+        .min(Comparator.comparingLong(it -> held(it.project)))
+        .filter(body::equals)
+        .isPresent();
   }
 
-  private boolean fits(String project, long bytes) {
+  private boolean fits(Unread body) {
     long used = bytesByProject.values().stream().mapToLong(Long::longValue).sum();
-    return used + bytes <= totalBytes && held(project) + bytes <= totalBytes / 2;
+    return used + body.bytes <= totalBytes;
   }
 
   private long held(String project) {
@@ -99,6 +103,7 @@ final class LargeBodies {
     private final Supplier<InputStream> stream;
     private final int length;
     private String project = "";
+    private long bytes;
     private long reserved;
 
     private Unread(Supplier<InputStream> stream, int length) {
@@ -115,9 +120,9 @@ final class LargeBodies {
         throw InlineData.tooLarge(
             "the body has more than %d bytes".formatted(maxText + MAX_DATA_BYTES));
       }
-      long bytes = Math.min(Math.min(length, maxText + InlineData.KEPT_BYTES), totalBytes / 2);
+      bytes = Math.min(Math.min(length, maxText + InlineData.KEPT_BYTES), totalBytes / 2);
       project = payer;
-      reserve(this, bytes);
+      reserve(this);
       reserved = bytes;
       try (var in = stream.get()) {
         return InlineData.keepNewest(in, maxText, settings.bodyTime());

@@ -16,7 +16,7 @@ import network.mandala.runtime.http.HttpSettings;
 import org.junit.jupiter.api.Test;
 
 class LargeBodiesTest {
-  private static final String SIX_MEBIBYTES = "\"" + "A".repeat(6 << 20) + "\"";
+  private static final String SIX_MEBIBYTES = data(6);
 
   private static final HttpSettings SETTINGS = HttpSettings.standard("localhost", 0);
 
@@ -36,6 +36,21 @@ class LargeBodiesTest {
     }
     await().until(() -> opened.size() == 3);
     assertThat(opened).containsExactly("other", "second", "third");
+  }
+
+  @Test
+  void aBodyThatWaitsForItsProjectsShareHoldsUpNoProjectThatHoldsMore() {
+    try (var ofA = body(data(4));
+        var ofB = body(data(5));
+        var moreOfB = body(data(2))) {
+      ofA.read("a");
+      ofB.read("b");
+      startWaiting("a", "second");
+
+      assertThat(moreOfB.read("b")).isEqualTo(data(2));
+      assertThat(opened).isEmpty();
+    }
+    await().until(() -> opened.size() == 1);
   }
 
   @Test
@@ -106,6 +121,10 @@ class LargeBodiesTest {
 
     assertThat(read.replace(SIX_MEBIBYTES, "kept"))
         .isEqualTo("[" + text + "\"" + InlineData.DROPPED + "\"," + text + "kept]");
+  }
+
+  private static String data(int mebibytes) {
+    return "\"" + "A".repeat(mebibytes << 20) + "\"";
   }
 
   private void startWaiting(String project, String name) {
