@@ -2,11 +2,13 @@ package network.mandala.ledger.database;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jdbi.v3.core.ConnectionFactory;
@@ -18,8 +20,10 @@ import org.jdbi.v3.core.ConnectionFactory;
 final class JdbiCheckedConnections implements ConnectionFactory {
   private static final Duration TRUSTED_FOR = Duration.ofSeconds(5);
   private static final int NO_SUCH_TABLE = 1146;
+  private static final int MAX_WAITS = 4;
 
   private final DataSource pool;
+  private final AtomicLong taken = new AtomicLong();
   private final Supplier<Optional<StoreMark>> recorded;
   private final Map<Connection, Long> checkedAtNanos =
       Collections.synchronizedMap(new WeakHashMap<>());
@@ -31,7 +35,7 @@ final class JdbiCheckedConnections implements ConnectionFactory {
 
   @Override
   public Connection openConnection() throws SQLException {
-    var pooled = pool.getConnection();
+    var pooled = take();
     try {
       var physical = pooled.unwrap(Connection.class);
       var checkedAt = checkedAtNanos.get(physical);
@@ -51,6 +55,24 @@ final class JdbiCheckedConnections implements ConnectionFactory {
     }
   }
 
+  /**
+   * The pool's wait is short, so that an outage shows soon. It is repeated while others get turns.
+   */
+  private Connection take() throws SQLException {
+    for (int waits = 1; ; waits++) {
+      long takenBefore = taken.get();
+      try {
+        var connection = pool.getConnection();
+        taken.incrementAndGet();
+        return connection;
+      } catch (SQLTransientConnectionException e) {
+        if (waits == MAX_WAITS || taken.get() == takenBefore) {
+          throw e;
+        }
+      }
+    }
+  }
+
   /** A loss also ends the trust in all connections. */
   void require(StoreMark found, StoreMark record) {
     var loss = found.findLoss(record);
@@ -61,7 +83,7 @@ final class JdbiCheckedConnections implements ConnectionFactory {
   }
 
   StoreMark mark() throws SQLException {
-    try (var connection = pool.getConnection()) {
+    try (var connection = take()) {
       return mark(connection);
     }
   }

@@ -7,7 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import network.mandala.ledger.Ledger;
 import network.mandala.ledger.account.JdbiAccountRows;
 import network.mandala.ledger.database.LedgerUnavailable.Cause;
@@ -65,6 +69,21 @@ class OutageIT {
       }
       waiting.join();
       assertThat(database.isReachable()).isTrue();
+    }
+  }
+
+  @Test
+  void aBurstThatOutlastsThePoolsWaitIsNoOutage() throws Exception {
+    var server = mysql.settings();
+    var oneConnection = new DatabaseSettings(server.jdbcUrl(), server.user(), server.password(), 1);
+    try (var database = LedgerDatabase.open(oneConnection);
+        var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      Callable<Integer> read =
+          () -> database.read(handle -> handle.select("select sleep(1)").mapTo(int.class).one());
+
+      var reads = threads.invokeAll(Collections.nCopies(8, read));
+
+      assertThat(reads).map(Future::state).containsOnly(Future.State.SUCCESS);
     }
   }
 
