@@ -107,6 +107,11 @@ class LargeBodiesTest {
           public int read() {
             throw new IllegalStateException("the server's own exception at the end of its input");
           }
+
+          @Override
+          public int read(byte[] buffer, int offset, int length) {
+            return read();
+          }
         };
 
     assertThatThrownBy(() -> bodies.of(() -> cutOff, 6 << 20).read("a"))
