@@ -42,7 +42,7 @@ record LlamaClient(HttpClient http) {
   void follow(URI address, JsonNode body, Consumer<JsonNode> events)
       throws IOException, InterruptedException {
     try (var in = post(address, body)) {
-      var reader = new SseReader(in, MAX_EVENT_BYTES);
+      var reader = new SseReader(new PacedInput(in), MAX_EVENT_BYTES);
       for (var event = reader.next(); event != null; event = reader.next()) {
         if (!event.isDone()) {
           var json = event.json();
