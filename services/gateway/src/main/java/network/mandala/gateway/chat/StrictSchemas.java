@@ -5,6 +5,7 @@ import com.networknt.schema.Error;
 import com.networknt.schema.ExecutionContext;
 import com.networknt.schema.OutputFormat;
 import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaException;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SchemaRegistryConfig;
 import com.networknt.schema.dialect.Dialect;
@@ -105,6 +106,9 @@ final class StrictSchemas {
       compiled.initializeValidators();
       return compiled;
     } catch (RuntimeException | StackOverflowError e) {
+      if (!(e instanceof SchemaException) && unsupportedPatterns.isEmpty()) {
+        logFault("compilation", e);
+      }
       throw ApiError.invalid(
           at,
           unsupportedPatterns.isEmpty()
@@ -151,13 +155,18 @@ final class StrictSchemas {
     } catch (TooMuchWork | StackOverflowError _) {
       return Optional.of("takes too much work to check against this schema");
     } catch (RuntimeException e) {
-      // The exception's message may quote the schema or the answer.
-      log.warn(
-          "The check of a strict schema failed with {} at {}",
-          e.getClass().getName(),
-          Stream.of(e.getStackTrace()).limit(LOGGED_FRAMES).toList());
+      logFault("check", e);
       return Optional.of("could not be checked against this schema");
     }
+  }
+
+  /** Leaves out the message, which may quote the schema or the answer. */
+  private static void logFault(String work, Throwable fault) {
+    log.warn(
+        "The {} of a strict schema failed with {} at {}",
+        work,
+        fault.getClass().getName(),
+        Stream.of(fault.getStackTrace()).limit(LOGGED_FRAMES).toList());
   }
 
   private void step() {

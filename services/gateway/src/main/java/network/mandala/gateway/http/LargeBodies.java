@@ -12,6 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import network.mandala.gateway.request.Refused;
 import network.mandala.runtime.http.HttpSettings;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Shares memory among model calls whose pictures make their bodies large. A body is copied several
@@ -19,6 +21,8 @@ import network.mandala.runtime.http.HttpSettings;
  * and the project that holds least goes next. Thread-safe.
  */
 final class LargeBodies {
+  private static final Logger log = LoggerFactory.getLogger(LargeBodies.class);
+
   /** A longer body is large, also if the configured limit is higher. */
   static final int MIN_BYTES = 1 << 20;
 
@@ -130,6 +134,7 @@ final class LargeBodies {
         throw e;
       } catch (IOException | RuntimeException e) {
         // The server throws an exception of its own if the client has left, as one that waited may.
+        log.info("A large body could not be read: {}", e.getClass().getName());
         throw new Refused(408, "incomplete-body");
       }
     }
