@@ -25,13 +25,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The published client of OpenAI holds one chat with the gateway and one with a llama-server of its
+ * The published client of OpenAI holds each chat with the gateway and with a llama-server of its
  * own, turn by turn. Prints; asserts nothing. {@code dev/benchmarks/chat.sh} runs it.
  */
 class ChatBenchmark {
   private static final String MODEL = "chat";
   private static final int TOKENS_OF_A_TURN = Integer.getInteger("chat.tokens", 150);
   private static final int WARM_UP_CALLS = 5;
+
+  /** The first chat shares the cores with Java's compilers, and the last one hardly does. */
+  private static final int CHATS = Integer.getInteger("chat.chats", 3);
+
   private static final List<String> QUESTIONS =
       List.of(
           "Tell me about the capital of France.",
@@ -70,19 +74,24 @@ class ChatBenchmark {
         new Chat(client, llama.url(), key).say("Hello.", 2);
         new Chat(client, gateway.url(), key).say("Hello.", 2);
       }
-      var direct = new Chat(client, llama.url(), key);
-      var through = new Chat(client, gateway.url(), key);
-      for (var question : QUESTIONS) {
-        System.out.println(question);
-        print("llama-server", direct.say(question, TOKENS_OF_A_TURN));
-        print("gateway", through.say(question, TOKENS_OF_A_TURN));
+      for (int chat = 1; chat <= CHATS; chat++) {
+        System.out.println("Chat " + chat + " since the start");
+        compareTurns(new Chat(client, llama.url(), key), new Chat(client, gateway.url(), key));
       }
-      compare("first words", direct.sum("firstMillis"), through.sum("firstMillis"));
-      compare("whole answers", direct.sum("millis"), through.sum("millis"));
       System.out.println(
           "a prompt that is too long: "
               + new Chat(client, gateway.url(), key).say("1 2 3 4 5 6 7 8 9 ".repeat(300), 1));
     }
+  }
+
+  private static void compareTurns(Chat direct, Chat through) throws IOException {
+    for (var question : QUESTIONS) {
+      System.out.println(question);
+      print("llama-server", direct.say(question, TOKENS_OF_A_TURN));
+      print("gateway", through.say(question, TOKENS_OF_A_TURN));
+    }
+    compare("first words", direct.sum("firstMillis"), through.sum("firstMillis"));
+    compare("whole answers", direct.sum("millis"), through.sum("millis"));
   }
 
   private static String key(Ledger ledger) {
