@@ -41,11 +41,14 @@ record LlamaClient(HttpClient http) {
 
   void follow(URI address, JsonNode body, Consumer<JsonNode> events)
       throws IOException, InterruptedException {
-    try (var in = post(address, body)) {
-      var reader = new SseReader(new PacedInput(in), MAX_EVENT_BYTES);
+    try (var in = new PacedInput(post(address, body))) {
+      var reader = new SseReader(in, MAX_EVENT_BYTES);
       for (var event = reader.next(); event != null; event = reader.next()) {
         if (!event.isDone()) {
           var json = event.json();
+          if (json.path("stop").asBoolean() || json.at("/choices/0/finish_reason").isTextual()) {
+            in.stopPacing();
+          }
           if (json.has("error")) {
             throw refusal(json.path("error").path("code").asInt(SERVER_ERROR), json);
           }

@@ -9,8 +9,8 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * Pauses when it has read all that there is, so that a fast model's tokens are passed on a few at a
  * time. Each time that the runner and the gateway wake up, they take a core from llama-server, and
- * all its threads wait for that core. The first read is not delayed, and no other by more than the
- * pause.
+ * all its threads wait for that core. The first read is not delayed, and no other by more than two
+ * pauses.
  */
 final class PacedInput extends FilterInputStream {
   private static final Duration PAUSE = Duration.ofMillis(50);
@@ -20,6 +20,7 @@ final class PacedInput extends FilterInputStream {
 
   private final Runnable pause;
   private long burstBytes;
+  private boolean pacing = true;
 
   PacedInput(InputStream in) {
     // An interrupt ends the pause, and then the read.
@@ -31,10 +32,15 @@ final class PacedInput extends FilterInputStream {
     this.pause = pause;
   }
 
+  /** Call at the last event, because the stream does not show that its end has arrived. */
+  void stopPacing() {
+    pacing = false;
+  }
+
   @Override
   public int read(byte[] bytes, int offset, int length) throws IOException {
     if (burstBytes > 0 && in.available() == 0) {
-      if (burstBytes < BACKLOG_BYTES) {
+      if (pacing && burstBytes < BACKLOG_BYTES) {
         pause.run();
       }
       burstBytes = 0;

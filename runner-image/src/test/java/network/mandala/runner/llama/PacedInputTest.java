@@ -8,6 +8,7 @@ import java.io.SequenceInputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -36,5 +37,20 @@ class PacedInputTest {
     }
 
     assertThat(String.join(" ", steps)).isEqualTo(expected);
+  }
+
+  @Test
+  void readsTheEndWithoutAPauseAfterTheLastEvent() throws IOException {
+    var pauses = new ArrayList<String>();
+    var buffer = new byte[2048];
+
+    try (var in =
+        new PacedInput(new ByteArrayInputStream(new byte[200]), () -> pauses.add("pause"))) {
+      assertThat(in.read(buffer)).isEqualTo(200);
+      in.stopPacing();
+      assertThat(in.read(buffer)).isEqualTo(-1);
+    }
+
+    assertThat(pauses).isEmpty();
   }
 }
