@@ -89,7 +89,7 @@ final class StrictSchemas {
     return DIALECTS.stream()
         .filter(dialect -> bare(dialect.getId()).equals(bare(id)))
         .findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("the dialect is unknown"));
+        .orElseThrow(() -> new SchemaException("the dialect is unknown"));
   }
 
   private static String bare(String id) {
