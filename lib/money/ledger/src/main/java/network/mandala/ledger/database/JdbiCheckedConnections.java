@@ -66,8 +66,12 @@ final class JdbiCheckedConnections implements ConnectionFactory {
         taken.incrementAndGet();
         return connection;
       } catch (SQLTransientConnectionException e) {
-        if (waits == MAX_WAITS || taken.get() == takenBefore) {
+        if (taken.get() == takenBefore) {
           throw e;
+        }
+        if (waits == MAX_WAITS) {
+          // With its cause, it would be translated into an outage.
+          throw LedgerUnavailable.overloaded(null);
         }
       }
     }

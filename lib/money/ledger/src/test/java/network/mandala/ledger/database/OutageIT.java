@@ -81,9 +81,13 @@ class OutageIT {
       Callable<Integer> read =
           () -> database.read(handle -> handle.select("select sleep(1)").mapTo(int.class).one());
 
-      var reads = threads.invokeAll(Collections.nCopies(8, read));
+      var reads = threads.invokeAll(Collections.nCopies(30, read));
 
-      assertThat(reads).map(Future::state).containsOnly(Future.State.SUCCESS);
+      var failed = reads.stream().filter(each -> each.state() == Future.State.FAILED).toList();
+      assertThat(failed)
+          .hasSizeBetween(1, 22)
+          .map(each -> ((LedgerUnavailable) each.exceptionNow()).why())
+          .containsOnly(Cause.OVERLOADED);
     }
   }
 
