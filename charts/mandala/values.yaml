@@ -421,6 +421,8 @@ network:
   announceAddresses: []
   # Announces the CPU, memory and GPUs that are left for agents. You must allow the market to list nodes and pods (docs/providers/network.md).
   announceCapacity: false
+  # Links to other providers on your public page. Anyone on the network can put one there.
+  listProviders: true
   maxPeers: 50
   service:
     # With ClusterIP, only connections that the market opens leave the cluster.

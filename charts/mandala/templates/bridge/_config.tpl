@@ -71,6 +71,9 @@ inference:
   {{- if .Values.gateway.enabled }}
   gatewayUrl: http://mandala-gateway.{{ .Release.Namespace }}.svc:{{ .Values.gateway.service.port }}/v1
   {{- end }}
+{{- if include "mandala.market.enabled" . }}
+marketUrl: http://mandala-market-internal.{{ .Release.Namespace }}.svc:8081
+{{- end }}
 nodeKeyFile: /etc/mandala-node-key/key
 ledger:
   folder: /etc/mandala-ledger

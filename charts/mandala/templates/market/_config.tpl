@@ -37,6 +37,7 @@ keyFile: /etc/mandala-network-key/key
 bootstrapPeers: {{ toJson .bootstrapPeers }}
 announceAddresses: {{ toJson .announceAddresses }}
 maxPeers: {{ int .maxPeers }}
+listProviders: {{ dig "listProviders" true . }}
 sharedProjects: {{ toJson $.Values.inference.sharedProjects }}
 policy:
   {{- with .policy }}

@@ -100,6 +100,17 @@ spec:
       nodePort: {{ int .nodePort }}
       {{- end }}
   {{- end }}
+---
+# The bridge asks here which providers there are. The Service above may be public.
+apiVersion: v1
+kind: Service
+metadata:
+  name: mandala-market-internal
+  labels: {{- include "mandala.labels" . | nindent 4 }}
+spec:
+  selector: {{- include "mandala.selector" (list . "market") | nindent 4 }}
+  ports:
+    - {name: health, port: 8081, targetPort: health}
 {{- if .Values.networkPolicy.enabled }}
 ---
 # The peers' port is open to all; metrics are closed to projects. Egress is open, because peers can be anywhere.
@@ -116,5 +127,9 @@ spec:
     - ports: [{port: p2p}]
     - ports: [{port: health}]
       from: {{- include "mandala.metricsFrom" . | nindent 8 }}
+    - ports: [{port: health}]
+      from:
+        - podSelector:
+            matchLabels: {{- include "mandala.selector" (list . "bridge") | nindent 14 }}
 {{- end }}
 {{- end }}

@@ -12,6 +12,7 @@ import { Contact } from './Contact';
 import { waysToPay, welcomeCredit } from './funding';
 import { LegalLinks } from './LegalLinks';
 import { ModelPrices } from './ModelPrices';
+import { OtherProviders } from './OtherProviders';
 import { priceRows } from './prices';
 import { Templates } from './Templates';
 
@@ -112,6 +113,7 @@ export function OfferPage() {
           </>
         )}
       </Loaded>
+      <OtherProviders />
       <LegalLinks />
     </>
   );

@@ -45,3 +45,12 @@ test('a provider with coins, Lightning, GPUs, a currency and a contact shows the
   await stranger.inspect('public-real');
   await stranger.page.unrouteAll();
 });
+
+test('other providers are links that show their own address', async ({ stranger }) => {
+  const providers = [{ name: 'south', region: '<b>eu</b>', bridgeUrl: 'https://bridge.south.example', peerId: 'one' }];
+  await stranger.page.route('**/v2/network', (route) => route.fulfill({ json: { addresses: [], bootstrapPeers: [], providers } }));
+  await stranger.page.goto('/');
+  await stranger.sees('<b>eu</b>');
+  await expect(stranger.page.getByRole('link', { name: 'https://bridge.south.example' })).toHaveAttribute('rel', /nofollow/);
+  await stranger.page.unrouteAll();
+});

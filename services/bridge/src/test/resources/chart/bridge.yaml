@@ -35,6 +35,7 @@ access:
 inference:
   sharedProjects: ["models"]
   gatewayUrl: http://mandala-gateway.mandala-system.svc:8088/v1
+marketUrl: http://mandala-market-internal.mandala-system.svc:8081
 nodeKeyFile: /etc/mandala-node-key/key
 ledger:
   folder: /etc/mandala-ledger

@@ -11,6 +11,7 @@ keyFile: /etc/mandala-network-key/key
 bootstrapPeers: ["/dns4/peer.example/tcp/4001"]
 announceAddresses: ["/dns4/a.example/tcp/4001"]
 maxPeers: 50
+listProviders: true
 sharedProjects: ["models"]
 policy:
   minPriceSatoshis: 1000000

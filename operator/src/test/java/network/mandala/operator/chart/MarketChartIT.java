@@ -66,6 +66,16 @@ class MarketChartIT {
   }
 
   @Test
+  void theBridgeAsksTheMarketThroughAServiceThatIsNotPublic() {
+    var service = Helm.named(objects, "Service", MARKET + "-internal").path("spec");
+
+    assertThat(service.has("type")).isFalse();
+    assertThat(Helm.named(objects, "ConfigMap", "mandala-bridge").path("data").toString())
+        .containsPattern(
+            "marketUrl: http://mandala-market-internal.[a-z-]+.svc:" + service.at("/ports/0/port"));
+  }
+
+  @Test
   void itReachesSecretsOnlyInTheProjectsThatPay() throws Exception {
     assertThat(Helm.named(objects, "ClusterRole", MARKET).path("rules"))
         .isEqualTo(

@@ -46,7 +46,7 @@ final class ApiV2Routes {
     var revenue = new ProviderRevenue(services.ledger, services.ownProjects, clock);
     var v2 = of(routes, services);
     v2.add(
-        new RootResource(services.users, services.offers, OpenApi::document),
+        new RootResource(services.users, services.offers, services.market, OpenApi::document),
         new ProjectResource(store, services.creation, services.removal, services.users, tokens),
         new AdminResource(tenants),
         new JoinResource(store, tenants),

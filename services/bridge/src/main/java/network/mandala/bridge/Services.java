@@ -26,6 +26,7 @@ import network.mandala.bridge.environment.Environments;
 import network.mandala.bridge.environment.ProjectKeys;
 import network.mandala.bridge.exec.Commands;
 import network.mandala.bridge.exec.ReplicaForwarder;
+import network.mandala.bridge.info.MarketClient;
 import network.mandala.bridge.info.Offers;
 import network.mandala.bridge.limit.Rate;
 import network.mandala.bridge.log.JdbiProjectLogs;
@@ -119,6 +120,7 @@ final class Services implements AutoCloseable {
   final Uploads uploads;
   final GatewayModels models;
   final Offers offers;
+  final MarketClient market;
   final ProviderTemplates templates;
   final Commands commands;
   final LightningTopUps lightning;
@@ -224,6 +226,7 @@ final class Services implements AutoCloseable {
             ledger,
             models,
             clock);
+    market = new MarketClient(config.offer().marketUrl(), clock);
     commands = new Commands(config.exec(), command -> PodSession.start(client, command), logs);
     replicas = new ReplicaForwarder(tokens, clock, config.http().port());
     lightning = new LightningTopUps(config.lightning(), database);

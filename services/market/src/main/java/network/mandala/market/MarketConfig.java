@@ -40,7 +40,8 @@ record MarketConfig(
       List<String> listenAddresses,
       List<String> announceAddresses,
       List<String> bootstrapPeers,
-      int maxPeers) {}
+      int maxPeers,
+      boolean listsProviders) {}
 
   static MarketConfig read(ConfigReader in) {
     return new MarketConfig(
@@ -50,7 +51,8 @@ record MarketConfig(
             List.of(in.text("listenAddress", "/ip4/0.0.0.0/tcp/4001", "where peers connect")),
             in.texts("announceAddresses", "multiaddrs at which peers reach the market"),
             in.texts("bootstrapPeers", "multiaddrs of peers to connect to"),
-            in.intBetween("maxPeers", 1, 1000, 50, "connected peers")),
+            in.intBetween("maxPeers", 1, 1000, 50, "connected peers"),
+            in.flag("listProviders", true, "name other providers on the public page")),
         in.path("keyFile", "the Ed25519 key behind the peer ID, 64 hex digits"),
         Set.copyOf(in.names("sharedProjects", "projects whose Runners are sold")),
         policy(in),

@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import network.mandala.http.Json;
@@ -20,12 +22,14 @@ import network.mandala.market.job.ClusterExecutor;
 import network.mandala.market.job.ClusterSync;
 import network.mandala.network.LocalPeer;
 import network.mandala.network.Timeouts;
+import network.mandala.network.directory.Directory;
 import network.mandala.network.message.Acknowledgment;
 import network.mandala.network.worker.Worker;
 import network.mandala.network.worker.WorkerSettings;
 import network.mandala.p2p.Host;
 import network.mandala.p2p.HostSettings;
 import network.mandala.p2p.P2pProcess;
+import network.mandala.p2p.PeerId;
 import network.mandala.runtime.HealthServer;
 import network.mandala.runtime.PeriodicTasks;
 import network.mandala.runtime.Running;
@@ -57,7 +61,7 @@ final class MarketProcess implements Running {
   private volatile Joined joined;
   private volatile boolean isClosed;
 
-  private record Joined(Host host, Worker worker, Path keyFile) {}
+  private record Joined(Host host, Directory directory, Worker worker, Path keyFile) {}
 
   /**
    * Wires the process, and starts its watches and its health server.
@@ -77,7 +81,13 @@ final class MarketProcess implements Running {
     }
     key = Ed25519PrivateKey.parse(seed);
     new JvmMemoryMetrics().bindTo(registry);
-    health = new HealthServer(config.healthPort(), registry, Optional::empty, this::notReady);
+    health =
+        new HealthServer(
+            config.healthPort(),
+            registry,
+            Optional::empty,
+            this::notReady,
+            Map.of("/network", this::listing));
     capacity = new ClusterCapacity(client);
     offering = new Offering(config.provider(), capacity::free);
     var shared = config.sharedProjects();
@@ -120,7 +130,7 @@ final class MarketProcess implements Running {
                 () -> Optional.of(offering.of(executor.supply())),
                 this::record));
     NetworkMetrics.register(peer, worker, registry);
-    joined = new Joined(host, worker, keyFile);
+    joined = new Joined(host, peer.directory(), worker, keyFile);
     Thread.ofVirtual().name("p2p").start(() -> awaitEnd(host));
     log.info("Joined the network as {} at {}", host.id(), host.addresses());
   }
@@ -164,6 +174,20 @@ final class MarketProcess implements Running {
   private void record(Acknowledgment acknowledgment) {
     log.info("{} acknowledged a receipt: {}", acknowledgment.author(), acknowledgment.json());
     registry.counter("mandala.market.acknowledgments").increment();
+  }
+
+  int healthPort() {
+    return health.port();
+  }
+
+  private String listing() {
+    var now = joined;
+    return Json.text(
+        Listing.of(
+            PeerId.of(key.publicKey()),
+            config.peering(),
+            now == null ? List.of() : now.directory().providers(),
+            now == null ? Map.of() : now.directory().sightings().snapshot()));
   }
 
   private Optional<String> notReady() {

@@ -5,6 +5,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -39,6 +40,17 @@ public final class HealthServer implements AutoCloseable {
       Supplier<Optional<String>> unhealthy,
       Supplier<Optional<String>> notReady)
       throws IOException {
+    this(port, metrics, unhealthy, notReady, Map.of());
+  }
+
+  /** Also serves JSON documents, by path, for other parts of the installation. */
+  public HealthServer(
+      int port,
+      PrometheusMeterRegistry metrics,
+      Supplier<Optional<String>> unhealthy,
+      Supplier<Optional<String>> notReady,
+      Map<String, Supplier<String>> documents)
+      throws IOException {
     server = HttpServer.create(new InetSocketAddress(port), 0);
     server.createContext(
         "/",
@@ -49,6 +61,8 @@ public final class HealthServer implements AutoCloseable {
                   case "/metrics" -> new Reply(200, PROMETHEUS_TEXT, metrics.scrape());
                   case "/healthz" -> probe(unhealthy.get());
                   case "/readyz" -> probe(notReady.get());
+                  case String path when documents.containsKey(path) ->
+                      new Reply(200, "application/json", documents.get(path).get());
                   default -> new Reply(404, PLAIN, "not found\n");
                 };
             var bytes = reply.body().getBytes(StandardCharsets.UTF_8);

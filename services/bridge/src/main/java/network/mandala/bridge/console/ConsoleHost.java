@@ -26,7 +26,7 @@ public record ConsoleHost(
   @Override
   public Reply apply(IncomingRequest request) {
     if (!address.isHostOf(request)) {
-      return api.apply(request);
+      return opensBridgeInBrowser(request) ? toPublicPage() : api.apply(request);
     }
     boolean isApi = request.path().startsWith("/v2/") || request.path().equals(Handshake.PATH);
     try {
@@ -38,6 +38,19 @@ public record ConsoleHost(
               ? problems.apply(refusal.reply())
               : Reply.text(refusal.reply().status(), refusal.error() + ".\n"));
     }
+  }
+
+  /** Other providers' public pages know only the bridge's URL. */
+  private boolean opensBridgeInBrowser(IncomingRequest request) {
+    return address.url() != null
+        && isRead(request)
+        && request.path().equals("/")
+        && request.header("accept").orElse("").contains("text/html");
+  }
+
+  private Reply toPublicPage() {
+    var page = address.origin() + "/offer";
+    return Reply.text(302, page + "\n").with("location", page);
   }
 
   private Reply callApi(IncomingRequest request) {

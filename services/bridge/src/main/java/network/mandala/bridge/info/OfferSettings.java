@@ -1,9 +1,10 @@
 package network.mandala.bridge.info;
 
+import java.net.URI;
 import java.nio.file.Path;
 import network.mandala.runtime.config.ConfigReader;
 
-/** What the public offer says besides prices. Empty: not set. */
+/** What the public offer says besides prices. Empty or null: not set. */
 public record OfferSettings(
     String name,
     String topUpUrl,
@@ -14,7 +15,8 @@ public record OfferSettings(
     boolean gpusByDefault,
     boolean confidential,
     String inferenceUrl,
-    Path cliFolder) {
+    Path cliFolder,
+    URI marketUrl) {
   public static OfferSettings read(ConfigReader in) {
     return new OfferSettings(
         in.text("public.name", "", "the provider's name; shown publicly; empty: the domain"),
@@ -33,6 +35,9 @@ public record OfferSettings(
             in.text(
                 "public.cliFolder",
                 "/opt/mandala/cli",
-                "directory with the command line that tenants download")));
+                "directory with the command line that tenants download")),
+        in.uriOrNull(
+            "marketUrl",
+            "the market's health port in the cluster; unset: no other providers are listed"));
   }
 }

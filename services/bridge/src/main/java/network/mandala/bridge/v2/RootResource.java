@@ -5,15 +5,18 @@ import io.fabric8.generator.annotation.Pattern;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.function.Supplier;
+import network.mandala.bridge.info.MarketClient;
 import network.mandala.bridge.info.Offer;
 import network.mandala.bridge.info.Offers;
+import network.mandala.bridge.info.OpenNetwork;
 import network.mandala.bridge.route.Call;
 import network.mandala.bridge.user.Users;
 import network.mandala.crds.format.Formats;
 import network.mandala.runtime.http.Reply;
 
 /** The routes outside any project: registration, the offer and API documentation. */
-public record RootResource(Users users, Offers offers, Supplier<byte[]> document) {
+public record RootResource(
+    Users users, Offers offers, MarketClient market, Supplier<byte[]> document) {
   record Registration(
       @Pattern(Formats.IDENTITY_KEY) @JsonPropertyDescription("The key.") String identityKey) {}
 
@@ -33,6 +36,12 @@ public record RootResource(Users users, Offers offers, Supplier<byte[]> document
   @Route.Doc("Get the provider's prices, models and templates.")
   Offer getOffer() {
     return offers.get();
+  }
+
+  @Route(value = "GET /v2/network", open = true)
+  @Route.Doc("Get the ways into the open network, and the other providers that this one knows.")
+  OpenNetwork getNetwork() {
+    return market.network();
   }
 
   @Route(value = "GET /v2/openapi.json", open = true)

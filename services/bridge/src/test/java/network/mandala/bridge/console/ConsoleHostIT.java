@@ -6,7 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -133,6 +137,19 @@ class ConsoleHostIT {
     assertThat(client.plain("GET", "/v2/openapi.json", "").headers())
         .containsEntry("access-control-allow-origin", "*");
     assertThat(client.plain("GET", "/terminal.html", "").status()).isEqualTo(401);
+  }
+
+  @Test
+  void aBrowserAtTheBridgesUrlIsSentToThePublicPage() throws Exception {
+    var root = URI.create(bridge.url() + "/");
+    try (var http = HttpClient.newHttpClient()) {
+      var browser = HttpRequest.newBuilder(root).header("accept", "text/html,*/*").build();
+      var program = HttpRequest.newBuilder(root).build();
+
+      assertThat(http.send(browser, BodyHandlers.discarding()).headers().firstValue("location"))
+          .contains(ORIGIN + "/offer");
+      assertThat(http.send(program, BodyHandlers.discarding()).statusCode()).isEqualTo(401);
+    }
   }
 
   @Test
