@@ -66,11 +66,12 @@ rules_up() {
   if is_server; then server_rules; else rule filter -I FORWARD -o "$HOST_LINK" -j ACCEPT; fi
 }
 
-# Ports 80 and 443 lead to Traefik, by address translation so that it sees who calls. Nothing else gets in, and pods reach no other port
-# of this machine but DNS.
+# Ports 80 and 443 lead to Traefik, by address translation so that it sees who calls. After "server up --peer", port 4001 leads to the market.
+# Nothing else gets in, and pods reach no other port of this machine but DNS.
 server_rules() {
-  local ports chain protocol
-  for ports in 80:8080 443:8443; do
+  local ports chain protocol public=(80:8080 443:8443)
+  if grep -qsx peers=yes "$SERVER_SETTINGS"; then public+=(4001:30401); fi
+  for ports in "${public[@]}"; do
     for chain in PREROUTING OUTPUT; do
       rule nat -A $chain ! -d 127.0.0.0/8 -p tcp --dport "${ports%:*}" -m addrtype --dst-type LOCAL -j DNAT --to-destination "$NODE_IP:${ports#*:}"
     done

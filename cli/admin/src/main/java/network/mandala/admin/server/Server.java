@@ -104,7 +104,7 @@ final class Server {
     return ChartValues.load(Stream.of(VALUES).filter(Files::exists).toList());
   }
 
-  /** Returns what earlier runs were told about payments, currency and contact. */
+  /** Returns what earlier runs were told about payments, currency, contact and peers. */
   ChartValues answers() {
     return ChartValues.load(Stream.of(ANSWERS).filter(Files::exists).toList());
   }
@@ -139,7 +139,8 @@ final class Server {
    * @param arguments of the script's verb {@code install}
    */
   Cluster start(ServerSettings settings, String... arguments) {
-    var properties = settings.properties() + distribution().property();
+    var properties =
+        settings.properties() + distribution().property() + PeerOption.property(answers());
     try {
       Files.createDirectories(STATE);
       Files.writeString(ACME_CA, settings.acmeCa());

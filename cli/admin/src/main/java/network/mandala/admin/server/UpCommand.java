@@ -72,6 +72,7 @@ final class UpCommand implements Runnable {
   private boolean allowUnsupported;
 
   @Mixin private OfferOptions offer;
+  @Mixin private PeerOption peers;
 
   @Override
   public void run() {
@@ -91,7 +92,9 @@ final class UpCommand implements Runnable {
       }
     }
     var settings = settings(kept);
-    var answers = offer.choose(server.answers(), server.ownValues(), user);
+    var joined =
+        peers.choose(server.answers(), server.ownValues(), settings.domain(), distribution);
+    var answers = offer.choose(joined, server.ownValues(), user);
     if (!server.answers().text(OfferOptions.PRESET).isEmpty()
         && answers.text(OfferOptions.PRESET).isEmpty()) {
       console.progress(
@@ -118,7 +121,7 @@ final class UpCommand implements Runnable {
     }
     var bridge = "https://bridge." + settings.domain();
     console.answer(
-        () -> summary(bridge, values, distribution) + consoleLine + ending(checks),
+        () -> summary(bridge, values, answers, distribution) + consoleLine + ending(checks),
         Map.of(
             "console",
             web.orElse(""),
@@ -165,7 +168,8 @@ final class UpCommand implements Runnable {
     }
   }
 
-  private static String summary(String bridge, ChartValues values, Distribution distribution) {
+  private static String summary(
+      String bridge, ChartValues values, ChartValues answers, Distribution distribution) {
     var lines =
         new ArrayList<>(
             List.of(
@@ -188,6 +192,9 @@ final class UpCommand implements Runnable {
     }
     if (values.text("bridge.public.contact").isEmpty()) {
       lines.add("Your public page names no contact. To add one: --contact ADDRESS");
+    }
+    if (values.at("network.enabled").asBoolean()) {
+      lines.addAll(PeerOption.advice(answers, bridge));
     }
     if (distribution == Distribution.BUILT_IN) {
       lines.add(

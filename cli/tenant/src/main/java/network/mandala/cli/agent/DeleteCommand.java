@@ -1,8 +1,10 @@
 package network.mandala.cli.agent;
 
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import network.mandala.agent.application.Applications;
+import network.mandala.cli.connection.DefaultProject;
 import network.mandala.cli.connection.TargetOption;
 import network.mandala.cli.console.ConfirmOption;
 import network.mandala.cli.console.TimeoutOption;
@@ -13,6 +15,8 @@ import network.mandala.terminal.OutputOption;
 import network.mandala.text.ShellWords;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
 
 /** Deletes an Agent and waits until it is gone. */
 @Command(
@@ -26,6 +30,7 @@ final class DeleteCommand implements Runnable {
   @Mixin private TargetOption place;
   @Mixin private AgentReference reference;
   @Mixin private TimeoutOption timeout = new TimeoutOption("2m");
+  @Spec private CommandSpec command;
 
   @Override
   public void run() {
@@ -45,6 +50,7 @@ final class DeleteCommand implements Runnable {
               .formatted(whole, reference.project(), at.url()));
       console.progress("deleting agent " + whole + " of project " + reference.project());
       agents.delete(reference.name());
+      forgetCopy(at.url());
       for (var service : Applications.unrecordedServicesOf(reference.name(), all)) {
         console.progress(
             "warning: %1$s seems to be a service of it, but has no record of that, and stays: mandala agent delete %1$s --project %2$s"
@@ -65,5 +71,17 @@ final class DeleteCommand implements Runnable {
       console.answer(
           () -> "agent " + reference.name() + " is deleted", Map.of("deleted", reference.name()));
     }
+  }
+
+  /** The next push of its folder would otherwise bring it back. */
+  private void forgetCopy(String url) {
+    DefaultProject.of(command)
+        .links()
+        .ifPresent(
+            links ->
+                links.forget(
+                    copy ->
+                        copy.isAt(url, reference.project())
+                            && copy.agents().equals(List.of(reference.name()))));
   }
 }

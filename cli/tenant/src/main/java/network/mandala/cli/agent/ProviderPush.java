@@ -1,11 +1,9 @@
 package network.mandala.cli.agent;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiFunction;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import network.mandala.cli.connection.Target;
 import network.mandala.cli.network.Providers;
 import network.mandala.cli.remote.KnownProviders;
@@ -17,83 +15,63 @@ import network.mandala.terminal.Failure;
 import network.mandala.terminal.file.ConfigFolder;
 import network.mandala.text.PlainText;
 
-/** Pushes to providers of the network, one after the other. A failure at one stops no other. */
-final class ProviderPush {
-  private final Providers announced;
-  private final ProviderLogin login;
-  private final Duration timeout;
-  private final Console console;
+/** Pushes to several providers, one after the other. A failure at one stops no other. */
+record ProviderPush(Console console) {
+  /**
+   * The push to one provider.
+   *
+   * @param provider as the person named it
+   * @param text describes an agent there
+   */
+  record Destination(
+      String provider, Function<Console, List<Agent>> push, Function<Agent, String> text) {}
 
   /**
-   * @param provider as the person named it
    * @param error null if it succeeded
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   private record Outcome(String provider, List<Agent> agents, String error) {}
 
-  ProviderPush(Providers announced, ProviderLogin login, Duration timeout, Console console) {
-    this.announced = announced;
-    this.login = login;
-    this.timeout = timeout;
-    this.console = console;
-  }
-
-  /**
-   * Answers with what runs where, then fails if any provider did.
-   *
-   * @param text describes an agent, given the provider's name
-   */
-  void run(
-      List<String> providers,
-      String project,
-      BiFunction<Target, Console, List<Agent>> push,
-      BiFunction<Agent, String, String> text) {
+  /** Answers with what runs where, then fails if any provider did. */
+  void run(List<Destination> destinations) {
     var outcomes = new ArrayList<Outcome>();
-    for (var provider : providers) {
-      var labeled = console.labeled(provider);
+    var lines = new ArrayList<String>();
+    for (var destination : destinations) {
+      var labeled = console.labeled(destination.provider());
       try {
-        outcomes.add(new Outcome(provider, pushTo(provider, project, push, labeled), null));
+        var agents = destination.push().apply(labeled);
+        lines.addAll(agents.stream().map(destination.text()).toList());
+        outcomes.add(new Outcome(destination.provider(), agents, null));
       } catch (RuntimeException e) {
-        // Also what a stranger's bridge causes with an answer of the wrong form.
-        var why =
-            PlainText.lines(
-                e instanceof Failure || e instanceof TenantError
-                    ? e.getMessage()
-                    : "unexpected " + e);
-        if (!provider.equals(providers.getLast())) {
+        outcomes.add(new Outcome(destination.provider(), List.of(), why(e)));
+        if (outcomes.size() < destinations.size()) {
           labeled.progress("failed; going on with the next provider");
         }
-        outcomes.add(new Outcome(provider, List.of(), why));
       }
     }
-    report(outcomes, text);
+    report(outcomes, String.join("\n", lines));
   }
 
-  private List<Agent> pushTo(
-      String name, String project, BiFunction<Target, Console, List<Agent>> push, Console labeled) {
+  /** Also for what a stranger's bridge causes with an answer of the wrong form. */
+  static String why(Throwable e) {
+    return PlainText.lines(
+        e instanceof Failure || e instanceof TenantError ? e.getMessage() : "unexpected " + e);
+  }
+
+  /** Registers at the bridge that a provider announces. The caller closes it. */
+  static Target open(String name, Providers announced, ProviderLogin login, Console labeled) {
     var provider =
         announced.resolveAndPin(name, new KnownProviders(ConfigFolder.ofThisPerson()), labeled);
     var offering = provider.offering();
     if (!offering.hostsAgents()) {
       throw new Failure("it hosts no agents: see 'mandala providers list'");
     }
-    try (var at =
-        new Target.Remote(
-            login.open(
-                provider.author().text(),
-                offering.bridgeUrl(),
-                offering.bridgeIdentityKey(),
-                labeled))) {
-      ProviderProject.prepare(at, project, timeout, labeled);
-      return push.apply(at, labeled);
-    }
+    return new Target.Remote(
+        login.open(
+            provider.author().text(), offering.bridgeUrl(), offering.bridgeIdentityKey(), labeled));
   }
 
-  private void report(List<Outcome> outcomes, BiFunction<Agent, String, String> text) {
-    var lines =
-        outcomes.stream()
-            .flatMap(it -> it.agents().stream().map(agent -> text.apply(agent, it.provider())))
-            .collect(Collectors.joining("\n"));
+  private void report(List<Outcome> outcomes, String lines) {
     if (lines.isEmpty()) {
       console.answerOfPieces(outcomes);
     } else {

@@ -1,9 +1,10 @@
 package network.mandala.cli.agent;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.cli.connection.DefaultProject;
@@ -36,7 +37,8 @@ import picocli.CommandLine.Spec;
     name = "push",
     description =
         "Runs a source folder, a Git repository or an image as an agent, and prints its URL. Pushing the "
-            + "same name again creates a new release. Options override agent-manifest.json.")
+            + "same name again creates a new release. Options override agent-manifest.json."
+            + " Unless you choose a project or a target, it goes to all deployments of the manifest, or to all of the folder's providers.")
 final class PushCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption place;
@@ -61,6 +63,9 @@ final class PushCommand implements Runnable {
   private String location;
 
   private Path folder;
+
+  /** The copies of the folder's last push, if nothing else names a project. */
+  private List<FolderLinks.Copy> recalled = List.of();
 
   @Option(
       names = {"-p", "--project"},
@@ -115,7 +120,7 @@ final class PushCommand implements Runnable {
       var chosen = ImageOptions.requireProject(project(null));
       deploy(
           chosen,
-          (at, progress) ->
+          (at, provider, progress) ->
               repository
                   .map(
                       url ->
@@ -135,12 +140,75 @@ final class PushCommand implements Runnable {
             .without(
                 Stream.concat(environment.files().stream(), secrets.files().stream()).toList());
     try (var source = PushSource.of(given, program.choice())) {
-      var request = request(source.folder(), flags(), console);
-      deploy(
-          request.plan().project(),
-          (at, progress) -> new AgentPush(at, progress).push(request, () -> remember(request)),
-          console);
+      pushFolder(source.folder(), console);
     }
+  }
+
+  private void pushFolder(SourceFolder source, Console console) {
+    var manifest = source.manifest().orElse(null);
+    if (project == null && Copies.areIn(manifest)) {
+      if (!place.isChosen()) {
+        project = PushPlan.projects(manifest).getFirst();
+        var request = request(source, flags(), console);
+        pushToAll(request, Copies.of(request), console);
+        return;
+      }
+      console.progress(
+          "an option or KUBECONFIG chooses the target, so the manifest's URLs are not used");
+    }
+    var request = request(source, flags(), console);
+    if (!recalled.isEmpty() && !place.isChosen()) {
+      var agents = Copies.agents(request);
+      pushToAll(
+          request,
+          recalled.stream()
+              .map(it -> new FolderLinks.Copy(it.provider(), it.url(), it.project(), agents))
+              .toList(),
+          console);
+      return;
+    }
+    var chosen = request.plan().project();
+    deploy(
+        chosen,
+        (at, provider, progress) -> {
+          var urls = Copies.urls(manifest, chosen);
+          if (!place.isChosen() && !urls.isEmpty() && !urls.contains(at.url())) {
+            progress.progress(
+                "this push goes to %s. For the manifest's URL, add --remote %s"
+                    .formatted(at.url(), ShellWords.quote(urls.getFirst())));
+          }
+          var copy = new FolderLinks.Copy(provider, at.url(), chosen, Copies.agents(request));
+          Runnable accepted =
+              () ->
+                  remember(
+                      before -> Copies.after(before, agent(request), copy, !provider.isEmpty()));
+          return new AgentPush(at, progress).push(request, accepted);
+        },
+        console);
+  }
+
+  /** The folder also remembers a copy whose push fails, so that 'agent status' misses none. */
+  private void pushToAll(PushRequest request, List<FolderLinks.Copy> copies, Console console) {
+    remember(_ -> new FolderLinks.Link(request.plan().project(), agent(request), copies));
+    var destinations = new ArrayList<ProviderPush.Destination>();
+    for (var copy : copies) {
+      var part = Copies.part(request, copy);
+      if (!part.plan().agents().isEmpty()) {
+        destinations.add(
+            new ProviderPush.Destination(
+                copy.provider(),
+                progress -> {
+                  try (var at = place.openKnown(copy.url())) {
+                    progress.progress(
+                        "pushing to project %s at %s".formatted(copy.project(), copy.url()));
+                    var pushed = new AgentPush(at, progress).push(part, () -> {});
+                    return advised(pushed, copy.project(), progress);
+                  }
+                },
+                agent -> text(agent, copy.project(), " --remote " + ShellWords.quote(copy.url()))));
+      }
+    }
+    new ProviderPush(console).run(destinations);
   }
 
   /** Only where nothing else names a project, so that a script means the same on every machine. */
@@ -160,6 +228,7 @@ final class PushCommand implements Runnable {
                 .isPresent();
     if (!isNamed) {
       project = link.get().project();
+      recalled = link.get().hasSeveralCopies() ? link.get().copies() : List.of();
     }
     if (name == null && (!isNamed || folder == null)) {
       name = link.get().agent();
@@ -167,15 +236,16 @@ final class PushCommand implements Runnable {
     folder = given;
   }
 
-  private void remember(PushRequest request) {
-    var agent =
-        request.manifest() == null || request.manifest().services().size() == 1
-            ? request.plan().agents().getFirst().name()
-            : null;
+  /** The change is given null at the folder's first push. */
+  private void remember(UnaryOperator<FolderLinks.Link> change) {
     DefaultProject.of(command)
         .links()
-        .ifPresent(
-            links -> links.remember(folder, new FolderLinks.Link(request.plan().project(), agent)));
+        .ifPresent(links -> links.remember(folder, change.apply(links.find(folder).orElse(null))));
+  }
+
+  private static String agent(PushRequest request) {
+    var agents = Copies.agents(request);
+    return agents.size() == 1 ? agents.getFirst() : null;
   }
 
   private PushRequest request(SourceFolder source, PushFlags flags, Console console) {
@@ -196,24 +266,35 @@ final class PushCommand implements Runnable {
     }
   }
 
+  /** The push at one target. The provider is empty unless {@code --provider} named it. */
+  private interface Steps {
+    List<Agent> run(Target at, String provider, Console progress);
+  }
+
   /** Runs the push at each provider that is named, or else at the usual target. */
-  private void deploy(
-      String chosen, BiFunction<Target, Console, List<Agent>> steps, Console console) {
-    BiFunction<Target, Console, List<Agent>> push =
-        (at, progress) -> advised(steps.apply(at, progress), chosen, progress);
+  private void deploy(String chosen, Steps steps, Console console) {
     var providers = place.providers();
     if (!providers.isEmpty()) {
-      new ProviderPush(
-              network.providers(console), place.providerLogin(), timeout.duration(), console)
-          .run(
-              providers,
-              chosen,
-              push,
-              (agent, provider) -> text(agent, chosen, " --provider " + provider));
+      var announced = network.providers(console);
+      var destinations = new ArrayList<ProviderPush.Destination>();
+      for (var provider : providers) {
+        destinations.add(
+            new ProviderPush.Destination(
+                provider,
+                progress -> {
+                  try (var at =
+                      ProviderPush.open(provider, announced, place.providerLogin(), progress)) {
+                    ProviderProject.prepare(at, chosen, timeout.duration(), progress);
+                    return advised(steps.run(at, provider, progress), chosen, progress);
+                  }
+                },
+                agent -> text(agent, chosen, " --provider " + provider)));
+      }
+      new ProviderPush(console).run(destinations);
       return;
     }
     try (var at = place.open()) {
-      var pushed = push.apply(at, console);
+      var pushed = advised(steps.run(at, "", console), chosen, console);
       if (wait) {
         pushed.forEach(agent -> AgentProgress.volumeNote(agent).ifPresent(console::progress));
       }

@@ -72,7 +72,8 @@ public final class DefaultProject implements IDefaultValueProvider {
     return ofEnvironment().or(() -> here().map(FolderLinks.Link::project));
   }
 
-  private Optional<FolderLinks.Link> here() {
+  /** The last push of the current folder. */
+  public Optional<FolderLinks.Link> here() {
     if (here == null) {
       here = links().flatMap(all -> all.find(Path.of("")));
     }

@@ -1,20 +1,57 @@
 package network.mandala.cli.connection;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import network.mandala.terminal.Failure;
 import network.mandala.terminal.file.ConfigFile;
+import network.mandala.text.ShellWords;
 
 /**
  * Where each folder was last pushed to. It is kept in the user's configuration, so that no source
  * changes.
  */
 public record FolderLinks(Path config) {
-  /** The agent is null for a manifest with several services. */
-  public record Link(String project, String agent) {}
+  /**
+   * The agent is null for a manifest with several services. The copies are those at providers that
+   * {@code --provider} or a manifest named.
+   */
+  public record Link(
+      String project, String agent, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Copy> copies) {
+    public Link {
+      copies = copies == null ? List.of() : List.copyOf(copies);
+    }
+
+    /** With a single copy, commands go where they go without any. */
+    public boolean hasSeveralCopies() {
+      return copies.size() > 1;
+    }
+  }
+
+  /** What a folder runs at one bridge. The provider is named as the person named it. */
+  public record Copy(String provider, String url, String project, List<String> agents) {
+    public Copy {
+      Objects.requireNonNull(provider);
+      Objects.requireNonNull(url);
+      Objects.requireNonNull(project);
+      agents = List.copyOf(agents);
+    }
+
+    public boolean isAt(String otherUrl, String otherProject) {
+      return url.equals(otherUrl) && project.equals(otherProject);
+    }
+
+    /** What chooses this copy in a command. */
+    public String options() {
+      return "--project %s --remote %s".formatted(ShellWords.quote(project), ShellWords.quote(url));
+    }
+  }
 
   private record Content(Map<String, Link> folders) {
     Content {
@@ -39,6 +76,23 @@ public record FolderLinks(Path config) {
       } catch (Failure _) {
         // Later commands then ask for --project.
       }
+    }
+  }
+
+  /** Forgets copies in all folders, and returns whether there were any. */
+  public boolean forget(Predicate<Copy> isGone) {
+    synchronized (FolderLinks.class) {
+      var before = read();
+      var folders = new TreeMap<>(before);
+      folders.replaceAll(
+          (_, link) ->
+              new Link(
+                  link.project, link.agent, link.copies.stream().filter(isGone.negate()).toList()));
+      if (folders.equals(before)) {
+        return false;
+      }
+      file().replace(new Content(folders));
+      return true;
     }
   }
 

@@ -87,6 +87,11 @@ public final class KubeconfigOption {
             () -> new Failure("name the cluster: --context NAME, --kubeconfig FILE or KUBECONFIG"));
   }
 
+  /** Whether KUBECONFIG names a file that exists. */
+  static boolean isInEnvironment() {
+    return Kubeconfig.variable(System.getenv()).stream().anyMatch(Files::isReadable);
+  }
+
   boolean isNamed() {
     return file != null || context != null;
   }

@@ -57,6 +57,16 @@ public final class TargetOption {
     return providers;
   }
 
+  /** Whether an option or KUBECONFIG chooses the target. */
+  public boolean isChosen() {
+    return remote.isNamed() || kubeconfig.isNamed() || KubeconfigOption.isInEnvironment();
+  }
+
+  /** A bridge that a file names, and where the person has logged in. The caller closes it. */
+  public Target openKnown(String url) {
+    return new Target.Remote(remote.openKnown(url));
+  }
+
   public ProviderLogin providerLogin() {
     return remote.providerLogin();
   }

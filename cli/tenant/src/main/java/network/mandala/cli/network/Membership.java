@@ -74,7 +74,7 @@ final class Membership implements AutoCloseable {
       }
     }
     throw new Failure(
-        "no peer %s: name one that runs with --bootstrap /ip4/HOST/tcp/PORT, or start one here with mvp-node"
+        "no peer %s: name one that runs with --bootstrap /ip4/HOST/tcp/PORT or a provider's URL, or start one here with mvp-node"
             .formatted(tried.isEmpty() ? "is known" : "answers " + String.join(" or ", tried)));
   }
 

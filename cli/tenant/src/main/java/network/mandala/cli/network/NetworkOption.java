@@ -5,6 +5,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.stream.Stream;
 import network.mandala.network.directory.Sightings;
@@ -21,9 +23,9 @@ public final class NetworkOption {
 
   @Option(
       names = "--bootstrap",
-      paramLabel = "MULTIADDR",
+      paramLabel = "ADDRESS",
       description =
-          "A peer of the network, such as /ip4/192.0.2.1/tcp/4001; may be repeated (default:"
+          "A provider's URL, or a peer such as /ip4/192.0.2.1/tcp/4001; may be repeated (default:"
               + " $MANDALA_BOOTSTRAP, else the peers of last time, else mDNS).")
   private List<String> bootstrap = List.of();
 
@@ -74,13 +76,37 @@ public final class NetworkOption {
   /** The caller closes it. */
   Membership join(Path keyFile, Console console) throws InterruptedException {
     var remembered = new RememberedPeers(ConfigFolder.ofThisPerson());
-    var named = named();
+    var named = resolve(named(), console);
     var routes = Route.choose(named, named.isEmpty() ? remembered.load() : List.of());
     return Membership.join(
         routes.stream().filter(route -> !(withoutMdns && route.isMdns())).toList(),
         keyFile,
         remembered,
         console);
+  }
+
+  /** Replaces URLs by their peers. One that fails is left out, unless nothing else remains. */
+  private static List<String> resolve(List<String> named, Console console) {
+    var addresses = new LinkedHashSet<String>();
+    var failures = new ArrayList<String>();
+    for (var address : named) {
+      if (!PeerAddresses.isUrl(address)) {
+        addresses.add(address);
+        continue;
+      }
+      try {
+        var found = PeerAddresses.load(address);
+        addresses.addAll(found.own());
+        addresses.addAll(found.others());
+      } catch (Failure e) {
+        failures.add(e.getMessage());
+      }
+    }
+    if (addresses.isEmpty() && !failures.isEmpty()) {
+      throw new Failure(String.join("\n", failures));
+    }
+    failures.forEach(console::progress);
+    return List.copyOf(addresses);
   }
 
   private List<String> named() {

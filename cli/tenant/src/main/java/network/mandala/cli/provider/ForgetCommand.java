@@ -1,5 +1,7 @@
 package network.mandala.cli.provider;
 
+import java.util.ArrayList;
+import network.mandala.cli.connection.FolderLinks;
 import network.mandala.cli.remote.KnownProviders;
 import network.mandala.terminal.Failure;
 import network.mandala.terminal.OutputOption;
@@ -8,28 +10,36 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Unpins a name. */
+/** Unpins a name, and takes the provider out of what folders remember. */
 @Command(
     name = "forget",
-    description = "Forgets which key a provider's name is pinned to. Your projects there stay.")
+    description =
+        "Forgets which key a provider's name is pinned to, and your folders' copies there. Your projects there stay.")
 final class ForgetCommand implements Runnable {
   @Mixin private OutputOption output;
 
-  @Parameters(paramLabel = "NAME", description = "Name of the provider.")
+  @Parameters(paramLabel = "NAME", description = "Name or URL of the provider.")
   private String name;
 
   private record Forgotten(String name, String peerId) {}
 
   @Override
   public void run() {
-    var peerId =
-        new KnownProviders(ConfigFolder.ofThisPerson())
-            .forget(name)
-            .orElseThrow(() -> new Failure("the name " + name + " is not pinned to a key"));
+    var folder = ConfigFolder.ofThisPerson();
+    var peerId = new KnownProviders(folder).forget(name);
+    var lines = new ArrayList<String>();
+    peerId.ifPresent(id -> lines.add("the name %s is no longer pinned to %s".formatted(name, id)));
+    if (new FolderLinks(folder).forget(it -> it.provider().equals(name) || it.url().equals(name))) {
+      lines.add(
+          "your folders no longer remember their copies at %s, which were not deleted"
+              .formatted(name));
+    }
+    if (lines.isEmpty()) {
+      throw new Failure(
+          "the name " + name + " is not pinned to a key, and no folder has a copy there");
+    }
     output
         .console()
-        .answer(
-            () -> "the name %s is no longer pinned to %s".formatted(name, peerId),
-            new Forgotten(name, peerId));
+        .answer(() -> String.join("\n", lines), new Forgotten(name, peerId.orElse(null)));
   }
 }

@@ -89,6 +89,24 @@ public final class RemoteOption {
     return new ProviderLogin(ConfigFolder.ofThisPerson(), keyFile);
   }
 
+  public boolean isNamed() {
+    return url != null || !providers.isEmpty();
+  }
+
+  /**
+   * A stranger may have written this URL, so only a bridge with a pinned key is called, and it
+   * never gets MANDALA_TOKEN.
+   */
+  public BridgeClient openKnown(String address) {
+    var bridge = BridgeUrl.parse(address);
+    if (Logins.ofThisPerson().at(bridge).isEmpty()) {
+      throw new Failure(
+          "you have not logged in there, so nothing was sent. If you trust it: mandala login --remote "
+              + bridge);
+    }
+    return open(bridge);
+  }
+
   /** The bridge of the last login. */
   public Optional<BridgeClient> ofLogin() {
     return Logins.ofThisPerson().current().map(this::open);

@@ -13,9 +13,11 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import network.mandala.accounting.money.Network;
 import network.mandala.accounting.money.Satoshis;
 import network.mandala.bridge.BridgeProcess;
@@ -34,6 +36,7 @@ import network.mandala.crds.project.ProjectStatus;
 import network.mandala.crds.project.Role;
 import network.mandala.crds.testing.ApiServer;
 import network.mandala.crds.testing.TestResources;
+import network.mandala.fixtures.StubServer;
 import network.mandala.http.Json;
 import network.mandala.identity.bsv.WalletKey;
 import network.mandala.ledger.Ledger;
@@ -127,8 +130,8 @@ class ProviderPushIT {
               "",
               "agent push ../../examples/hello-node --project twice --access members --no-wait --provider north --provider south",
               "--bootstrap=" + network.address());
-      var atNorth = fundProject(api, mysql.ledger(), northRegistry);
-      var atSouth = fundProject(otherApi, southLedger, southRegistry);
+      var atNorth = fundProject(api, "twice", mysql.ledger(), northRegistry);
+      var atSouth = fundProject(otherApi, "twice", southLedger, southRegistry);
 
       var run = push.end();
       assertThat(run.err()).contains("token create --role caller --project twice'");
@@ -143,6 +146,113 @@ class ProviderPushIT {
       for (var project : List.of(atNorth, atSouth)) {
         assertThat(project.getSpec().admins()).containsExactly(new Admin(key, Role.OWNER));
       }
+
+      cli.enter(Path.of("../../examples/hello-node"));
+      assertThat(cli.run("agent push --no-wait").ok().lines())
+          .as("the folder remembers both")
+          .satisfiesExactly(
+              line -> assertThat(line).endsWith(":" + north.port()),
+              line -> assertThat(line).endsWith(":" + south.port()));
+      cli.run("agent delete hello-node --provider south --yes").ok();
+      assertThat(cli.config().resolve("folders.json"))
+          .content()
+          .contains("\"north\"")
+          .doesNotContain("\"south\"");
+    }
+  }
+
+  @Test
+  void aBridgesUrlLeadsToTheProvidersOfItsNetwork() throws IOException {
+    try (var market = StubServer.start();
+        var bridge =
+            bridge(
+                BRIDGE_KEY, client(api), mysql.settings(), ", marketUrl: '" + market.url() + "'");
+        var alone = bridge(BRIDGE_KEY, client(api), mysql.settings());
+        var network = new TestNetwork(home);
+        var cli = new CliProcesses(home)) {
+      network.add(Offerings.ofAgents("north", 1));
+      var south = network.add(Offerings.ofAgents("south", 2));
+      network.backdate(south, Duration.ofDays(40));
+      var listing =
+          "{\"addresses\": [\"%s\"], \"bootstrapPeers\": [], \"providers\": []}"
+              .formatted(network.addressWithId());
+      market.on("/network", exchange -> StubServer.respond(exchange, 200, listing));
+      bridge.start();
+      alone.start();
+
+      var listed =
+          cli.run(
+              "providers list",
+              "--bootstrap=http://127.0.0.1:" + alone.port(),
+              "--bootstrap=http://127.0.0.1:" + bridge.port());
+
+      assertThat(listed.ok()).contains("north", "south");
+      assertThat(listed.ok()).as("a peer that a URL names is no witness").doesNotContain(" 40d ");
+      assertThat(listed.err()).contains(alone.port() + " names no peer");
+    }
+  }
+
+  @Test
+  void aPushFollowsAllDeploymentsWhereOneHasLoggedInAndStatusShowsEachCopy() throws IOException {
+    var southDatabase = mysql.another();
+    var strangersRequests = new AtomicInteger();
+    try (var north = bridge(BRIDGE_KEY, client(api), mysql.settings());
+        var southLedger = Ledger.open(southDatabase);
+        var northRegistry = SwallowingRegistry.start();
+        var southRegistry = SwallowingRegistry.start();
+        var stranger = StubServer.start();
+        var cli = new CliProcesses(home)) {
+      stranger.on("/", _ -> strangersRequests.incrementAndGet());
+      north.start();
+      try (var south = bridge(WalletKey.parse("33".repeat(32)), client(otherApi), southDatabase)) {
+        south.start();
+        var urls = List.of("http://127.0.0.1:" + north.port(), "http://127.0.0.1:" + south.port());
+        urls.forEach(url -> cli.run("login --remote", url).ok());
+        var created = cli.start("", "project create here --remote", urls.getFirst());
+        var atNorth = fundProject(api, "here", mysql.ledger(), northRegistry);
+        created.end().ok();
+        created = cli.start("", "project create there");
+        var atSouth = fundProject(otherApi, "there", southLedger, southRegistry);
+        created.end().ok();
+        var folder = Files.createDirectory(home.resolve("shop"));
+        Files.writeString(folder.resolve("index.js"), "");
+        Files.writeString(folder.resolve("package.json"), "{}");
+        Files.writeString(
+            folder.resolve("agent-manifest.json"),
+            """
+            {"schema": "mandala-agent", "name": "hello-node", "agent": {"runtime": "node"}, "deployments": [
+              {"name": "stranger", "provider": "mandala", "projectID": "any", "MandalaCloudURL": "%s"},
+              {"name": "north", "provider": "mandala", "projectID": "here", "MandalaCloudURL": "%s/"},
+              {"name": "south", "provider": "mandala", "projectID": "there", "MandalaCloudURL": "%s"}]}
+            """
+                .formatted(stranger.url(), urls.getFirst(), urls.getLast()));
+        cli.enter(folder);
+
+        var push = cli.run("agent push . --no-wait -o json");
+
+        assertThat(push.failed())
+            .contains("failed at 1 of 3", "stranger: you have not logged in there");
+        assertThat(Json.PLAIN.readTree(push.out()))
+            .map(it -> it.path("provider").asText() + " " + it.path("agents").size())
+            .containsExactly("stranger 0", "north 1", "south 1");
+        assertThat(source(api, atNorth)).startsWith(northRegistry.host());
+        assertThat(source(otherApi, atSouth)).startsWith(southRegistry.host());
+
+        var chosen = cli.run("agent push --no-wait -o json --project there");
+        cli.run("providers forget stranger").ok();
+
+        assertThat(Json.PLAIN.readTree(chosen.ok()).path("kind").asText()).isEqualTo("Agent");
+        assertThat(cli.run("agent status").ok())
+            .containsSubsequence("At north", "hello-node", "At south", "hello-node");
+      }
+
+      var status = cli.run("agent status -o json");
+
+      assertThat(status.failed()).contains("1 of 2 copies gave no status: south");
+      var json = Json.PLAIN.readTree(status.out());
+      assertThat(json.at("/metadata/name").asText()).isEqualTo("hello-node");
+      assertThat(json.at("/copies/1/error").asText()).contains("does not answer");
+      assertThat(strangersRequests).hasValue(0);
     }
   }
 
@@ -157,9 +267,9 @@ class ProviderPushIT {
 
   /** Gives the project that a push has created what an upload needs. */
   private static Project fundProject(
-      ApiServer cluster, Ledger ledger, SwallowingRegistry registry) {
+      ApiServer cluster, String name, Ledger ledger, SwallowingRegistry registry) {
     var project =
-        eventually().until(() -> project(cluster, "twice"), Optional::isPresent).orElseThrow();
+        eventually().until(() -> project(cluster, name), Optional::isPresent).orElseThrow();
     var id = project.getMetadata().getName();
     var namespace = Namespaces.ofProject(id);
     var client = cluster.client();
@@ -179,7 +289,7 @@ class ProviderPushIT {
                 List.of(),
                 Contacts.NONE));
     ledger.journal().credit(id, Satoshis.of(1000), "test-" + id, "test", "test");
-    makeProjectReady(cluster, "twice");
+    makeProjectReady(cluster, name);
     return project;
   }
 
@@ -204,11 +314,19 @@ class ProviderPushIT {
 
   private BridgeProcess bridge(
       WalletKey key, KubernetesClientBuilder client, DatabaseSettings database) throws IOException {
+    return bridge(key, client, database, "");
+  }
+
+  private BridgeProcess bridge(
+      WalletKey key, KubernetesClientBuilder client, DatabaseSettings database, String more)
+      throws IOException {
     var file =
         Files.writeString(
             home.resolve("bridge.yaml"),
             "{http: {host: 127.0.0.1, port: 0, drain: 0s}, health: {port: 0}, domain: node.test,"
-                + " project: {readyTimeout: 1s}}");
+                + " project: {readyTimeout: 1s}"
+                + more
+                + "}");
     return new BridgeProcess(
         BridgeConfig.load(file, Map.of()),
         new BridgeSecrets(key, List.of(), SessionKeys.parse("ab".repeat(32)), database),

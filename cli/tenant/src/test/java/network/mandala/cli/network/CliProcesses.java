@@ -23,6 +23,8 @@ public final class CliProcesses implements AutoCloseable {
   private final Map<String, String> environment = new HashMap<>();
   private final List<Process> started = new ArrayList<>();
 
+  private Path folder = Path.of("");
+
   public CliProcesses(Path home) throws IOException {
     this.home = home;
     environment.put("XDG_CONFIG_HOME", home.toString());
@@ -35,6 +37,11 @@ public final class CliProcesses implements AutoCloseable {
   public CliProcesses with(String variable, String value) {
     environment.put(variable, value);
     return this;
+  }
+
+  /** Later commands run in this folder. */
+  public void enter(Path other) {
+    folder = other;
   }
 
   public Path config() {
@@ -60,6 +67,7 @@ public final class CliProcesses implements AutoCloseable {
       var err = Files.createTempFile(home, "err", null);
       var builder =
           new ProcessBuilder(command).redirectOutput(out.toFile()).redirectError(err.toFile());
+      builder.directory(folder.toAbsolutePath().toFile());
       builder.environment().putAll(environment);
       var process = builder.start();
       started.add(process);

@@ -6,7 +6,7 @@ package network.mandala.manifest;
  * @param name by which the services of a version 2.0 name it
  * @param provider {@link #MANDALA}, or a word of somebody else
  * @param network mainnet or testnet
- * @param cloudUrl of the provider; only the older command line reads it
+ * @param cloudUrl of the provider's bridge; only command lines read it
  */
 public record Deployment(
     String name, String provider, String project, String network, String cloudUrl) {

@@ -1,6 +1,7 @@
 package network.mandala.manifest;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -8,6 +9,7 @@ import java.util.Optional;
  *
  * @param version 1 or 2
  * @param services at least one; a service comes after those whose URLs it is told
+ * @param placements by service, the name of the deployment that its {@code provider} names
  * @param notes what is allowed and ignored, or may surprise; for a person to read
  */
 public record Manifest(
@@ -15,6 +17,7 @@ public record Manifest(
     List<Service> services,
     List<Link> links,
     List<Deployment> deployments,
+    Map<String, String> placements,
     List<String> notes) {
 
   /** The name of the file, at the top of the source. */
@@ -27,6 +30,7 @@ public record Manifest(
     services = List.copyOf(services);
     links = List.copyOf(links);
     deployments = List.copyOf(deployments);
+    placements = Map.copyOf(placements);
     notes = List.copyOf(notes);
   }
 
@@ -35,6 +39,11 @@ public record Manifest(
     return deployments.stream()
         .filter(deployment -> deployment.isOurs() && deployment.project().equals(project))
         .findFirst();
+  }
+
+  /** A service that names no deployment as its {@code provider} runs at all of them. */
+  public boolean runsAt(String service, Deployment deployment) {
+    return placements.getOrDefault(service, deployment.name()).equals(deployment.name());
   }
 
   /** The links that tell a service of others. */

@@ -19,6 +19,7 @@ public final class ManifestReader {
   private static final String URL = "https?://[A-Za-z0-9._~:/?#@!$&()*+,;=%\\[\\]-]+";
 
   private final Problems problems = new Problems();
+  private final Map<String, String> placements = new LinkedHashMap<>();
   private final SourceTree source;
 
   private ManifestReader(SourceTree source) {
@@ -65,6 +66,7 @@ public final class ManifestReader {
         ((ServiceOrder.Sorted) order).services().stream().map(services::get).toList(),
         links,
         deployments,
+        placements,
         problems.notes());
   }
 
@@ -99,7 +101,7 @@ public final class ManifestReader {
                 "the name must not end with -frontend: such names belong to the frontends of other services");
           }
           var service = new ServiceReader(source, problems).read(name, section, shared);
-          provider(section, deployments);
+          provider(section, deployments).ifPresent(entry -> placements.put(name, entry));
           section.refuseTheRest();
           services.put(name, service);
         });
@@ -107,13 +109,14 @@ public final class ManifestReader {
   }
 
   /** A service may say which of the deployments it is for. */
-  private static void provider(Section service, List<Deployment> deployments) {
-    service
-        .text("provider", WORD, 100, "the name of an entry of deployments")
+  private static Optional<String> provider(Section service, List<Deployment> deployments) {
+    var provider = service.text("provider", WORD, 100, "the name of an entry of deployments");
+    provider
         .filter(name -> deployments.stream().noneMatch(entry -> entry.name().equals(name)))
         .ifPresent(
             name ->
                 service.problem("provider", "'%s' is the name of no entry of deployments", name));
+    return provider;
   }
 
   private List<Link> links(Section top, Map<String, Service> services) {
