@@ -88,11 +88,6 @@ final class PeerOption {
     return addresses.stream();
   }
 
-  /** The line of the server's settings by which the built-in Kubernetes lets peers in, if any. */
-  static String property(ChartValues answers) {
-    return answers.at(ENABLED).asBoolean() ? "peers=yes\n" : "";
-  }
-
   /** What a provider must do after joining. */
   static List<String> advice(ChartValues answers, String bridge) {
     return answers.at(ENABLED).asBoolean()

@@ -140,7 +140,7 @@ final class Server {
    */
   Cluster start(ServerSettings settings, String... arguments) {
     var properties =
-        settings.properties() + distribution().property() + PeerOption.property(answers());
+        settings.properties() + distribution().property() + ServerSettings.peersProperty(answers());
     try {
       Files.createDirectories(STATE);
       Files.writeString(ACME_CA, settings.acmeCa());

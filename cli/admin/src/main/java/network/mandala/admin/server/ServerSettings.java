@@ -7,6 +7,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.util.HashMap;
 import java.util.Map;
+import network.mandala.admin.preflight.ChartValues;
 import network.mandala.terminal.Failure;
 
 /**
@@ -41,6 +42,11 @@ record ServerSettings(
   String properties() {
     return "domain=%s\nemail=%s\nacme.directory=%s\naddress=%s\n"
         .formatted(domain, email, acmeDirectory, address);
+  }
+
+  /** The line by which the built-in Kubernetes lets peers in, if any. */
+  static String peersProperty(ChartValues answers) {
+    return answers.at("network.enabled").asBoolean() ? "peers=yes\n" : "";
   }
 
   /** These settings with the given ones on top. Fails unless the result is complete and valid. */

@@ -44,9 +44,9 @@ class PeerOptionIT {
 
     assertThat(first.at("network.bootstrapPeers")).isEmpty();
     assertThat(first.text("network.service.nodePort")).isEqualTo("30401");
-    assertThat(PeerOption.property(first)).isEqualTo("peers=yes\n");
+    assertThat(ServerSettings.peersProperty(first)).isEqualTo("peers=yes\n");
     assertThat(left.text("network.enabled")).isEqualTo("false");
-    assertThat(PeerOption.property(left)).isEmpty();
+    assertThat(ServerSettings.peersProperty(left)).isEmpty();
   }
 
   @Test
