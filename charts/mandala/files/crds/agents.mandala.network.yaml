@@ -1096,6 +1096,14 @@ spec:
                   description: Variables from Secrets. They override env and are not rolled back. Changes restart pods.
                   maxProperties: 200
                   type: object
+                sharedDomains:
+                  additionalProperties:
+                    maxLength: 48
+                    pattern: "^acme:[A-Za-z0-9_-]{43}$"
+                    type: string
+                  description: "For a host in domains or frontend.domains, the account of another provider that may get certificates for it too. That provider shows it in status.domains."
+                  maxProperties: 40
+                  type: object
                 sharedFolders:
                   description: Folders that another agent of the project keeps. The pods run on that agent's node. Changes restart pods.
                   items:
@@ -1744,6 +1752,22 @@ spec:
                         description: When the TXT record disappeared.
                         type: string
                         format: date-time
+                      sharing:
+                        description: "Set if it can be shared with another provider, or is meant to be."
+                        properties:
+                          account:
+                            description: "This provider's ACME account, for the other provider's spec.sharedDomains. It is public."
+                            maxLength: 48
+                            type: string
+                          message:
+                            description: What blocks sharing.
+                            maxLength: 1000
+                            type: string
+                          sharedWith:
+                            description: The account whose challenges are answered here.
+                            maxLength: 48
+                            type: string
+                        type: object
                       state:
                         description: "Failed means missing for too long, or a reserved name."
                         enum:

@@ -336,8 +336,16 @@ public record AgentSpec(
     @Size(max = 20)
         @JsonPropertyDescription(
             "Folders that another agent of the project keeps. The pods run on that agent's node. Changes restart pods.")
-        List<SharedFolder> sharedFolders) {
+        List<SharedFolder> sharedFolders,
+    @Size(max = 40)
+        @JsonPropertyDescription(
+            "For a host in domains or frontend.domains, the account of another provider that may get certificates for it too. That provider shows it in status.domains.")
+        Map<String, @Pattern(DomainSharing.ACCOUNT) @Size(max = 48) String> sharedDomains) {
   public AgentSpec {
+    sharedDomains =
+        sharedDomains == null
+            ? Map.of()
+            : Collections.unmodifiableMap(new TreeMap<>(sharedDomains));
     sharedFolders = sharedFolders == null ? List.of() : List.copyOf(sharedFolders);
     files = files == null ? List.of() : List.copyOf(files);
     temporaryFolders = temporaryFolders == null ? List.of() : List.copyOf(temporaryFolders);
@@ -683,7 +691,7 @@ public record AgentSpec(
         null);
   }
 
-  /** Without userNamespace, runAsGroup, stopSignal, runOnce, sharedFolders. */
+  /** Without userNamespace, runAsGroup, stopSignal, runOnce, sharedFolders, sharedDomains. */
   public AgentSpec(
       AgentSource source,
       Runtime runtime,
@@ -758,6 +766,7 @@ public record AgentSpec(
         temporaryFolders,
         workingDir,
         egress,
+        null,
         null,
         null,
         null,

@@ -28,9 +28,55 @@ public record DomainStatus(
     @Default("Agent") @JsonPropertyDescription("Routing target. Default Agent.")
         DomainTarget leadsTo,
     @Size(max = 253) @JsonPropertyDescription("For an automatic www name, its parent domain.")
-        String impliedBy) {
+        String impliedBy,
+    @JsonPropertyDescription("Set if it can be shared with another provider, or is meant to be.")
+        DomainSharing sharing) {
   public DomainStatus {
     leadsTo = leadsTo == null ? DomainTarget.AGENT : leadsTo;
+  }
+
+  /** Without sharing. */
+  public DomainStatus(
+      String host,
+      DomainState state,
+      String verifiedAt,
+      String missingSince,
+      String checkedAt,
+      String message,
+      DomainCertificate certificate,
+      DomainTarget leadsTo,
+      String impliedBy) {
+    this(
+        host,
+        state,
+        verifiedAt,
+        missingSince,
+        checkedAt,
+        message,
+        certificate,
+        leadsTo,
+        impliedBy,
+        null);
+  }
+
+  /** The same domain with what is known of its sharing. */
+  public DomainStatus withSharing(DomainSharing newSharing) {
+    return new DomainStatus(
+        host,
+        state,
+        verifiedAt,
+        missingSince,
+        checkedAt,
+        message,
+        certificate,
+        leadsTo,
+        impliedBy,
+        newSharing);
+  }
+
+  /** Whether the challenges of another provider are answered for it. */
+  public boolean sharesChallenges() {
+    return sharing != null && sharing.sharedWith() != null;
   }
 
   /** The same domain with what is known of its certificate. */
@@ -44,6 +90,7 @@ public record DomainStatus(
         message,
         newCertificate,
         leadsTo,
-        impliedBy);
+        impliedBy,
+        sharing);
   }
 }

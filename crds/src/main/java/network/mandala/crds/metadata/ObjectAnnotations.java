@@ -296,6 +296,10 @@ public final class ObjectAnnotations {
   @Key(on = "Secret", writers = "operator", readers = "operator", format = "text")
   public static final String ACME_HOST = "mandala.network/acme-host";
 
+  /** The account of another provider, whose challenges for a shared domain this route answers. */
+  @Key(on = "Ingress", writers = "operator", readers = "operator", format = "text")
+  public static final String ACME_SHARED_WITH = "mandala.network/acme-shared-with";
+
   /** The order at the certificate authority. It is empty until the order is created. */
   @Key(on = "Secret", writers = "operator", readers = "operator", format = "URL")
   public static final String ACME_ORDER = "mandala.network/acme-order";

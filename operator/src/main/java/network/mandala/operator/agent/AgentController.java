@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.micrometer.core.instrument.Gauge;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Duration;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import network.mandala.agent.volume.AgentClaim;
@@ -20,6 +21,7 @@ import network.mandala.operator.agent.act.ModelKeys;
 import network.mandala.operator.agent.act.PodlessBuilds;
 import network.mandala.operator.agent.act.TagWaiters;
 import network.mandala.operator.agent.decide.data.OverfullVolumes;
+import network.mandala.operator.agent.decide.domain.SharingRules;
 import network.mandala.operator.agent.decide.observed.AgentSettings;
 import network.mandala.operator.agent.observe.AccessReader;
 import network.mandala.operator.agent.observe.ActivatorAddress;
@@ -173,6 +175,13 @@ public final class AgentController {
         () -> logs.catchUp(eventSources.pods().toList()));
     repeat(context, ModelKeys.CHECK_INTERVAL, "model-keys", modelKeys::followLedger);
     repeat(context, Duration.ofHours(1), "log-expiry", logs::expire);
+    if (config.acme().enabled()) {
+      repeat(
+          context,
+          Duration.ofSeconds(5),
+          "shared-domains",
+          () -> share(certificates, eventSources, settings));
+    }
     var grants =
         new BuildGrants(context.registry().grants(), settings.registryHost(), settings.build());
     var usage = new ImagesInUse(eventSources, client, config.inference().sharedProjects());
@@ -213,6 +222,20 @@ public final class AgentController {
                       });
             });
     return usage;
+  }
+
+  /** From all agents at once, so that a deleted or unreconciled one leaves no route behind. */
+  private static void share(
+      Certificates certificates, AgentEventSources sources, AgentSettings settings) {
+    if (!sources.isWatching()) {
+      return;
+    }
+    if (SharingRules.isOffered(settings)) {
+      certificates.share(SharingRules.accounts(sources.agents()));
+      certificates.createAccount(SharingRules.awaitingAccount(sources.agents()));
+    } else {
+      certificates.share(Map.of());
+    }
   }
 
   /** On the leader, until shutdown. */

@@ -150,10 +150,13 @@ record NoticeFinding(NoticeKind kind, String reason) {
 
   /** Certified stays True while a renewal fails, because the old certificate still works. */
   private static Optional<String> certificate(AgentStatus status, Instant now) {
-    if (isStopped(status)) {
+    var certified = find(status, AgentCondition.CERTIFIED);
+    // A stopped agent with a shared domain still gets certificates.
+    if (isStopped(status)
+        && (certified.isEmpty()
+            || status.domains().stream().noneMatch(DomainStatus::sharesChallenges))) {
       return undecidedIf(!status.domains().isEmpty());
     }
-    var certified = find(status, AgentCondition.CERTIFIED);
     var refused =
         certified
             .filter(it -> NOT_ISSUED.contains(it.getReason()))

@@ -77,7 +77,8 @@ final class AcmeAccount {
     return fresh;
   }
 
-  private KeyPair key() {
+  /** Returns the key, and creates it if there is none. */
+  KeyPair key() {
     var existing = secret();
     if (existing != null) {
       return parse(existing);
@@ -99,6 +100,7 @@ final class AcmeAccount {
         throw e;
       }
     }
+    known = new Known(Optional.empty(), Instant.EPOCH);
     return parse(secret());
   }
 

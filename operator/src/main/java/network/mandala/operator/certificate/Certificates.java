@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -16,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import network.mandala.crds.agent.DomainSharing;
 import network.mandala.operator.config.OperatorConfig;
 import network.mandala.operator.reconcile.Labels;
 import org.shredzone.acme4j.exception.AcmeException;
@@ -40,6 +42,7 @@ public final class Certificates implements AutoCloseable {
   private final OperatorConfig.Acme settings;
   private final AcmeAccount account;
   private final ChallengeSolver solver;
+  private final SharedRoutes routes;
   private final Clock clock;
   private final ExecutorService threads =
       Executors.newFixedThreadPool(CONCURRENCY, Thread.ofVirtual().name("acme-", 0).factory());
@@ -59,11 +62,59 @@ public final class Certificates implements AutoCloseable {
     this.settings = settings;
     this.account = new AcmeAccount(client, settings.namespace(), settings.email(), clock);
     this.solver = new ChallengeSolver(client, settings, ingressClass, clock, closed);
+    this.routes = new SharedRoutes(client, settings, ingressClass);
     this.clock = clock;
   }
 
+  /** Also starts to watch the routes that the answers depend on. */
   public ChallengeEndpoint challenges() {
-    return new ChallengeEndpoint(account);
+    if (settings.enabled()) {
+      routes.start();
+    }
+    return new ChallengeEndpoint(account, routes);
+  }
+
+  /** The account as tenants give it to another provider; empty while it has no key. */
+  public Optional<String> findAccount() {
+    return account.thumbprint().map(thumbprint -> DomainSharing.PREFIX + thumbprint);
+  }
+
+  /** Creates the account's key ahead of the first order, and tells the hosts that wait for it. */
+  public void createAccount(List<String> waiting) {
+    if (!waiting.isEmpty() && findAccount().isEmpty()) {
+      account.key();
+      waiting.forEach(listener);
+    }
+  }
+
+  /** Answers the challenges of these accounts, which are by host, and those of no others. */
+  public void share(Map<String, String> accounts) {
+    if (routes.hasSynced()) {
+      routes.update(accounts, this::shortenBackoff);
+    }
+  }
+
+  /**
+   * A standby's orders fail until the domain is shared, and by then they may wait for hours. Some
+   * backoff remains, so that a tenant cannot use up the account's orders by sharing again and
+   * again.
+   */
+  private void shortenBackoff(String host) {
+    if (!inFlight.add(host)) {
+      return;
+    }
+    try {
+      var secret =
+          client.secrets().inNamespace(settings.namespace()).withName(OrderRecord.name(host)).get();
+      if (secret != null) {
+        var record = OrderRecord.parse(secret).withFirstBackoff(clock.instant());
+        save(record);
+        failures.computeIfPresent(host, (_, _) -> record.failure());
+      }
+    } finally {
+      inFlight.remove(host);
+    }
+    listener.accept(host);
   }
 
   /**
@@ -232,7 +283,6 @@ public final class Certificates implements AutoCloseable {
     var now = load(record.host());
     save(now.failed(failure, keepOrder));
     failures.put(record.host(), failure);
-    // The route stays, so the ingress controller already has it on the next attempt.
   }
 
   private OrderRecord load(String host) {
@@ -280,6 +330,7 @@ public final class Certificates implements AutoCloseable {
   @Override
   public void close() {
     closed.countDown();
+    routes.close();
     threads.shutdownNow();
   }
 }

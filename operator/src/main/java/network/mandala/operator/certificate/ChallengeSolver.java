@@ -44,7 +44,11 @@ final class ChallengeSolver {
 
   /** Returns when validation can be requested. */
   void present(String host, Http01Challenge challenge) throws InterruptedException {
-    route(host).fieldManager(Labels.FIELD_MANAGER).forceConflicts().serverSideApply();
+    client
+        .resource(ChallengeRoute.ofOrder(settings, ingressClass, host, challenge.getToken()))
+        .fieldManager(Labels.FIELD_MANAGER)
+        .forceConflicts()
+        .serverSideApply();
     var begun = clock.instant();
     var check = SelfCheck.BEGUN;
     while (!check.isOver(Duration.between(begun, clock.instant()))) {
@@ -78,6 +82,11 @@ final class ChallengeSolver {
   }
 
   private Resource<Ingress> route(String host) {
-    return client.resource(ChallengeRoute.desired(settings, ingressClass, host));
+    return client
+        .network()
+        .v1()
+        .ingresses()
+        .inNamespace(settings.namespace())
+        .withName(ChallengeRoute.name(host));
   }
 }

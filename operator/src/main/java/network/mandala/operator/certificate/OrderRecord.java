@@ -32,7 +32,7 @@ record OrderRecord(
     String message,
     Instant retryAt) {
 
-  private static final String COMPONENT = "acme-order";
+  static final String COMPONENT = "acme-order";
   static final Map<String, String> LABELS =
       Collections.unmodifiableMap(
           new TreeMap<>(Map.of(Labels.MANAGED_BY, Labels.MANDALA, LabelKeys.COMPONENT, COMPONENT)));
@@ -59,6 +59,14 @@ record OrderRecord(
         failure.authorityAway(),
         failure.message(),
         failure.retryAt());
+  }
+
+  /** With the backoff of an order that has failed for the first time. */
+  OrderRecord withFirstBackoff(Instant now) {
+    var soon = RetrySchedule.afterRefusal(0, now);
+    return retryAt.isAfter(soon)
+        ? new OrderRecord(host, key, location, 1, outage, message, soon)
+        : this;
   }
 
   CertificateFailure failure() {

@@ -45,6 +45,7 @@ class NoticeFindingTest {
           Ready True Running 0                  | backups: [{name: redis, owner: Provider, state: Overdue}] | ProviderBackup=ProviderBackupMissing
           Ready False ProjectSuspended 0        | databases: [{name: redis}]           | Backup=
           Ready False ProjectSuspended 0        | domains: [{host: a.test}]            | Certificate=
+          Ready False Suspended 0,Certified False CertificateRefused 11 | domains: [{host: a.test, sharing: {sharedWith: b}}] | Certificate=CertificateRefused
           Certified False CertificateRefused 9  | domains: [{host: a.test}]            | Certificate=
           Certified False CertificateRefused 11 | domains: [{host: a.test}]            | Certificate=CertificateRefused
           Certified Unknown CertificatePending 60 | domains: [{host: a.test}]          | Certificate=

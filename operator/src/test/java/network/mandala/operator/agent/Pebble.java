@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import network.mandala.crds.testing.RunningProgram;
 import network.mandala.domain.testing.TestNameServer;
 import network.mandala.fixtures.Ports;
@@ -18,6 +19,13 @@ final class Pebble {
    * @param challengePort where it asks for the answers to HTTP-01 challenges
    */
   static RunningProgram start(Path folder, int port, int challengePort, TestNameServer dns)
+      throws IOException {
+    return start(folder, port, challengePort, dns, Map.of());
+  }
+
+  /** As above, with Pebble's environment variables. */
+  static RunningProgram start(
+      Path folder, int port, int challengePort, TestNameServer dns, Map<String, String> environment)
       throws IOException {
     var config = folder.resolve("pebble.json");
     Files.writeString(
@@ -37,7 +45,7 @@ final class Pebble {
     return RunningProgram.start(
         folder,
         "pebble",
-        List.of(
-            "-config", config.toString(), "-dnsserver", "127.0.0.1:" + dns.address().getPort()));
+        List.of("-config", config.toString(), "-dnsserver", "127.0.0.1:" + dns.address().getPort()),
+        environment);
   }
 }

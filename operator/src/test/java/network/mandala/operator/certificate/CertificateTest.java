@@ -73,6 +73,15 @@ class CertificateTest {
     assertThat(read.failed(new CertificateFailure(false, "No.", NOW), false).location()).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"PT6H, PT2M", "PT30S, PT30S"})
+  void sharingADomainShortensALongBackoffButDoesNotEndIt(
+      java.time.Duration left, java.time.Duration then) {
+    var record = new OrderRecord("shop.test", "key", "", 7, false, "No.", NOW.plus(left));
+
+    assertThat(record.withFirstBackoff(NOW).retryAt()).isEqualTo(NOW.plus(then));
+  }
+
   @Test
   void aKeyIsReadAsItWasWritten() {
     var key = Pem.newKey();
@@ -86,7 +95,11 @@ class CertificateTest {
   @Test
   void theRouteOfAChallengeLeadsToTheOperatorAndNowhereElse() {
     Golden.assertMatches(
-        "acme-challenge", List.of(ChallengeRoute.desired(SETTINGS, "nginx", "shop.test")));
+        "acme-challenge",
+        List.of(
+            ChallengeRoute.ofOrder(SETTINGS, "nginx", "shop.test", "t".repeat(43)),
+            ChallengeRoute.ofSharedDomain(
+                SETTINGS, "nginx", "shop.test", "acme:" + "b".repeat(43))));
   }
 
   @Test
@@ -115,7 +128,8 @@ class CertificateTest {
   @ValueSource(
       strings = {"", "short", "../../etc/passwd/aaaaaaaaaaaaaaaa", "aaaaaaaaaaaaaaaaaaaa<b>"})
   void whatIsNoTokenIsNotAnswered(String token) {
-    assertThat(new ChallengeEndpoint(null).answer(token).status()).isEqualTo(404);
+    assertThat(new ChallengeEndpoint(null, null).answer("shop.test", token).status())
+        .isEqualTo(404);
   }
 
   @Test

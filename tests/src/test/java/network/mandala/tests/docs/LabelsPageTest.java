@@ -37,6 +37,7 @@ class LabelsPageTest {
           entry("ControllerRevision", "ControllerRevision"),
           entry("Job", "Job"),
           entry("Service", "Service"),
+          entry("Ingress", "Ingress"),
           entry("Lease", "Lease of an agent"),
           entry("Claim", "PersistentVolumeClaim"),
           entry("Secret", "Secret"),

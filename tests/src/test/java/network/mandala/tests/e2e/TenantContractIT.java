@@ -401,6 +401,11 @@ class TenantContractIT {
     project.domains().add(host, "till", false);
     assertThat(project.domains().list()).extracting(Domain::agent).containsExactly("till");
     assertThat(project.domains().list().getFirst().record().name()).endsWith("." + host);
+    TestCluster.await()
+        .ignoreException(NullPointerException.class)
+        .until(() -> project.domains().list().getFirst().sharing().account() != null);
+    project.domains().share(host, "acme:" + "a".repeat(43));
+    project.domains().unshare(host);
     project.domains().remove(host);
     assertThat(project.domains().list()).isEmpty();
     TestCluster.await()

@@ -88,6 +88,7 @@ record NewerSettings(SavedObject object, List<String> notes) {
     }
     retainCommon("/spec/domains", agent, newer);
     retainCommon("/spec/frontend/domains", agent, newer);
+    copy(List.of("sharedDomains"), newer, agent);
     resolveContradictions(agent);
     mergePreviews(agent, newer);
     // The volume and the Secret get the old password, and the operator replaces it once more.

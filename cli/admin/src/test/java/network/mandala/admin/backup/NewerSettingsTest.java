@@ -21,6 +21,7 @@ class NewerSettingsTest {
           access: public                       | r2 | price: {satoshis: 5}              | price: {satoshis: 5}
           ports: []                            | r2 | ports: [80], price: {satoshis: 5} | ports: [], access: members
           domains: [a, b]                      | r1 | domains: [b, c]                   | domains: [b]
+          domains: [a], sharedDomains: {a: x}  | r1 | domains: [a]                      | domains: [a]
           suspend: false                       | r2 | egress: {hosts: [a]}              | suspend: false, egress: {hosts: [a]}
           egress: {hosts: [a]}                 | r2 | suspend: false                    | egress: {hosts: [a]}
           egress: {hosts: [a], secrets: [{name: A}]} | r1 | egress: {hosts: [b]}        | egress: {hosts: [b], secrets: [{name: A}]}

@@ -1,13 +1,9 @@
 package network.mandala.cli.domain;
 
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import network.mandala.cli.connection.TargetOption;
-import network.mandala.cli.console.Table;
 import network.mandala.cli.project.ProjectOption;
 import network.mandala.domain.HostName;
-import network.mandala.tenant.api.view.Domain;
 import network.mandala.terminal.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -61,7 +57,7 @@ public final class DomainsCommand {
     var console = output.console();
     try (var at = target.open()) {
       var domains = at.project(project.name()).domains().list();
-      console.answer(() -> table(domains), domains);
+      console.answer(() -> DomainTable.of(domains), domains);
     }
   }
 
@@ -86,6 +82,61 @@ public final class DomainsCommand {
     }
   }
 
+  @Command(
+      name = "share",
+      mixinStandardHelpOptions = true,
+      description = "Lets another provider get certificates for a domain too.")
+  void share(
+      @Mixin OutputOption output,
+      @Mixin TargetOption target,
+      @Mixin ProjectOption project,
+      @Parameters(
+              paramLabel = "HOST",
+              converter = HostConverter.class,
+              description = "The host name.")
+          String host,
+      @Option(
+              names = "--with",
+              required = true,
+              paramLabel = "ACCOUNT",
+              description = "The account that 'mandala domains list' shows at the other provider.")
+          String account) {
+    var console = output.console();
+    try (var at = target.open()) {
+      var domain = at.project(project.name()).domains().share(host, account);
+      console.answer(
+          () ->
+              "domain %s is being shared with %s\nShare it at the other provider too, then check both with 'mandala domains list'."
+                  .formatted(host, account),
+          domain);
+    }
+  }
+
+  @Command(
+      name = "unshare",
+      mixinStandardHelpOptions = true,
+      description = "Stops answering another provider's challenges for a domain.")
+  void unshare(
+      @Mixin OutputOption output,
+      @Mixin TargetOption target,
+      @Mixin ProjectOption project,
+      @Parameters(
+              paramLabel = "HOST",
+              converter = HostConverter.class,
+              description = "The host name.")
+          String host) {
+    var console = output.console();
+    try (var at = target.open()) {
+      at.project(project.name()).domains().unshare(host);
+      console.answer(
+          () ->
+              "domain "
+                  + host
+                  + " is no longer shared\nA certificate that the other provider has stays valid until it expires.",
+          Map.of("unshared", host));
+    }
+  }
+
   static final class HostConverter implements ITypeConverter<String> {
     @Override
     public String convert(String value) {
@@ -97,25 +148,5 @@ public final class DomainsCommand {
                           + value
                           + "' is not a host name: write it like shop.example.com, in ASCII"));
     }
-  }
-
-  private static String table(List<Domain> domains) {
-    if (domains.isEmpty()) {
-      return "no domains yet: mandala domains add HOST --project PROJECT";
-    }
-    var table = new Table("DOMAIN", "AGENT", "TARGET", "STATE", "MESSAGE");
-    domains.forEach(
-        domain ->
-            table.row(
-                domain.host(),
-                domain.agent(),
-                word(domain.leadsTo()),
-                word(domain.state()),
-                domain.message()));
-    return table.toString();
-  }
-
-  private static String word(Enum<?> value) {
-    return value == null ? null : value.name().toLowerCase(Locale.ROOT);
   }
 }

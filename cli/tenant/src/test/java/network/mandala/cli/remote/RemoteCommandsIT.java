@@ -286,7 +286,7 @@ class RemoteCommandsIT {
   void anAgentGoesBackShowsItsBuildAndIsDeleted() throws JsonProcessingException {
     var id = json(run(third, "project", "create", "bread", "--wait=false")).at("/metadata/name");
     var namespace = "mandala-project-" + id.textValue();
-    anAgent(id.textValue(), namespace);
+    anAgent(third, id.textValue(), namespace);
 
     assertThat(run(third, "agent", "build-log", "hello", "--project", "bread").err())
         .contains("agent hello has no build log");
@@ -317,7 +317,7 @@ class RemoteCommandsIT {
   }
 
   /** As the operator leaves it, with two releases. */
-  private static void anAgent(String project, String namespace) {
+  private static void anAgent(Path key, String project, String namespace) {
     api.client().resource(TestResources.namespace(namespace)).create();
     var resource = api.client().resources(Project.class).withName(project).get();
     resource.setStatus(new ProjectStatus(1L, project, namespace, null, null, null, List.of()));
@@ -336,7 +336,7 @@ class RemoteCommandsIT {
     api.client().resource(created).updateStatus();
     Awaitility.await()
         .atMost(Duration.ofSeconds(30))
-        .until(() -> run(third, "agent", "status", "hello", "--project", "bread").exitCode() == 0);
+        .until(() -> run(key, "agent", "status", "hello", "--project", project).exitCode() == 0);
   }
 
   private static Agent hello(String namespace) {
@@ -377,6 +377,53 @@ class RemoteCommandsIT {
 
     assertThat(result.exitCode()).isOne();
     assertThat(result.err()).startsWith("mandala: there is no project demo").hasLineCount(1);
+  }
+
+  @Test
+  void aDomainIsSharedWhereItCanBeAndTheListShowsItsCertificate() throws IOException {
+    var key = keyFile("7e");
+    var id = create(key, "standby");
+    var namespace = "mandala-project-" + id;
+    anAgent(key, id, namespace);
+    var own = "acme:" + "a".repeat(43);
+    var other = "acme:-" + "b".repeat(42);
+    json(run(key, "domains", "add", "shop.test", "-p", id));
+    reportDomain(namespace, "");
+    assertThat(run(key, "domains", "share", "shop.test", "-p", id, "--with", other).err())
+        .contains("cannot share", "cert-manager");
+
+    reportDomain(
+        namespace,
+        ", certificate: {secret: tls, expiresAt: '2020-01-01T00:00:00Z'}, sharing: {account: '%s'}"
+            .formatted(own));
+    assertThat(run(key, "domains", "share", "shop.test", "-p", id, "--with", own).err())
+        .contains("own account");
+    assertThat(run(key, "domains", "share", "shop.test", "-p", id, "--with", "b.example").err())
+        .contains("not an account");
+    assertThat(run(key, "domains", "share", "none.test", "-p", id, "--with", other).err())
+        .contains("has no domain");
+    assertThat(hello(namespace).getSpec().sharedDomains()).isEmpty();
+
+    json(run(key, "domains", "share", "shop.test", "-p", id, "--with", other));
+    assertThat(hello(namespace).getSpec().sharedDomains()).isEqualTo(Map.of("shop.test", other));
+    var listed = json(run(key, "domains", "list", "-p", id)).get(0);
+    assertThat(listed.at("/certificate/valid").asText()).isEqualTo("false");
+    assertThat(listed.at("/sharing/account").asText()).isEqualTo(own);
+    assertThat(listed.at("/sharing/message").asText()).contains("not in effect");
+
+    for (var end : List.of("unshare", "remove")) {
+      json(run(key, "domains", "share", "shop.test", "-p", id, "--with", other));
+      json(run(key, "domains", end, "shop.test", "-p", id));
+      assertThat(hello(namespace).getSpec().sharedDomains()).isEmpty();
+    }
+  }
+
+  private static void reportDomain(String namespace, String more) {
+    var agent = hello(namespace);
+    agent.setStatus(
+        Serialization.unmarshal(
+            "domains: [{host: shop.test, state: Verified%s}]".formatted(more), AgentStatus.class));
+    api.client().resource(agent).updateStatus();
   }
 
   @Test

@@ -97,8 +97,10 @@ public final class AgentDecision {
     var image = plan.unresolvedImage(observed);
     actions.add(
         image.isPresent() ? new AgentAction.ResolveTag(image.get()) : new AgentAction.ForgetTags());
-    if (plan instanceof AgentPlan.Run run) {
+    if (plan.ordersCertificates(observed)) {
       actions.addAll(TrafficActions.orders(observed.traffic(), now));
+    }
+    if (plan instanceof AgentPlan.Run run) {
       for (var pod : StartingPods.needingForwarder(observed, run, now)) {
         int port = run.target().content().ports().getFirst();
         actions.add(

@@ -37,6 +37,7 @@ import network.mandala.operator.agent.decide.domain.AgentCertificates;
 import network.mandala.operator.agent.decide.domain.CertManagerStatus;
 import network.mandala.operator.agent.decide.domain.DomainClaim;
 import network.mandala.operator.agent.decide.domain.DomainRules;
+import network.mandala.operator.agent.decide.domain.SharingRules;
 import network.mandala.operator.agent.decide.domain.WwwAlias;
 import network.mandala.operator.agent.decide.git.ReplacedAgent;
 import network.mandala.operator.agent.decide.observed.AgentNames;
@@ -346,7 +347,14 @@ public record AgentObserver(
                   settings,
                   sources.agentsWith(claim.host()))
               : judge(agent, claim, id, now);
-      judged.put(claim.host(), withCertificate(agent, decision, context, now));
+      var shared =
+          SharingRules.describe(
+              decision,
+              agent.getSpec(),
+              settings,
+              project != null && ProjectGate.isBlocked(project),
+              certificates::findAccount);
+      judged.put(claim.host(), withCertificate(agent, shared, context, now));
     }
     return List.copyOf(judged.values());
   }

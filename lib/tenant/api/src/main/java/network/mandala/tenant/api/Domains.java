@@ -30,4 +30,21 @@ public interface Domains {
       effect = Effect.DESTROYS,
       summary = "Removes a domain.")
   void remove(String host);
+
+  @Operation(
+      name = "domain.share",
+      role = TenantRole.ADMIN,
+      effect = Effect.WRITES,
+      forTokens = false,
+      forAssistants = false,
+      summary = "Lets the account that another provider shows get certificates for a domain too.")
+  Domain share(String host, String account);
+
+  @Operation(
+      name = "domain.unshare",
+      role = TenantRole.ADMIN,
+      effect = Effect.WRITES,
+      forAssistants = false,
+      summary = "Stops answering another provider's challenges for a domain.")
+  void unshare(String host);
 }

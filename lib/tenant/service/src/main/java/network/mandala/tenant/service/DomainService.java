@@ -1,16 +1,22 @@
 package network.mandala.tenant.service;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.Agent;
+import network.mandala.crds.agent.DomainCertificate;
+import network.mandala.crds.agent.DomainSharing;
 import network.mandala.crds.agent.DomainState;
+import network.mandala.crds.agent.DomainStatus;
 import network.mandala.crds.agent.DomainTarget;
 import network.mandala.domain.DomainProof;
 import network.mandala.domain.HostName;
@@ -64,6 +70,57 @@ record DomainService(Scope scope) implements Domains {
   @Override
   public void remove(String given) {
     var host = host(given);
+    var found = require(host);
+    unshare(host);
+    older().releaseDomain(host);
+    found.stream()
+        .filter(domain -> domain.agent() != null)
+        .forEach(domain -> change(domain.agent(), domain.leadsTo(), hosts -> hosts.remove(host)));
+  }
+
+  @Override
+  public Domain share(String given, String account) {
+    var host = host(given);
+    TenantError.require(
+        account.matches(DomainSharing.ACCOUNT),
+        "that is not an account: copy the one that 'mandala domains list' shows at the other provider, which begins with acme:");
+    var domain = require(host).getFirst();
+    TenantError.require(
+        domain.agent() != null, "no agent has " + host + " yet: run 'mandala agent push' first");
+    var known = status(host, choose(domain.agent()));
+    if (known.isPresent()) {
+      var sharing = known.get().sharing();
+      TenantError.require(
+          sharing != null && !DomainSharing.NOT_OFFERED.equals(sharing.message()),
+          host + " is not shared. " + DomainSharing.NOT_OFFERED);
+      TenantError.require(
+          !account.equals(sharing.account()),
+          host + " is not changed. " + DomainSharing.OWN_ACCOUNT);
+    }
+    return domain(host, setAccount(choose(domain.agent()), host, account), domain.leadsTo());
+  }
+
+  @Override
+  public void unshare(String given) {
+    var host = host(given);
+    var sharing =
+        agents().stream()
+            .filter(agent -> agent.getSpec().sharedDomains().containsKey(host))
+            .toList();
+    if (sharing.isEmpty()) {
+      require(host);
+    }
+    sharing.forEach(agent -> setAccount(agent, host, null));
+  }
+
+  /** A null account removes the host's entry. */
+  private Agent setAccount(Agent agent, String host, String account) {
+    var patch = JsonNodeFactory.instance.objectNode();
+    patch.putObject("spec").putObject("sharedDomains").put(host, account);
+    return scope.manager().mergeStrictly(scope.client().resource(agent), patch);
+  }
+
+  private List<Domain> require(String host) {
     var found = named(host);
     if (found.isEmpty()) {
       throw new TenantError(
@@ -71,10 +128,7 @@ record DomainService(Scope scope) implements Domains {
           "project %1$s has no domain %2$s: see 'mandala domains list --project %1$s'"
               .formatted(scope.project(), host));
     }
-    older().releaseDomain(host);
-    found.stream()
-        .filter(domain -> domain.agent() != null)
-        .forEach(domain -> change(domain.agent(), domain.leadsTo(), hosts -> hosts.remove(host)));
+    return found;
   }
 
   private OlderClients older() {
@@ -153,11 +207,39 @@ record DomainService(Scope scope) implements Domains {
     var record = new Domain.TxtRecord(DomainProof.recordName(host), proof.recordValue());
     var next =
         "Create the TXT record %s with the value %s".formatted(record.name(), record.value());
+    return status(host, agent)
+        .map(
+            status ->
+                new Domain(
+                    host,
+                    name,
+                    target,
+                    status.state(),
+                    status.message(),
+                    record,
+                    certificate(status.certificate()),
+                    sharing(status.sharing(), agent.getSpec().sharedDomains().get(host))))
+        .orElseGet(() -> new Domain(host, name, target, DomainState.PENDING, next, record));
+  }
+
+  private static Optional<DomainStatus> status(String host, Agent agent) {
     return Stream.ofNullable(agent.getStatus())
         .flatMap(status -> status.domains().stream())
         .filter(status -> status.host().equals(host))
-        .findFirst()
-        .map(status -> new Domain(host, name, target, status.state(), status.message(), record))
-        .orElseGet(() -> new Domain(host, name, target, DomainState.PENDING, next, record));
+        .findFirst();
+  }
+
+  private Domain.Certificate certificate(DomainCertificate known) {
+    return known == null
+        ? null
+        : new Domain.Certificate(
+            known.isValidAt(scope.clock().instant()), known.expiresAt(), known.message());
+  }
+
+  private static DomainSharing sharing(DomainSharing known, String wanted) {
+    return known == null || known.message() != null || Objects.equals(known.sharedWith(), wanted)
+        ? known
+        : new DomainSharing(
+            known.account(), known.sharedWith(), "The change of sharing is not in effect yet.");
   }
 }

@@ -113,8 +113,22 @@ public final class AgentCertificates {
         decision.recheck().compareTo(wait) < 0 ? decision.recheck() : wait);
   }
 
-  /** Whether a routed domain has no certificate. */
-  public static boolean isLacking(DomainStatus status) {
-    return status.certificate() != null && status.certificate().secret() == null;
+  /** Says so if a certificate is due, but its stopped agent orders none. */
+  public static DomainStatus unordered(DomainStatus status, Instant now) {
+    var known = status.certificate();
+    return known == null
+            || (known.renewsAt() != null && now.isBefore(Instant.parse(known.renewsAt())))
+        ? status
+        : status.with(
+            new DomainCertificate(
+                known.secret(),
+                known.expiresAt(),
+                known.renewsAt(),
+                "A stopped agent gets a certificate only if its domain is shared and its project has funds."));
+  }
+
+  /** Whether a routed domain has no valid certificate. */
+  public static boolean isLacking(DomainStatus status, Instant now) {
+    return status.certificate() != null && !status.certificate().isValidAt(now);
   }
 }

@@ -62,7 +62,14 @@ public record GitFetch(ObservedGit observed, ObjectNode request) {
             observed,
             PlannedFields.OF_REPOSITORY
                 .rest(Json.PLAIN.valueToTree(observed.agent()))
-                .remove(List.of("release", "restartedAt", "scaling", "domains", "storage")));
+                .remove(
+                    List.of(
+                        "release",
+                        "restartedAt",
+                        "scaling",
+                        "domains",
+                        "sharedDomains",
+                        "storage")));
     fetch.request.withObjectProperty("source").retain("git");
     CommitHold.commit(observed)
         .ifPresent(commit -> fetch.request.withObject("/source/git").put("revision", commit));

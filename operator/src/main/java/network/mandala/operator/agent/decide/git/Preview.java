@@ -99,6 +99,7 @@ public record Preview(String name, boolean fork, ObjectNode spec) {
     spec.remove(
         List.of(
             "domains",
+            "sharedDomains",
             "scaling",
             "release",
             "restartedAt",

@@ -1,6 +1,7 @@
 package network.mandala.operator.agent.decide.observed;
 
 import java.time.Duration;
+import network.mandala.crds.agent.DomainSharing;
 import network.mandala.crds.agent.DomainStatus;
 
 /**
@@ -38,6 +39,11 @@ public record DomainDecision(
   /** Whether it is an alias. Conditions report only its domain. */
   public boolean isImplied() {
     return status.impliedBy() != null;
+  }
+
+  public DomainDecision with(DomainSharing sharing) {
+    return new DomainDecision(
+        status.withSharing(sharing), routing, certificateFailed, authorityAway, overdue, recheck);
   }
 
   public String host() {

@@ -106,6 +106,17 @@ public sealed interface AgentPlan {
     return this instanceof Suspend || (this instanceof Run run && run.pause() != null);
   }
 
+  /** An agent with a shared domain needs its certificates before it runs, if its project pays. */
+  default boolean ordersCertificates(Observed observed) {
+    boolean isShared = observed.domains().stream().anyMatch(it -> it.status().sharesChallenges());
+    return switch (this) {
+      case Leave _ -> false;
+      case Run _ -> true;
+      case Await _ -> isShared;
+      case Suspend suspend -> isShared && !suspend.project().funds().isSuspended();
+    };
+  }
+
   /** The spec's databases, and removed ones that a rollback or a running task may still need. */
   default List<DatabaseInput> databases(Observed observed) {
     return switch (this) {

@@ -27,6 +27,7 @@ public final class WaitingTags {
           "openPaths",
           "price",
           "domains",
+          "sharedDomains",
           "egress");
 
   private WaitingTags() {}

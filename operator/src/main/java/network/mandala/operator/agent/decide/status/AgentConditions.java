@@ -141,7 +141,12 @@ final class AgentConditions {
                         type != AgentCondition.DATABASES_READY
                             || !suspend.databases(observed).isEmpty())
                 .map(type -> unmet(type, suspend.why())),
-            Stream.ofNullable(DomainConditions.verified(observed.traffic())))
+            Stream.of(
+                    DomainConditions.verified(observed.traffic()),
+                    suspend.ordersCertificates(observed)
+                        ? DomainConditions.certifiedWhileStopped(observed.traffic(), now)
+                        : null)
+                .filter(Objects::nonNull))
         .toList();
   }
 

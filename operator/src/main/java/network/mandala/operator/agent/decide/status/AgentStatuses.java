@@ -10,10 +10,12 @@ import java.util.stream.Stream;
 import network.mandala.crds.agent.AgentCondition;
 import network.mandala.crds.agent.AgentStatus;
 import network.mandala.crds.agent.DatabaseStatus;
+import network.mandala.crds.agent.DomainStatus;
 import network.mandala.crds.agent.Release;
 import network.mandala.operator.agent.decide.build.BuildStatuses;
 import network.mandala.operator.agent.decide.data.OverfullVolumes;
 import network.mandala.operator.agent.decide.database.AgentDatabases;
+import network.mandala.operator.agent.decide.domain.AgentCertificates;
 import network.mandala.operator.agent.decide.domain.FrontendHosts;
 import network.mandala.operator.agent.decide.git.ReplacedAgent;
 import network.mandala.operator.agent.decide.observed.DomainDecision;
@@ -72,9 +74,7 @@ public final class AgentStatuses {
         selector(observed),
         CostEstimate.of(observed),
         databases(observed, plan),
-        plan instanceof AgentPlan.Leave
-            ? before.domains()
-            : observed.domains().stream().map(DomainDecision::status).toList(),
+        plan instanceof AgentPlan.Leave ? before.domains() : domains(observed, plan, now),
         ScheduledRuns.status(observed, plan, target, now),
         conditions,
         ReplacedAgent.status(observed.agent()),
@@ -177,5 +177,16 @@ public final class AgentStatuses {
 
   private static String emptyToNull(String text) {
     return text.isEmpty() ? null : text;
+  }
+
+  private static List<DomainStatus> domains(Observed observed, AgentPlan plan, Instant now) {
+    boolean isPaused =
+        observed.settings().acme()
+            && plan instanceof AgentPlan.Suspend
+            && !plan.ordersCertificates(observed);
+    return observed.domains().stream()
+        .map(DomainDecision::status)
+        .map(status -> isPaused ? AgentCertificates.unordered(status, now) : status)
+        .toList();
   }
 }

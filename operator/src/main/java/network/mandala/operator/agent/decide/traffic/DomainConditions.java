@@ -6,11 +6,13 @@ import static network.mandala.operator.reconcile.Conditions.unmet;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.AgentCondition;
 import network.mandala.crds.agent.AgentReason;
+import network.mandala.crds.agent.DomainCertificate;
 import network.mandala.crds.agent.DomainTarget;
 import network.mandala.operator.agent.decide.domain.AgentCertificates;
 import network.mandala.operator.agent.decide.domain.AgentHosts;
@@ -101,11 +103,16 @@ public final class DomainConditions {
     var domains =
         observed.usesGateway()
             ? new GatewayConditions(observed).domainsCertified()
-            : domainsCertified(observed);
+            : domainsCertified(observed, now, " Plain HTTP still works.");
     var own = ownCertified(observed, now);
     return own == null || (domains != null && Conditions.FALSE.equals(domains.getStatus()))
         ? domains
         : domains == null || Conditions.FALSE.equals(own.getStatus()) ? own : domains;
+  }
+
+  /** For a stopped agent that still gets the certificates of its domains. */
+  public static Condition certifiedWhileStopped(ObservedTraffic observed, Instant now) {
+    return domainsCertified(observed, now, "");
   }
 
   /** Whether the wildcard certificate covers the built-in host names; null without one. */
@@ -146,7 +153,8 @@ public final class DomainConditions {
     return unmet(AgentCondition.CERTIFIED, new Problem(AgentReason.HOST_NOT_COVERED, message));
   }
 
-  private static Condition domainsCertified(ObservedTraffic observed) {
+  private static Condition domainsCertified(
+      ObservedTraffic observed, Instant now, String meanwhile) {
     var routed =
         AgentHosts.in(observed, DomainDecision.Routing.ROUTED)
             .filter(decision -> !decision.isImplied())
@@ -156,7 +164,9 @@ public final class DomainConditions {
       return null;
     }
     var lacking =
-        routed.stream().filter(decision -> AgentCertificates.isLacking(decision.status())).toList();
+        routed.stream()
+            .filter(decision -> AgentCertificates.isLacking(decision.status(), now))
+            .toList();
     if (lacking.isEmpty()) {
       return met(
           AgentCondition.CERTIFIED, AgentReason.CERTIFIED, "Each domain has a TLS certificate.");
@@ -177,9 +187,17 @@ public final class DomainConditions {
             lacking.stream()
                     .map(
                         decision ->
-                            decision.host() + ": " + decision.status().certificate().message())
+                            decision.host() + ": " + explain(decision.status().certificate()))
                     .collect(Collectors.joining(" "))
-                + " Plain HTTP still works."));
+                + meanwhile));
+  }
+
+  private static String explain(DomainCertificate lacking) {
+    return lacking.secret() == null
+        ? lacking.message()
+        : "The certificate expired at %s. %s"
+            .formatted(lacking.expiresAt(), Objects.toString(lacking.message(), ""))
+            .strip();
   }
 
   /** Whether a condition is about domains: an agent is ready without them. */

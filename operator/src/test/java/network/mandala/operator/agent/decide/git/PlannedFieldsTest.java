@@ -192,6 +192,7 @@ class PlannedFieldsTest {
     spec:
       source: {git: {url: u, previews: All}}
       domains: [shop.example.org]
+      sharedDomains: {shop.example.org: real}
       models: {dailyBudgetSatoshis: 5}
       env: {COLOR: red, DB_HOST: real, STORE: 'postgres://real/x'}
       secretEnv: {DATABASE_URL: {name: real, key: k}, API_KEY: {name: keys, key: k}}

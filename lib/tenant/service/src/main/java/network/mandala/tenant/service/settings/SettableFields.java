@@ -66,6 +66,9 @@ public final class SettableFields {
           Map.entry("sharedFolders", COMPOSE),
           Map.entry("domains", DOMAIN),
           Map.entry("frontend.domains", DOMAIN),
+          Map.entry(
+              "sharedDomains",
+              "it lets another provider get certificates: use 'mandala domains share'"),
           Map.entry("release", "a rollback is checked first: use 'mandala agent rollback'"),
           Map.entry(
               "suspend", "it is a state: use 'mandala agent suspend' or 'mandala agent resume'"),
