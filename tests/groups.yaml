@@ -37,7 +37,7 @@ onlyIfRead:
 shards:
   - [data, day-two]
   - [builds, applications]
-  - [workloads, tenants]
+  - [workloads, tenants, moving]
   - [examples, contract, strangers, assistants]
   - [access, doctor]
   - [nodes, clone, lifecycle]
@@ -131,6 +131,14 @@ groups:
     classes: ["tests.e2e.{RemovedData,VolumeBackup,DatabasesByKey,RestoreDrill}IT"]
     cluster: installed
     images: ["postgres:18", "node:22-build", "mongo:8", "redis:8"]
+
+  - name: moving
+    about: An application is exported, deleted, and imported into another project, with only a key
+    minutes: 8
+    sources: [cli/tenant, lib/base/kubernetes, lib/tenant, operator, services/bridge]
+    classes: [tests.e2e.MovingIT]
+    cluster: installed
+    images: ["postgres:18", "node:22-build"]
 
   - name: tenants
     about: Tenants with keys, charges, models, jobs, the market and the tutorial on the cluster
@@ -388,8 +396,8 @@ groups:
   - name: bridge
     about: The signed API and the console's sessions with their servers
     minutes: 6
-    sources: [services/bridge, lib/money, lib/base/identity, lib/deploy/manifest, lib/base/runtime, lib/base/http, lib/traffic/domain-verification, tests/fixtures]
-    prepare: [cluster/programs.sh registry-3]
+    sources: [services/bridge, lib/tenant/service, lib/money, lib/base/identity, lib/deploy/manifest, lib/base/runtime, lib/base/http, lib/traffic/domain-verification, tests/fixtures]
+    prepare: [cluster/programs.sh registry-3, cluster/packages.sh age script=bsdutils]
     classes: ["{bridge,identity,runtime}.*"]
 
   - name: models

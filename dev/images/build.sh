@@ -6,7 +6,7 @@
 #   --cuda  also runner-cuda, for ONNX models on NVIDIA GPUs; it downloads several gigabytes
 #   --layouts  names each image's folder in the OCI image layout instead, and writes no tar file; the folders share their layers
 # Environment:
-#   IMAGES_BASE    a reference in a registry, or LAYOUT!REFERENCE with a folder or tar file; any image with glibc, for the operator also with Perl and GNU's tools (default: the local cluster's Debian)
+#   IMAGES_BASE    a reference in a registry, or LAYOUT!REFERENCE with a folder or tar file; any image with glibc, for the operator and the builder also with Perl and GNU's tools (default: the local cluster's Debian)
 #   IMAGES_LLAMA_BASE  likewise, with llama-server in it: what runners stand on (default: the local cluster's image llama)
 #   IMAGES_LLAMA_GPU_BASE  likewise, with llama.cpp's code for GPUs (default: the local cluster's image llama-gpu)
 #   IMAGES_CUDA_BASE  likewise, with CUDA 12 and cuDNN 9; what runner-cuda stands on (default: NVIDIA's CUDA 12.8.1 with cuDNN)

@@ -55,5 +55,10 @@
       <groupId>network.mandala</groupId>
       <artifactId>mandala-pricing</artifactId>
     </dependency>
+    <dependency>
+      <!-- scrypt, which the JDK does not have. -->
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcprov-jdk18on</artifactId>
+    </dependency>
   </dependencies>
 </project>

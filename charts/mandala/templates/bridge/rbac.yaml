@@ -78,7 +78,7 @@ subjects:
 {{- end }}
 ---
 # What it may do in the namespace of a project; the operator binds it there. Of Secrets it reads and changes those that it has made itself, and
-# reads the credential for pushing sources. (A patch answers with what is there, so to patch any Secret would be to read it.)
+# reads the credentials for pushing sources and exporting images. (A patch answers with what is there, so to patch any Secret would be to read it.)
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -122,6 +122,6 @@ rules:
     verbs: [get, patch]
   - apiGroups: [""]
     resources: [secrets]
-    resourceNames: [mandala-registry-push]
+    resourceNames: [mandala-registry-push, mandala-registry-pull]
     verbs: [get]
 {{- end }}

@@ -193,11 +193,25 @@ public final class ResourceAnnotations {
   public static final String STARTED_PREFIX = "mandala.network/started-";
 
   /**
-   * It asks for a one-off pod. The key ends in the request's ID. The value is {@code release} or an
-   * engine, a space, and the epoch second at which the request expires.
+   * It asks for a one-off pod. The key ends in the request's ID. The value is {@code release},
+   * {@code volume} or an engine, a space, and the epoch second at which the request expires.
    */
   @Key(on = "Agent", writers = "client admin", readers = "operator client", format = "text")
   public static final String ONE_OFF_PREFIX = "one-off.mandala.network/";
+
+  /**
+   * An import loads the agent's data. Until it is removed, the databases run and the volume exists,
+   * but no release starts.
+   */
+  @Key(on = "Agent", writers = "client", readers = "operator client", format = "true")
+  public static final String IMPORTING = "mandala.network/importing";
+
+  /**
+   * The ID of the archive that the agent came from, a space, and its artifact or image. If the
+   * first release has that source, its release command counts as done.
+   */
+  @Key(on = "Agent", writers = "client", readers = "operator client", format = "text")
+  public static final String IMPORTED = "mandala.network/imported";
 
   /**
    * A new value asks for the present usage. The answer is the ConfigMap {@code AGENT-metrics},

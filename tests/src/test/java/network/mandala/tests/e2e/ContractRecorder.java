@@ -30,7 +30,7 @@ record ContractRecorder(
   /** Their figures depend on the moment, so the script checks them itself. */
   private static final String MEASURED =
       "agent.(metrics|series|releases|earnings|inspect)|model.list|project.(changes|notices)|log.build|job.receipt"
-          + "|variable.provided|domain.share"
+          + "|variable.provided|domain.share|agent.export|export.read"
           + "|billing.(balance|costs|transactions|entries|receipts|statement|statement-file|history|limit|set-limit|redeem)";
 
   TenantApi api() {

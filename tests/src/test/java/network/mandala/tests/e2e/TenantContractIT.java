@@ -49,6 +49,7 @@ import network.mandala.kubernetes.FieldManager;
 import network.mandala.tenant.api.Catalog;
 import network.mandala.tenant.api.Endpoint;
 import network.mandala.tenant.api.ProjectApi;
+import network.mandala.tenant.api.archive.ImportState;
 import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.request.AccessChoice;
 import network.mandala.tenant.api.request.Blob;
@@ -74,6 +75,7 @@ import network.mandala.tenant.api.view.Variable;
 import network.mandala.tenant.client.BridgeClient;
 import network.mandala.tenant.client.BridgeUrl;
 import network.mandala.tenant.client.TokenConnection;
+import network.mandala.tenant.service.portable.Renaming;
 import network.mandala.terminal.Console;
 import network.mandala.terminal.OutputFormat;
 import org.junit.jupiter.api.Order;
@@ -165,6 +167,7 @@ class TenantContractIT {
       assertThat(project.pushes().rotateWebhook("till"))
           .isNotEqualTo(webhook)
           .isEqualTo(project.pushes().webhook("till"));
+      archives(project);
       agent(project);
       ConsoleOperations.call(project, new AgentWaiter(project, CONSOLE), TIMEOUT);
       access(project);
@@ -242,6 +245,26 @@ class TenantContractIT {
     project.projects().accept();
     assertThatThrownBy(project.projects()::leave)
         .hasFieldOrPropertyWithValue("code", ErrorCode.INVALID);
+  }
+
+  /** MovingIT copies data. */
+  private static void archives(ProjectApi project) {
+    var archives = project.archives();
+    var application = archives.export("side");
+    var side = application.agents().getFirst();
+    var source = archives.read("side", side.source().sha256(), 0);
+    var blob = new Blob(Blob.Kind.SOURCE, "copy", side.source().sha256(), source.length);
+    new ArtifactUpload(project, CONSOLE)
+        .store(blob, () -> new ByteArrayInputStream(source), Map.of());
+    var copy = new Renaming(application, "copy", Set.of()).apply(side);
+    assertThat(archives.check("copy", application.id(), copy)).isEqualTo(ImportState.ABSENT);
+    archives.create("copy", application.id(), copy);
+    try (var pod = HeldPod.ofVolume(project, "copy")) {
+      var _ = pod.await(CONSOLE, TIMEOUT);
+    }
+    assertThat(archives.start("copy", application.id(), true).agent().getSpec().suspend()).isTrue();
+    project.agents().delete("copy");
+    TestCluster.await().until(() -> project.agents().list().size() == 2);
   }
 
   private static void access(ProjectApi project) {

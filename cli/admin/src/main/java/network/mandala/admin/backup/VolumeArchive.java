@@ -1,13 +1,11 @@
 package network.mandala.admin.backup;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.admin.backup.BackupManifest.Volume;
+import network.mandala.kubernetes.tenant.VolumeTools;
 import network.mandala.text.PlainText;
 import network.mandala.text.ShellWords;
 
@@ -20,14 +18,8 @@ record VolumeArchive(List<String> report) {
 
   /** Prints the folder as a compressed tar archive. It needs Perl, and GNU's tar and find. */
   static String script(String folder) {
-    try (var in = VolumeArchive.class.getResourceAsStream("pack.pl")) {
-      return "cd %s && LC_ALL=C exec perl -e %s"
-          .formatted(
-              ShellWords.quote(folder),
-              ShellWords.quote(new String(in.readAllBytes(), StandardCharsets.UTF_8)));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return "cd %s && LC_ALL=C exec perl -e %s"
+        .formatted(ShellWords.quote(folder), ShellWords.quote(VolumeTools.packer()));
   }
 
   static VolumeArchive parse(String errors) {

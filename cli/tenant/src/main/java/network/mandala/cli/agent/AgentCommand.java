@@ -14,6 +14,8 @@ import picocli.CommandLine.Command;
       ExecCommand.class,
       RunCommand.class,
       CopyCommand.class,
+      ExportCommand.class,
+      ImportCommand.class,
       MetricsCommand.class,
       StatusCommand.class,
       ReleasesCommand.class,

@@ -21,6 +21,14 @@ final class DatabaseReference {
   @Mixin private ProjectOption project;
   @Mixin private TimeoutOption timeout = new TimeoutOption("10m");
 
+  static DatabaseReference of(String agent, Engine engine, TimeoutOption timeout) {
+    var reference = new DatabaseReference();
+    reference.agent = agent;
+    reference.engine = engine;
+    reference.timeout = timeout;
+    return reference;
+  }
+
   String agent() {
     return agent;
   }

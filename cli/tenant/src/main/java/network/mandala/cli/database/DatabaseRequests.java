@@ -46,7 +46,14 @@ record DatabaseRequests(ProjectApi project, DatabaseReference reference, Console
     return request.message();
   }
 
-  boolean hasBackups() {
+  void prepareImport() {
+    if (!hasBackups()) {
+      console.progress("making a first backup, whose volume the import needs");
+      backup();
+    }
+  }
+
+  private boolean hasBackups() {
     return project.databases().list(reference.agent()).stream()
         .anyMatch(
             database ->

@@ -46,10 +46,7 @@ final class ImportCommand implements Runnable {
           "Replace %s of agent %s in project %s with %s?"
               .formatted(reference.engine().word(), reference.agent(), reference.project(), file));
       var requests = new DatabaseRequests(at.project(reference.project()), reference, console);
-      if (!requests.hasBackups()) {
-        console.progress("making a first backup, whose volume the import needs");
-        requests.backup();
-      }
+      requests.prepareImport();
       var undo =
           "mandala database restore %s %s --project %s --from "
               .formatted(
@@ -58,7 +55,7 @@ final class ImportCommand implements Runnable {
                   ShellWords.quote(reference.project()));
       var done =
           new DatabaseImport(
-                  new ImportRequests(requests, file), file.toString(), undo, console::progress)
+                  ImportRequests.of(requests, file), file.toString(), undo, console::progress)
               .run();
       console.answer(
           () ->

@@ -4,24 +4,35 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import network.mandala.cli.exec.PodShell;
 import network.mandala.tenant.api.request.Engine;
 
-/**
- * Runs the steps of an import in one-off pods and Jobs.
- *
- * @param file "-" for standard input
- */
-record ImportRequests(DatabaseRequests requests, Path file) implements DatabaseImport.Steps {
-
+/** Runs the steps of an import in one-off pods and Jobs. */
+record ImportRequests(DatabaseRequests requests, Dump dump, boolean canStageAgain)
+    implements DatabaseImport.Steps {
   private static final String NOTE = "note: ";
+
+  /** Opens the dump. */
+  interface Dump {
+    InputStream open() throws IOException;
+  }
+
+  /**
+   * @param file "-" for standard input
+   */
+  static ImportRequests of(DatabaseRequests requests, Path file) {
+    return file.toString().equals("-")
+        ? new ImportRequests(requests, () -> System.in, false)
+        : new ImportRequests(requests, () -> Files.newInputStream(file), Files.isRegularFile(file));
+  }
 
   @Override
   public DatabaseImport.Staged stage() throws IOException {
-    try (var in = file.toString().equals("-") ? System.in : Files.newInputStream(file);
+    try (var in = dump.open();
         var pod = requests.tools()) {
       var shell = pod.await(requests.console(), requests.reference().timeout());
       requests.console().progress("sending the dump and checking it");
@@ -36,11 +47,6 @@ record ImportRequests(DatabaseRequests requests, Path file) implements DatabaseI
           names.getLast(),
           notes.map(line -> line.substring(NOTE.length())).toList());
     }
-  }
-
-  @Override
-  public boolean canStageAgain() {
-    return !file.toString().equals("-") && Files.isRegularFile(file);
   }
 
   @Override

@@ -3,6 +3,7 @@ package network.mandala.cli.exec;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.function.Consumer;
 import network.mandala.cli.follow.Polling;
 import network.mandala.runtime.PeriodicTasks;
 import network.mandala.tenant.api.ProjectApi;
@@ -24,9 +25,18 @@ public final class HeldPod implements AutoCloseable {
 
   /** With an engine it has that database's tools; with null, the agent's release. */
   public HeldPod(ProjectApi project, String agent, Engine engine) {
+    this(id -> project.oneOffs().hold(agent, id, engine), project, agent);
+  }
+
+  /** The pod of an export or an import. */
+  public static HeldPod ofVolume(ProjectApi project, String agent) {
+    return new HeldPod(id -> project.oneOffs().holdVolume(agent, id), project, agent);
+  }
+
+  private HeldPod(Consumer<String> request, ProjectApi project, String agent) {
     this.project = project;
     this.agent = agent;
-    Runnable hold = () -> project.oneOffs().hold(agent, id, engine);
+    Runnable hold = () -> request.accept(id);
     hold.run();
     renewals.every(RENEWAL, "one-off", hold);
     release = new AtExit(this::release);

@@ -1,8 +1,10 @@
 package network.mandala.registry;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
+import network.mandala.http.Json;
 
 /**
  * Where a project's sources are stored, and the credential that may write there: what the operator
@@ -11,6 +13,9 @@ import java.util.Map;
 public record PushAccess(String host, Transport transport, Credentials credentials) {
   /** The name of the Secret. */
   public static final String SECRET = "mandala-registry-push";
+
+  /** The Secret with which nodes pull the project's images. */
+  public static final String PULL_SECRET = "mandala-registry-pull";
 
   /**
    * Reads the data of the Secret.
@@ -25,6 +30,22 @@ public record PushAccess(String host, Transport transport, Credentials credentia
             ? Transport.PLAIN
             : Transport.TLS,
         new Credentials(value(data, "username"), value(data, "password")));
+  }
+
+  /**
+   * The same registry with the credential of {@link #PULL_SECRET}, which also reads images.
+   *
+   * @param data of that Secret
+   */
+  public PushAccess forPulls(Map<String, String> data) {
+    try {
+      var auth = Json.PLAIN.readTree(value(data, ".dockerconfigjson")).findPath("auth").asText();
+      var pair = new String(Base64.getDecoder().decode(auth), StandardCharsets.UTF_8).split(":", 2);
+      return new PushAccess(host, transport, new Credentials(pair[0], pair[pair.length - 1]));
+    } catch (IOException | IllegalArgumentException _) {
+      // The cause may quote the credential.
+      throw new IllegalArgumentException("the Secret " + PULL_SECRET + " is damaged");
+    }
   }
 
   /** The repository that the sources of an agent are pushed to. */

@@ -251,6 +251,19 @@ public final class RegistryClient implements AutoCloseable {
     pullBlob(repository, digest, () -> Files.newOutputStream(file), maxBytes, progress);
   }
 
+  /** At most {@code length} bytes of a blob. The caller checks the digest of the whole. */
+  public byte[] readBlob(String repository, Digest digest, long offset, int length) {
+    String what = repository + "@" + digest;
+    var request =
+        request(blobPath(repository, digest))
+            .setHeader("Range", "bytes=" + offset + "-" + (offset + length - 1));
+    var answer = wire.send(pullFrom(repository), request.GET());
+    if (answer.statusCode() != 206 && !(answer.statusCode() == 200 && offset == 0)) {
+      throw missingOr("read a part of " + what, what, answer);
+    }
+    return wire.body(answer, length, "a part of " + what);
+  }
+
   /** Opens where a blob goes, once the registry has answered. */
   public interface Sink {
     OutputStream open() throws IOException;

@@ -131,13 +131,12 @@ final class RegistryHttp implements AutoCloseable {
             "registry " + host + " redirects to " + next + ", which is not followed");
       }
       // The registry's credentials are not for the storage it redirects to.
-      answer =
-          exchange(
-              purpose,
-              HttpRequest.newBuilder(next)
-                  .timeout(Duration.ofSeconds(60))
-                  .method(request.method(), BodyPublishers.noBody())
-                  .build());
+      var redirected =
+          HttpRequest.newBuilder(next)
+              .timeout(Duration.ofSeconds(60))
+              .method(request.method(), BodyPublishers.noBody());
+      request.headers().firstValue("Range").ifPresent(range -> redirected.header("Range", range));
+      answer = exchange(purpose, redirected.build());
     }
     return answer;
   }

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import network.mandala.agent.application.ImportRecord;
 import network.mandala.agent.volume.DataPart;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.metadata.LabelKeys;
@@ -48,6 +49,7 @@ import network.mandala.operator.agent.decide.plan.Schedules;
 import network.mandala.operator.agent.decide.release.AgentRevision;
 import network.mandala.operator.agent.decide.release.EnvironmentSecret;
 import network.mandala.operator.agent.decide.release.FrontendImage;
+import network.mandala.operator.agent.decide.release.HiddenSecret;
 import network.mandala.operator.agent.decide.release.ImageResolution;
 import network.mandala.operator.agent.decide.release.PodCredentials;
 import network.mandala.operator.agent.decide.release.ReleaseContent;
@@ -69,6 +71,7 @@ import network.mandala.operator.agent.decide.workload.FrontendDeployment;
 import network.mandala.operator.agent.decide.workload.OneOffJob;
 import network.mandala.operator.agent.decide.workload.ReleaseJob;
 import network.mandala.operator.agent.decide.workload.SharedVolumes;
+import network.mandala.operator.agent.decide.workload.VolumeJob;
 import network.mandala.operator.funding.ProjectFunds;
 import network.mandala.operator.project.ProjectGate;
 import network.mandala.operator.reconcile.NetworkWait;
@@ -153,10 +156,11 @@ public record AgentChildren(Observed observed, Instant now, RandomGenerator rand
       case AgentPlan.Await await -> {
         var desired = beforeRollout(await);
         desired.addAll(databases(await));
-        if (await.build() instanceof BuildStep.Releasing step
-            && !step.needsJob()
-            && new SharedFolders(observed).isOwner()) {
-          // It may be waiting for the very agent that prepares its volume.
+        if (ImportRecord.isLoading(observed.agent())
+            || (await.build() instanceof BuildStep.Releasing step
+                && !step.needsJob()
+                && new SharedFolders(observed).isOwner())) {
+          // It may be waiting for the very import or agent that prepares its volume.
           volume().ifPresent(desired::add);
         }
         if (!observed.spec().hostAliases().isEmpty() && !observed.spec().ports().isEmpty()) {
@@ -334,7 +338,7 @@ public record AgentChildren(Observed observed, Instant now, RandomGenerator rand
         observed.names(), observed.settings(), project, FrontendImage.forPods(observed, content));
   }
 
-  /** Without a target, only those of databases. */
+  /** Without a target, only those of databases and of the volume. */
   private List<Job> oneOffs(AgentPlan plan, ProjectGate.Open project, Target target) {
     var jobs = new ArrayList<Job>();
     for (var request : OneOff.active(observed.agent(), now)) {
@@ -345,6 +349,10 @@ public record AgentChildren(Observed observed, Instant now, RandomGenerator rand
         }
         jobs.add(job);
       }
+      if (request.target().equals(OneOff.VOLUME)
+          && observed.project() instanceof ProjectGate.Open open) {
+        jobs.add(volumeJob(open).desired(request));
+      }
       for (var database : plan.databases(observed)) {
         if (request.target().equals(database.engine().word())) {
           DatabaseOneOffs.pod(
@@ -354,6 +362,17 @@ public record AgentChildren(Observed observed, Instant now, RandomGenerator rand
       }
     }
     return jobs;
+  }
+
+  private VolumeJob volumeJob(ProjectGate.Open project) {
+    return new VolumeJob(
+        observed.agent(),
+        observed.names(),
+        project,
+        observed.settings().images().builder(),
+        claimName(observed),
+        new SharedFolders(observed).group().orElse(""),
+        observed.spec().egress() == null ? List.of() : HiddenSecret.of(observed));
   }
 
   private List<HasMetadata> databases(AgentPlan plan) {

@@ -50,7 +50,7 @@ class AwaitedDatabasesTest {
     var target = agent.target("a");
     var plan =
         suspended
-            ? new AgentPlan.Suspend(PROJECT, target, new Problem(AgentReason.SUSPENDED, ""))
+            ? new AgentPlan.Suspend(PROJECT, target, new Problem(AgentReason.SUSPENDED, ""), false)
             : new AgentPlan.Run(PROJECT, target, List.of(), new BuildStep.None(), null);
 
     var desired = new AgentChildren(agent.observed(), NOW, AnAgent.RANDOM).desired(plan).desired();

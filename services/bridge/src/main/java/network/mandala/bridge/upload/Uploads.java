@@ -189,10 +189,13 @@ public final class Uploads implements Scratch {
     logs.add(deployment.project(), Optional.of(deployment.id()), message);
   }
 
-  /** Refuses a blob before it is sent. A model may be as large as the project's storage quota. */
+  /**
+   * Refuses a blob before it is sent. A model or a layer may be as large as the project's storage
+   * quota.
+   */
   public void requireSize(Project project, Blob blob) {
     long mostBytes =
-        blob.kind() == Blob.Kind.MODEL
+        blob.kind() == Blob.Kind.MODEL || blob.kind() == Blob.Kind.LAYER
             ? Quantity.parse(project.getSpec().quota().storage()).getNumericalAmount().longValue()
             : folder.mostBytes();
     if (blob.sizeBytes() > mostBytes) {
@@ -204,7 +207,9 @@ public final class Uploads implements Scratch {
                   mostBytes,
                   blob.kind() == Blob.Kind.MODEL
                       ? "use a smaller model, or ask the provider to raise the project's spec.quota.storage"
-                      : "leave data and build outputs out with a .mandalaignore file, or ask the provider to raise bridge.upload.mostMebibytes"));
+                      : blob.kind() == Blob.Kind.LAYER
+                          ? "ask the provider to raise the project's spec.quota.storage"
+                          : "leave data and build outputs out with a .mandalaignore file, or ask the provider to raise bridge.upload.mostMebibytes"));
     }
   }
 

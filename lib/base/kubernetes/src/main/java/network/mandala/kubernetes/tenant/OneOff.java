@@ -12,10 +12,11 @@ import network.mandala.crds.metadata.ResourceAnnotations;
  * A request for a one-off pod, as an annotation of its Agent. It expires, so that the pod of a
  * client that has died ends too.
  *
- * @param target {@link #RELEASE} or a database engine
+ * @param target {@link #RELEASE}, {@link #VOLUME} or a database engine
  */
 public record OneOff(String id, String target, Instant until) {
   public static final String RELEASE = "release";
+  public static final String VOLUME = "volume";
   public static final String ID = "[0-9a-f]{8}";
   public static final int MAX_PER_AGENT = 5;
   private static final Pattern FORM =
@@ -46,6 +47,11 @@ public record OneOff(String id, String target, Instant until) {
         .filter(request -> request.until.isAfter(now))
         .limit(MAX_PER_AGENT)
         .toList();
+  }
+
+  /** Whether an export or an import is at work. A suspended agent's databases run meanwhile. */
+  public static boolean copiesData(Agent agent, Instant now) {
+    return active(agent, now).stream().anyMatch(request -> request.target.equals(VOLUME));
   }
 
   public static String annotation(String id) {

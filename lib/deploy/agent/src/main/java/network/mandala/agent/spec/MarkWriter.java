@@ -19,6 +19,14 @@ import org.jspecify.annotations.Nullable;
  * after a rollback, so their formats cannot change. Pure.
  */
 public final class MarkWriter {
+  /** The marks that stay true of a copy of the Agent. */
+  public static final Set<String> OF_PUSHES_AND_SETTINGS =
+      Set.of(
+          ResourceAnnotations.PLANNED,
+          ResourceAnnotations.MANIFEST_VARIABLES,
+          ResourceAnnotations.GIVEN_PORTS,
+          ResourceAnnotations.SET_FIELDS);
+
   /** The annotation of planned fields has these names for their paths. */
   static final Map<String, String> PLANNED_PATHS =
       Map.of(

@@ -12,6 +12,7 @@ public final class Catalog {
               Members.class,
               Addresses.class,
               Agents.class,
+              Archives.class,
               Pushes.class,
               Deploys.class,
               Templates.class,

@@ -19,6 +19,15 @@ public interface OneOffs {
       @Omittable("For the tools of this database. Default: the agent's release.") Engine engine);
 
   @Operation(
+      name = "one-off.hold-volume",
+      role = TenantRole.ADMIN,
+      effect = Effect.WRITES,
+      forAssistants = false,
+      summary =
+          "Starts or keeps the one-off pod of an export or an import, which has the volume and the secrets that are not hidden.")
+  void holdVolume(String agent, String id);
+
+  @Operation(
       name = "one-off.get",
       role = TenantRole.DEPLOYER,
       effect = Effect.READS,

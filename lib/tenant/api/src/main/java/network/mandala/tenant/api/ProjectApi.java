@@ -30,6 +30,10 @@ public record ProjectApi(TenantApi api, String name, BiConsumer<Endpoint, Object
     return group(Agents.class);
   }
 
+  public Archives archives() {
+    return group(Archives.class);
+  }
+
   public Pushes pushes() {
     return group(Pushes.class);
   }

@@ -71,6 +71,9 @@ record ArtifactRegistry(Scope scope) {
           case SOURCE -> List.of(ArtifactStore.ARTIFACT_TYPE, ArtifactStore.LAYER_TYPE);
           case MODEL -> List.of(ModelStore.ARTIFACT_TYPE, ModelStore.LAYER_TYPE);
           case SPORE -> List.of(SporeStore.ARTIFACT_TYPE, SporeStore.LAYER_TYPE);
+          case LAYER ->
+              throw new TenantError(
+                  ErrorCode.INVALID, "a layer is registered with its image, by agent.import");
         };
     return use(
         (registry, access) -> {
@@ -126,7 +129,7 @@ record ArtifactRegistry(Scope scope) {
 
   private Reference target(PushAccess access, Blob blob) {
     return switch (blob.kind()) {
-      case SOURCE -> access.sources(scope.project(), blob.name());
+      case SOURCE, LAYER -> access.sources(scope.project(), blob.name());
       case MODEL -> access.model(scope.project(), blob.name()).with(blob.sha256());
       case SPORE -> access.spores(scope.project()).with(blob.sha256());
     };
@@ -136,8 +139,20 @@ record ArtifactRegistry(Scope scope) {
     return new Digest("sha256:" + blob.sha256());
   }
 
-  private <T> T use(BiFunction<RegistryClient, PushAccess, T> work) {
-    var access = access();
+  <T> T use(BiFunction<RegistryClient, PushAccess, T> work) {
+    return use(access(), work);
+  }
+
+  /** With the credential that reads all of the project's sources and images. */
+  <T> T read(BiFunction<RegistryClient, PushAccess, T> work) {
+    var secret = scope.resource(Secret.class, PushAccess.PULL_SECRET).get();
+    if (secret == null) {
+      throw scope.notReady();
+    }
+    return use(access().forPulls(secret.getData()), work);
+  }
+
+  private static <T> T use(PushAccess access, BiFunction<RegistryClient, PushAccess, T> work) {
     try (var registry =
         new RegistryClient(access.host(), access.credentials(), access.transport())) {
       return work.apply(registry.failWhilePaused(), access);

@@ -6,6 +6,7 @@ import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.DatabaseAnnotations;
 import network.mandala.crds.agent.DatabaseStatus;
+import network.mandala.kubernetes.tenant.OneOff;
 import network.mandala.tenant.api.Databases;
 import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
@@ -49,15 +50,29 @@ record DatabaseService(Scope scope) implements Databases {
   }
 
   /** The Agent, which must have this database and not have stopped it. */
-  Agent running(String name, Engine engine) {
+  private Agent running(String name, Engine engine) {
     var agent = scope.agent(name);
+    return require(agent, engine, agent.getSpec().suspend());
+  }
+
+  /** The same for its tools, which also reach the databases of a suspended agent's export. */
+  Agent reachable(String name, Engine engine) {
+    var agent = scope.agent(name);
+    return require(
+        agent,
+        engine,
+        agent.getSpec().suspend() && !OneOff.copiesData(agent, scope.clock().instant()));
+  }
+
+  private static Agent require(Agent agent, Engine engine, boolean isStopped) {
+    var name = agent.getMetadata().getName();
     if (databases(agent).stream().noneMatch(database -> database.name().equals(engine.word()))) {
       throw new TenantError(
           ErrorCode.NOT_FOUND,
           "agent %s has no %s: add it to databases in agent-manifest.json, and push"
               .formatted(name, engine.word()));
     }
-    if (agent.getSpec().suspend()) {
+    if (isStopped) {
       throw new TenantError(
           ErrorCode.CONFLICT,
           "agent %s is suspended, and so are its databases: run 'mandala agent resume' first"
@@ -73,6 +88,9 @@ record DatabaseService(Scope scope) implements Databases {
   }
 
   static void requirePaid(Agent agent) {
+    if (agent.getStatus() == null) {
+      return;
+    }
     for (var condition : agent.getStatus().conditions()) {
       if (AgentReason.PROJECT_BLOCKED.word().equals(condition.getReason())) {
         throw new TenantError(ErrorCode.FORBIDDEN, condition.getMessage());

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.PodCondition;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
+import network.mandala.crds.agent.Agent;
 import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.kubernetes.tenant.OneOff;
 import network.mandala.tenant.api.OneOffs;
@@ -23,11 +24,21 @@ record OneOffService(Scope scope) implements OneOffs {
   @Override
   public void hold(String name, String id, Engine engine) {
     var agent =
-        engine == null ? scope.agent(name) : new DatabaseService(scope).running(name, engine);
+        engine == null ? scope.agent(name) : new DatabaseService(scope).reachable(name, engine);
     if (engine == null && (agent.getStatus() == null || agent.getStatus().releases().isEmpty())) {
       throw conflict(
           "agent %1$s has no release yet: see 'mandala agent status %1$s'".formatted(name));
     }
+    hold(agent, id, engine == null ? OneOff.RELEASE : engine.word());
+  }
+
+  @Override
+  public void holdVolume(String name, String id) {
+    hold(scope.agent(name), id, OneOff.VOLUME);
+  }
+
+  private void hold(Agent agent, String id, String target) {
+    var name = agent.getMetadata().getName();
     DatabaseService.requirePaid(agent);
     var now = scope.clock().instant();
     var annotations = new HashMap<String, String>();
@@ -40,9 +51,7 @@ record OneOffService(Scope scope) implements OneOffs {
           "agent %s has %d one-off pods already: wait for one to end"
               .formatted(name, OneOff.MAX_PER_AGENT));
     }
-    annotations.put(
-        annotation(id),
-        new OneOff(id, engine == null ? OneOff.RELEASE : engine.word(), now.plus(LEASE)).value());
+    annotations.put(annotation(id), new OneOff(id, target, now.plus(LEASE)).value());
     scope.annotate(agent, annotations);
   }
 

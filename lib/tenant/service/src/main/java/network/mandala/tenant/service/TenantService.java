@@ -68,6 +68,7 @@ public record TenantService(
     var implementation =
         Stream.<Function<Scope, Object>>of(
                 AgentService::new,
+                ArchiveService::new,
                 ProjectService::new,
                 MemberService::new,
                 AddressService::new,

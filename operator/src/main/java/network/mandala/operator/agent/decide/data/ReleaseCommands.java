@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import network.mandala.agent.application.ApplicationVersion;
+import network.mandala.agent.application.ImportRecord;
 import network.mandala.agent.volume.AgentClaim;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.ReleaseCommandRun;
@@ -54,6 +55,31 @@ public final class ReleaseCommands {
     return recorded.isEmpty()
         ? ofEarlierOperator(observed)
         : recorded.stream().map(run -> advance(observed, run)).toList();
+  }
+
+  /** The same, with the run that imported data has had before its first release here. */
+  public static List<ReleaseCommandRun> known(Observed observed, Target target) {
+    return isImported(observed) && hasCommand(target.content())
+        ? List.of(
+            new ReleaseCommandRun(
+                target.id(),
+                null,
+                data(observed, target.content()),
+                attempt(observed),
+                ReleaseCommandState.SUCCEEDED,
+                null))
+        : known(observed);
+  }
+
+  /**
+   * Whether its first release is still to come, with the source that its data was exported with.
+   */
+  public static boolean isImported(Observed observed) {
+    return observed.status().releases().isEmpty()
+        && observed.status().releaseCommands().isEmpty()
+        && ImportRecord.of(observed.agent())
+            .filter(it -> it.isAbout(observed.spec().source()))
+            .isPresent();
   }
 
   /** Whether one has begun, or may at any moment. */

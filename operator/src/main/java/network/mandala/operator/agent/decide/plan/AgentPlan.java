@@ -8,9 +8,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import network.mandala.crds.agent.AgentReason;
 import network.mandala.crds.agent.Release;
+import network.mandala.kubernetes.tenant.OneOff;
 import network.mandala.operator.agent.decide.build.BuildStep;
 import network.mandala.operator.agent.decide.build.Builds;
 import network.mandala.operator.agent.decide.data.DataJobs;
+import network.mandala.operator.agent.decide.data.OverfullVolumes;
 import network.mandala.operator.agent.decide.data.SharedClaims;
 import network.mandala.operator.agent.decide.database.AgentDatabases;
 import network.mandala.operator.agent.decide.database.DatabaseTurn;
@@ -83,8 +85,10 @@ public sealed interface AgentPlan {
    * No routes and no pods; the data stays.
    *
    * @param target the release that ran before; null when none ever did
+   * @param isExported whether its databases run, so that they can be dumped
    */
-  record Suspend(ProjectGate.Open project, Target target, Problem why) implements AgentPlan {}
+  record Suspend(ProjectGate.Open project, Target target, Problem why, boolean isExported)
+      implements AgentPlan {}
 
   /** The release that runs, or is suspended; null if there is none. */
   default Target target() {
@@ -125,7 +129,7 @@ public sealed interface AgentPlan {
       case Suspend suspend ->
           suspend.project().funds().stage() == ProjectFunds.Stage.RECLAIMED
               ? List.of()
-              : AgentDatabases.inputs(observed.databases(), true, null);
+              : AgentDatabases.inputs(observed.databases(), !suspend.isExported(), null);
       case Run run ->
           AgentDatabases.inputs(
               observed.databases(),
@@ -175,14 +179,15 @@ public sealed interface AgentPlan {
       case ProjectGate.Closed closed -> new Leave(closed.why());
       case ProjectGate.Open project ->
           AgentStop.why(observed)
-              .<AgentPlan>map(why -> suspend(observed, project, why))
+              .<AgentPlan>map(why -> suspend(observed, project, why, now))
               .or(() -> Optional.ofNullable(observed.misread()).map(Leave::new))
               .or(() -> FetchHold.why(observed.git(), now).map(Leave::new))
               .orElseGet(() -> withPause(observed, decide(observed, project, now)));
     };
   }
 
-  private static AgentPlan suspend(Observed observed, ProjectGate.Open project, Problem why) {
+  private static AgentPlan suspend(
+      Observed observed, ProjectGate.Open project, Problem why, Instant now) {
     boolean isFinishing =
         !project.funds().isBlocked()
             && observed.jobs().stream()
@@ -194,7 +199,11 @@ public sealed interface AgentPlan {
             ? new Problem(
                 why.reason(),
                 why.message() + " A release command, backup or restore that has begun ends first.")
-            : why);
+            : why,
+        why.reason() == AgentReason.SUSPENDED
+            && !project.funds().isSuspended()
+            && OverfullVolumes.problem(observed, project).isEmpty()
+            && OneOff.copiesData(observed.agent(), now));
   }
 
   /**

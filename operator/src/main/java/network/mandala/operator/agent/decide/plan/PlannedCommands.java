@@ -27,7 +27,11 @@ public final class PlannedCommands {
 
   /** The runs once this plan is applied. */
   public static List<ReleaseCommandRun> after(Observed observed, AgentPlan plan) {
-    var runs = new ArrayList<>(ReleaseCommands.known(observed));
+    var runs =
+        new ArrayList<>(
+            plan instanceof AgentPlan.Run first
+                ? ReleaseCommands.known(observed, first.target())
+                : ReleaseCommands.known(observed));
     if (plan instanceof AgentPlan.Leave) {
       return runs;
     }

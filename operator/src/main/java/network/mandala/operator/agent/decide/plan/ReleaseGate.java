@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import network.mandala.agent.application.ImportRecord;
 import network.mandala.agent.volume.AgentClaim;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentCondition;
@@ -41,6 +42,9 @@ final class ReleaseGate {
   static final Problem AFTER_EARLIER =
       underway("Waiting for the command of an earlier release to end.");
   static final Problem RUNNING = underway("Running the release command.");
+  private static final Problem IMPORTING =
+      underway(
+          "Waiting for an import to load the data. If it broke off, repeat it. Hint: Use 'mandala agent import'.");
   private static final Problem STARTING_ONCE = underway("Starting the program, which runs once.");
   private static final Problem RUNNING_ONCE = underway("Running the program to its end.");
 
@@ -48,6 +52,9 @@ final class ReleaseGate {
 
   /** The same for the release that the spec asks for, whose whole push must have arrived. */
   static Optional<BuildStep.Releasing> checkDesired(Observed observed, Target target) {
+    if (ImportRecord.isLoading(observed.agent())) {
+      return Optional.of(waiting(target, IMPORTING));
+    }
     boolean hasBegun =
         RecordedReleases.current(observed)
                 .filter(current -> current.id().equals(target.id()))
@@ -56,6 +63,7 @@ final class ReleaseGate {
                 .anyMatch(run -> run.release().equals(target.id()));
     return ApplicationGate.incompleteVersion(observed)
         .filter(_ -> !hasBegun)
+        .or(() -> ReleaseCommands.isImported(observed) ? obstacle(observed) : Optional.empty())
         .map(why -> waiting(target, why))
         .or(() -> check(observed, target));
   }
@@ -77,7 +85,7 @@ final class ReleaseGate {
               .or(() -> earlierCommand(observed))
               .map(why -> waiting(target, why));
     }
-    var runs = ReleaseCommands.known(observed);
+    var runs = ReleaseCommands.known(observed, target);
     var data = ReleaseCommands.data(observed, target.content());
     var migrated = migrated(runs);
     var unmigrated = data.stream().filter(id -> !migrated.contains(id)).toList();
@@ -112,7 +120,7 @@ final class ReleaseGate {
    */
   private static Optional<BuildStep.Releasing> checkOnce(Observed observed, Target target) {
     boolean isRolledBack = observed.spec().release() != null;
-    var runs = ReleaseCommands.known(observed);
+    var runs = ReleaseCommands.known(observed, target);
     var data = ReleaseCommands.data(observed, target.content());
     var last =
         runs.stream().findFirst().filter(run -> ReleaseCommands.followsLastRestart(observed, run));

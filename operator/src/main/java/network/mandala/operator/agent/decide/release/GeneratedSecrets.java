@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import network.mandala.agent.spec.GeneratedSecret;
 import network.mandala.crds.agent.Agent;
 import network.mandala.crds.agent.AgentSpec;
 import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.metadata.ObjectAnnotations;
 import network.mandala.crds.reference.SecretKey;
 import network.mandala.operator.agent.decide.observed.Observed;
-import network.mandala.operator.reconcile.Hashes;
 import network.mandala.operator.reconcile.Labels;
 import network.mandala.plan.TemplateSecret;
 
@@ -26,12 +26,12 @@ import network.mandala.plan.TemplateSecret;
  * data may be encrypted with them.
  */
 public final class GeneratedSecrets {
-  static final String COMPONENT = "generated-secret";
+  static final String COMPONENT = GeneratedSecret.COMPONENT;
 
   private GeneratedSecrets() {}
 
   /** All secret variables of an agent. */
-  static Map<String, SecretKey> withGiven(Agent agent) {
+  public static Map<String, SecretKey> withGiven(Agent agent) {
     var all = new TreeMap<>(agent.getSpec().secretEnv());
     names(agent.getSpec()).forEach(name -> all.put(name, key(agent.getMetadata().getName(), name)));
     return all;
@@ -80,6 +80,6 @@ public final class GeneratedSecrets {
   }
 
   private static SecretKey key(String agent, String name) {
-    return new SecretKey(agent + "-generated-" + Hashes.hex(name, 8), name);
+    return new GeneratedSecret(agent, name).key();
   }
 }

@@ -46,7 +46,7 @@ public record ContainerEnvironment(
     return sources;
   }
 
-  private EnvFromSource envFrom(EnvSource source) {
+  static EnvFromSource envFrom(EnvSource source) {
     return source.secretRef() != null
         ? new EnvFromSourceBuilder()
             .withNewSecretRef()

@@ -1,5 +1,7 @@
 package network.mandala.operator.agent.decide.workload;
 
+import io.fabric8.kubernetes.api.model.Affinity;
+import io.fabric8.kubernetes.api.model.AffinityBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
@@ -36,22 +38,26 @@ public final class OneOffJob {
             .withTopologySpreadConstraints(List.of())
             .withAffinity(null);
     if (release.target().content().hasVolume()) {
-      // The volume may be attached to the node of the agent's pod.
-      pod.withNewAffinity()
-          .withNewPodAffinity()
-          .addNewPreferredDuringSchedulingIgnoredDuringExecution()
-          .withWeight(100)
-          .withNewPodAffinityTerm()
-          .withTopologyKey("kubernetes.io/hostname")
-          .withNewLabelSelector()
-          .withMatchLabels(release.agent().selector(Labels.COMPONENT_AGENT))
-          .endLabelSelector()
-          .endPodAffinityTerm()
-          .endPreferredDuringSchedulingIgnoredDuringExecution()
-          .endPodAffinity()
-          .endAffinity();
+      pod.withAffinity(nearProgram(release.agent()));
     }
     return pod.build();
+  }
+
+  /** The volume may be attached to the node of the agent's pod. */
+  static Affinity nearProgram(AgentNames agent) {
+    return new AffinityBuilder()
+        .withNewPodAffinity()
+        .addNewPreferredDuringSchedulingIgnoredDuringExecution()
+        .withWeight(100)
+        .withNewPodAffinityTerm()
+        .withTopologyKey("kubernetes.io/hostname")
+        .withNewLabelSelector()
+        .withMatchLabels(agent.selector(Labels.COMPONENT_AGENT))
+        .endLabelSelector()
+        .endPodAffinityTerm()
+        .endPreferredDuringSchedulingIgnoredDuringExecution()
+        .endPodAffinity()
+        .build();
   }
 
   public static Job of(

@@ -8,11 +8,15 @@ import network.mandala.tenant.api.error.TenantError;
  * @param name of its agent or model; any for a spore
  */
 public record Blob(Kind kind, String name, String sha256, long sizeBytes) {
-  /** A source is a tar.gz, a model a tar with the folder models, a spore a signed bundle. */
+  /**
+   * A source is a tar.gz, a model a tar with the folder models, a spore a signed bundle, and a
+   * layer is a part of an imported image.
+   */
   public enum Kind {
     SOURCE,
     MODEL,
-    SPORE
+    SPORE,
+    LAYER
   }
 
   public Blob {

@@ -50,7 +50,8 @@ public sealed interface ExecPod {
                 Comparator.comparing((Pod pod) -> pod.getMetadata().getCreationTimestamp())
                     .reversed())
             .toList();
-    if (agent.getSpec().runtime() == Runtime.STATIC) {
+    if (agent.getSpec().runtime() == Runtime.STATIC
+        && newestFirst.stream().noneMatch(ExecPod::hasTools)) {
       return new None(
           "agent %s is a static site and has no program to run commands in".formatted(name(agent)));
     }
@@ -120,6 +121,11 @@ public sealed interface ExecPod {
     return running.isEmpty()
         ? "it has no running pods"
         : "running pods: " + running.stream().map(ExecPod::name).collect(Collectors.joining(", "));
+  }
+
+  private static boolean hasTools(Pod pod) {
+    return pod.getSpec() != null
+        && pod.getSpec().getContainers().stream().anyMatch(it -> it.getName().equals("tools"));
   }
 
   private static boolean runs(Pod pod) {

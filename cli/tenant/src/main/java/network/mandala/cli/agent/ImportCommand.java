@@ -1,0 +1,135 @@
+package network.mandala.cli.agent;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import network.mandala.cli.connection.TargetOption;
+import network.mandala.cli.console.TimeoutOption;
+import network.mandala.cli.database.ArchivedDatabase;
+import network.mandala.cli.project.ProjectOption;
+import network.mandala.crds.agent.Agent;
+import network.mandala.tenant.api.ProjectApi;
+import network.mandala.tenant.api.request.Blob;
+import network.mandala.tenant.api.request.Engine;
+import network.mandala.tenant.service.archive.ApplicationArchive;
+import network.mandala.tenant.service.archive.ApplicationImport;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
+import network.mandala.terminal.OutputOption;
+import network.mandala.text.PlainText;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Creates an application from the file of an export. */
+@Command(
+    name = "import",
+    description =
+        "Creates an application from the file of an export, loads its data, and starts it. It replaces nothing, and can be repeated if it breaks off.")
+final class ImportCommand implements Runnable {
+  @Mixin private OutputOption output;
+  @Mixin private TargetOption target;
+  @Mixin private ProjectOption project;
+  @Mixin private TimeoutOption timeout = new TimeoutOption("30m");
+
+  @Parameters(
+      paramLabel = "FILE",
+      description = "Its passphrase is asked for, or is $MANDALA_PASSPHRASE.")
+  private Path file;
+
+  @Option(
+      names = "--name",
+      paramLabel = "NAME",
+      description = "Name of the main agent (default: the one that it had).")
+  private String name;
+
+  @Option(
+      names = "--secret",
+      paramLabel = "NAME[=VALUE]",
+      description =
+          "A hidden secret, which no archive has; may be repeated. Without a value it is taken from your environment. Others are asked for.")
+  private List<String> secrets = List.of();
+
+  @Override
+  public void run() {
+    if (!Files.isRegularFile(file)) {
+      throw new Failure("there is no file " + file);
+    }
+    var console = output.console();
+    var given = new HashMap<String, String>();
+    secrets.forEach(
+        secret -> new SecretValues(System::getenv, SecretValues::ask).read(secret, given));
+    try (var archive = ApplicationArchive.open(file, Passphrase.ofProcess().read());
+        var at = target.open()) {
+      var api = at.project(project.name());
+      var main = Objects.requireNonNullElse(name, archive.application().agents().getFirst().name());
+      var result =
+          new ApplicationImport(
+                  api,
+                  new HeldDataPods(api, console, timeout),
+                  new Steps(api, console, timeout, given),
+                  console::progress)
+              .run(archive, main);
+      result.notes().forEach(note -> console.progress("note: " + PlainText.line(note)));
+      console.progress("all data is loaded; starting");
+      var agents =
+          result.changes().stream()
+              .map(change -> new AgentWaiter(api, console).await(change, timeout.duration()))
+              .toList();
+      console.answer(
+          () -> agents.stream().map(ImportCommand::line).collect(Collectors.joining("\n")),
+          Map.of("agents", agents, "notes", result.notes()));
+    } catch (IOException e) {
+      throw new Failure("cannot import " + file + ": " + Failure.words(e), e);
+    }
+  }
+
+  private static String line(Agent agent) {
+    var url = agent.getStatus() == null ? null : agent.getStatus().url();
+    return agent.getMetadata().getName()
+        + " is imported"
+        + (agent.getSpec().suspend() ? ", and suspended as it was" : url == null ? "" : ": " + url);
+  }
+
+  private record Steps(
+      ProjectApi project, Console console, TimeoutOption timeout, Map<String, String> given)
+      implements ApplicationImport.Steps {
+    /** The archive chooses the name, so the environment is never searched for it. */
+    @Override
+    public String secret(String name, List<String> hosts) {
+      var shown = PlainText.line(name);
+      var prompt =
+          hosts.isEmpty() ? shown : shown + PlainText.line(", for " + String.join(", ", hosts));
+      var value = given.containsKey(name) ? given.get(name) : SecretValues.ask(prompt);
+      if (value == null || value.isEmpty()) {
+        throw new Failure(
+            "the archive lacks the hidden secret %s: add --secret %s".formatted(prompt, shown));
+      }
+      return value;
+    }
+
+    @Override
+    public void upload(Blob blob, Supplier<InputStream> content) {
+      if (blob.kind() == Blob.Kind.SOURCE) {
+        new ArtifactUpload(project, console).store(blob, content, Map.of());
+      } else {
+        console.progress(
+            "uploading a part of an image, " + TransferProgress.size(blob.sizeBytes()));
+        project.api().upload(project.name(), blob, content);
+      }
+    }
+
+    @Override
+    public List<String> load(String agent, Engine engine, Supplier<InputStream> dump) {
+      return new ArchivedDatabase(project, agent, engine, console, timeout).load(dump);
+    }
+  }
+}

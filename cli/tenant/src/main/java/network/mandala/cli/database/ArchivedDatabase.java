@@ -1,0 +1,70 @@
+package network.mandala.cli.database;
+
+import java.io.InputStream;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import network.mandala.cli.console.TimeoutOption;
+import network.mandala.cli.follow.Polling;
+import network.mandala.crds.agent.Agent;
+import network.mandala.crds.agent.AgentCondition;
+import network.mandala.crds.agent.AgentReason;
+import network.mandala.crds.agent.AgentStatus;
+import network.mandala.crds.agent.DatabaseState;
+import network.mandala.crds.condition.StatusConditions;
+import network.mandala.tenant.api.ProjectApi;
+import network.mandala.tenant.api.request.Engine;
+import network.mandala.tenant.service.progress.Progress;
+import network.mandala.terminal.Console;
+import network.mandala.terminal.Failure;
+
+/** One database, while its application is exported or imported. */
+public record ArchivedDatabase(
+    ProjectApi project, String agent, Engine engine, Console console, TimeoutOption timeout) {
+  /** What mysql-tools.sh says. The new database is as empty as the exported one was. */
+  private static final String EMPTY = "the dump has no tables";
+
+  /** Waits until its server answers. */
+  public void awaitReady() {
+    new Polling(console)
+        .follow(() -> project.agents().get(agent), this::readiness, timeout.duration());
+  }
+
+  private Progress readiness(Agent found) {
+    var status = Objects.requireNonNullElseGet(found.getStatus(), AgentStatus::empty);
+    if (status.databases().stream()
+        .anyMatch(it -> it.name().equals(engine.word()) && it.state() == DatabaseState.READY)) {
+      return new Progress.Arrived();
+    }
+    return StatusConditions.find(status.conditions(), AgentCondition.DATABASES_READY.word())
+        .filter(
+            it ->
+                AgentReason.needsTenant(it.getReason())
+                    && !AgentReason.SUSPENDED.word().equals(it.getReason()))
+        .<Progress>map(it -> new Progress.Stuck(StatusConditions.describe(it)))
+        .orElse(new Progress.Underway("waiting for %s of %s".formatted(engine.word(), agent)));
+  }
+
+  /** Replaces its data. Returns notes. */
+  public List<String> load(Supplier<InputStream> dump) {
+    awaitReady();
+    var requests =
+        new DatabaseRequests(project, DatabaseReference.of(agent, engine, timeout), console);
+    requests.prepareImport();
+    try {
+      // Its progress is only advice on undoing, and this database was empty.
+      return new DatabaseImport(
+              new ImportRequests(requests, dump::get, true),
+              "the dump of %s of %s".formatted(engine.word(), agent),
+              "mandala database restore %s %s --from ".formatted(agent, engine.word()),
+              _ -> {})
+          .run()
+          .notes();
+    } catch (Failure e) {
+      if (engine == Engine.MYSQL && e.getMessage().contains(EMPTY)) {
+        return List.of();
+      }
+      throw e;
+    }
+  }
+}

@@ -1,0 +1,555 @@
+package network.mandala.bridge;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.UUID;
+import java.util.concurrent.CancellationException;
+import java.util.function.Supplier;
+import java.util.zip.GZIPInputStream;
+import network.mandala.accounting.money.Network;
+import network.mandala.accounting.money.Satoshis;
+import network.mandala.agent.application.Applications;
+import network.mandala.agent.application.ImportRecord;
+import network.mandala.agent.spec.GeneratedSecret;
+import network.mandala.bridge.testing.LocalPods;
+import network.mandala.bridge.testing.RunningBridge;
+import network.mandala.bridge.testing.Tarball;
+import network.mandala.crds.agent.Agent;
+import network.mandala.crds.agent.ReleaseState;
+import network.mandala.crds.metadata.LabelKeys;
+import network.mandala.crds.metadata.ObjectAnnotations;
+import network.mandala.crds.metadata.ResourceAnnotations;
+import network.mandala.crds.project.Namespaces;
+import network.mandala.crds.project.Project;
+import network.mandala.crds.testing.ApiServer;
+import network.mandala.http.Json;
+import network.mandala.identity.Sha256;
+import network.mandala.identity.bsv.WalletKey;
+import network.mandala.kubernetes.FieldManager;
+import network.mandala.ledger.project.Contacts;
+import network.mandala.ledger.project.LedgerProject;
+import network.mandala.ledger.testing.MySqlServer;
+import network.mandala.registry.Descriptor;
+import network.mandala.registry.Digest;
+import network.mandala.registry.LocalRegistry;
+import network.mandala.registry.Manifest;
+import network.mandala.registry.PushAccess;
+import network.mandala.registry.Reference;
+import network.mandala.tenant.api.BearerToken;
+import network.mandala.tenant.api.ProjectApi;
+import network.mandala.tenant.api.archive.ArchivedAgent;
+import network.mandala.tenant.api.error.ErrorCode;
+import network.mandala.tenant.api.request.Blob;
+import network.mandala.tenant.api.request.Engine;
+import network.mandala.tenant.api.request.TenantRole;
+import network.mandala.tenant.client.BridgeClient;
+import network.mandala.tenant.client.BridgeUrl;
+import network.mandala.tenant.client.SignedClient;
+import network.mandala.tenant.client.TenantClient;
+import network.mandala.tenant.client.TokenConnection;
+import network.mandala.tenant.service.archive.ApplicationArchive;
+import network.mandala.tenant.service.archive.ApplicationExport;
+import network.mandala.tenant.service.archive.ApplicationImport;
+import network.mandala.tenant.service.archive.ArchiveWriter;
+import network.mandala.tenant.service.archive.PodData;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * An application leaves one project and registry for another, with only a key. No operator runs.
+ */
+class MovingIT {
+  @RegisterExtension static final ApiServer API = ApiServer.shared();
+  @RegisterExtension static final MySqlServer MYSQL = MySqlServer.shared();
+  @RegisterExtension static final LocalRegistry ORIGIN = LocalRegistry.withPassword();
+  @RegisterExtension static final LocalRegistry DESTINATION = LocalRegistry.open();
+
+  private static final String PASSPHRASE = "correct horse battery";
+  private static final String LISTING =
+      "find . -mindepth 1 -printf '%p %y %m %U:%G %n %l\\n' | sort; find . -type f -exec sha256sum {} + | sort";
+
+  @TempDir private static Path folder;
+  private static RunningBridge bridge;
+  private static BridgeClient client;
+  private static Place origin;
+  private static Path file;
+  private static ApplicationArchive archive;
+  private static Digest image;
+
+  @BeforeAll
+  static void export() throws IOException {
+    bridge = RunningBridge.start(API, MYSQL);
+    client =
+        new BridgeClient(
+            BridgeUrl.parse(bridge.url()),
+            new SignedClient(
+                BridgeUrl.parse(bridge.url()), WalletKey.parse("91".repeat(32)), null));
+    origin = new Place(ORIGIN);
+    createShop(5 << 20);
+    file = folder.resolve("shop.tar.age");
+    try (var out = Files.newOutputStream(file)) {
+      new ApplicationExport(origin.api, origin.pods, _ -> {})
+          .write("shop", new ArchiveWriter(out, PASSPHRASE));
+    }
+    archive = ApplicationArchive.open(file, PASSPHRASE);
+  }
+
+  @AfterAll
+  static void stop() throws IOException {
+    archive.close();
+    client.close();
+    bridge.close();
+  }
+
+  @Test
+  void itArrivesWholeUnderAnotherNameWhileItsOriginIsGone() throws Exception {
+    var there = new Place(DESTINATION);
+    ORIGIN.stop();
+    try {
+      there.load(archive, "store");
+    } finally {
+      ORIGIN.start();
+    }
+
+    var main = there.api.agents().get("store");
+    var spec = main.getSpec();
+    assertThat(shell(there.pods.volumes().resolve("store"), LISTING))
+        .isEqualTo(shell(origin.pods.volumes().resolve("shop"), LISTING))
+        .contains("./link l", "./twin f");
+    assertThat(there.loaded).containsExactly("store redis export rows");
+    assertThat(there.pods.value(new GeneratedSecret("store", "SEAL").key())).isEqualTo("sealed");
+    assertThat(there.pods.value(spec.secretEnv().get("GIVEN"))).isEqualTo("two\nlines");
+    assertThat(there.pods.value(spec.secretEnv().get("TOKEN")))
+        .isEqualTo("TOKEN for [api.example.com]");
+    assertThat(spec.source().artifact())
+        .startsWith(DESTINATION.host() + "/" + there.api.name() + "/store/source@");
+    assertThat(spec.env()).containsEntry("HOME_URL", "${{store.MANDALA_ORIGIN}}/home");
+    assertThat(spec.suspend()).isFalse();
+    assertThat(ImportRecord.isLoading(main)).isFalse();
+    assertThat(ImportRecord.of(main).orElseThrow().isAbout(spec.source())).isTrue();
+
+    var worker = there.api.agents().get("store-worker");
+    assertThat(Applications.mainOf(worker)).contains("store");
+    assertThat(worker.getSpec().suspend()).isTrue();
+    assertThat(worker.getSpec().dependsOn()).containsExactly("store");
+    assertThat(worker.getSpec().env()).containsEntry("SEAL", "${{store.SEAL}}");
+    assertThat(worker.getSpec().hostAliases())
+        .isEqualTo(Map.of("shop", "store", "cache", "store-redis"));
+    try (var registry = DESTINATION.client()) {
+      assertThat(registry.manifest(Reference.parse(worker.getSpec().source().image())).digest())
+          .isEqualTo(image);
+    }
+  }
+
+  @Test
+  void aLaterPushReplacesWhatPushesGaveAndKeepsWhatAPersonAdded() throws IOException {
+    var there = new Place(DESTINATION);
+    there.load(archive, "shop");
+
+    FieldManager.BRIDGE.apply(
+        API.client(), Agent.class, there.namespace, "shop", fields("source: {image: 'a:1'}"));
+
+    var spec = there.api.agents().get("shop").getSpec();
+    assertThat(spec.releaseCommand()).isNull();
+    assertThat(spec.domains()).containsExactly("shop.example.com");
+  }
+
+  @Test
+  void anImportThatBreaksOffStartsNothingAndARepeatedOneOverwritesNothingThatRuns()
+      throws IOException {
+    var there = new Place(DESTINATION);
+    var volume = there.pods.volumes().resolve("shop");
+    there.breaksOff = true;
+    assertThatThrownBy(() -> there.load(archive, "shop")).isInstanceOf(CancellationException.class);
+    assertThat(there.api.agents().list()).hasSize(2).allMatch(ImportRecord::isLoading);
+    Files.writeString(volume.resolve("half"), "");
+
+    there.breaksOff = false;
+    there.load(archive, "shop");
+    assertThat(there.api.agents().list()).noneMatch(ImportRecord::isLoading);
+    assertThat(volume.resolve("half")).doesNotExist();
+
+    Files.writeString(volume.resolve("written since"), "");
+    there.load(archive, "shop");
+    assertThat(volume.resolve("written since")).exists();
+    assertThat(there.loaded).hasSize(1);
+  }
+
+  @Test
+  void anAgentAVolumeOrAGeneratedSecretOfThatNameIsNotReplaced() {
+    assertThatThrownBy(() -> origin.load(archive, "shop"))
+        .hasMessageContaining("agent shop exists");
+
+    var there = new Place(DESTINATION);
+    there.create(
+        "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: kept-data, labels: {%s: kept}}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}"
+            .formatted(LabelKeys.AGENT));
+    assertThatThrownBy(() -> there.load(archive, "kept")).hasMessageContaining("kept-data");
+    assertThat(there.api.agents().list()).isEmpty();
+
+    there.secret(new GeneratedSecret("shop", "SEAL").key().name(), Map.of("SEAL", "another"));
+    assertThatThrownBy(() -> there.load(archive, "shop"))
+        .hasMessageContaining("generated secret SEAL");
+    assertThat(there.api.agents().list()).allMatch(ImportRecord::isLoading);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "secretEnv: {A: {name: mandala-registry-push, key: password}}|may not set spec.secretEnv",
+        "envFrom: [{secretRef: {name: mandala-bridge-key}}]|may not set spec.envFrom",
+        "databases: {redis: {backup: {s3Secret: other}}}|s3Secret",
+        "ports: [0]|spec.ports",
+        "future: true|does not know a setting"
+      })
+  void aSpecThatNamesASecretOrIsInvalidIsRefusedBeforeAnyWrite(String spec, String words) {
+    var content =
+        new ArchivedAgent(
+            "bad",
+            Json.PLAIN.valueToTree(fields("{source: {image: a}, %s}".formatted(spec))),
+            null,
+            null,
+            false,
+            null,
+            null,
+            null);
+
+    assertThatThrownBy(() -> origin.api.archives().create("bad", "a".repeat(32), content))
+        .hasMessageContaining(words)
+        .extracting("code")
+        .isEqualTo(ErrorCode.INVALID);
+    assertThat(origin.api.agents().list()).hasSize(2);
+  }
+
+  @Test
+  void onlyAnOwnerExportsAndTheAuditLogShowsIt() {
+    var token = origin.api.credentials().createToken(null, TenantRole.ADMIN, 600).token();
+    var url = BridgeUrl.parse(bridge.url());
+
+    try (var admin =
+        new BridgeClient(url, new TokenConnection(url, BearerToken.parse(token).orElseThrow()))) {
+      assertThatThrownBy(
+              () ->
+                  new ProjectApi(new TenantClient(admin), origin.api.name())
+                      .archives()
+                      .export("shop"))
+          .extracting("code")
+          .isEqualTo(ErrorCode.FORBIDDEN);
+    }
+    assertThat(origin.api.history().changes(null))
+        .anySatisfy(change -> assertThat(change.toString()).contains("agent.export", "agent shop"));
+  }
+
+  @Test
+  void anAgentWhoseNewestPushHasNotRunIsNotExported() {
+    var there = new Place(DESTINATION);
+    there.running("lone", "source: {image: 'a:1'}", "image: 'a:1'", "");
+    assertThat(there.api.archives().export("lone").agents()).hasSize(1);
+
+    FieldManager.BRIDGE.apply(
+        API.client(), Agent.class, there.namespace, "lone", fields("source: {image: 'a:2'}"));
+
+    assertThatThrownBy(() -> there.api.archives().export("lone"))
+        .hasMessageContaining("has not run yet");
+  }
+
+  /** The program age reads a passphrase only from a terminal, which script provides. */
+  @Test
+  void ageAndTarOpenItAndWhatTheyPackIsImported() throws IOException {
+    var work = Files.createDirectory(folder.resolve("repack"));
+    shell(
+        work,
+        """
+        echo '%1$s' | script -qec 'age --decrypt --output plain.tar %2$s' /dev/null
+        mkdir files volume && tar -xf plain.tar -C files
+        cat files/agents/shop/volume.tar.gz.* | tar -xzp -C volume
+        sed -i s/migrate/upgrade/ files/application.json
+        tar --format=posix -cf again.tar -C files .
+        printf '%%s\\n' '%1$s' '%1$s' | script -qec 'age --passphrase --output again.tar.age again.tar' /dev/null
+        """
+            .formatted(PASSPHRASE, file));
+    assertThat(shell(work.resolve("volume"), LISTING))
+        .isEqualTo(shell(origin.pods.volumes().resolve("shop"), LISTING));
+    assertThat(work.resolve("files/application.json"))
+        .content()
+        .contains("sealed")
+        .doesNotContain("never leaves", ORIGIN.host(), origin.api.name());
+
+    var there = new Place(DESTINATION);
+    try (var repacked = ApplicationArchive.open(work.resolve("again.tar.age"), PASSPHRASE)) {
+      there.load(repacked, "shop");
+    }
+    assertThat(there.api.agents().get("shop").getSpec().releaseCommand()).isEqualTo("upgrade");
+  }
+
+  /** The file is never written again: each later release must import it. */
+  @Test
+  void theStoredArchiveOfVersionOneIsImported() throws IOException {
+    var there = new Place(DESTINATION);
+
+    try (var stored =
+        ApplicationArchive.open(
+            Path.of("src/test/resources/compatibility/archive-1.tar.age"), PASSPHRASE)) {
+      there.load(stored, "shop");
+    }
+
+    assertThat(there.api.agents().list()).hasSize(2);
+    assertThat(there.pods.volumes().resolve("shop/private/note")).hasContent("kept");
+    assertThat(there.pods.value(new GeneratedSecret("shop", "SEAL").key())).isEqualTo("sealed");
+    assertThat(there.loaded).containsExactly("shop redis export rows");
+  }
+
+  @Test
+  void aLongOutputComesInSeveralCommandsAndItsFailureIsNotLost() throws IOException {
+    var out = new ByteArrayOutputStream();
+    var data =
+        new PodData(
+            new LocalPods.Local(
+                Map.of("DATABASE_TOOLS", "seq 60000; echo 'the server went away' >&2; exit 3")),
+            1);
+
+    assertThatThrownBy(() -> data.readDump(out)).hasMessageContaining("the server went away");
+    assertThat(out.toString(UTF_8)).isEqualTo(shell(folder, "seq 60000"));
+  }
+
+  private static void createShop(int layerBytes) throws IOException {
+    var source = new Tarball().file("./index.js", "require('http')").gzipped();
+    var blob =
+        new Blob(
+            Blob.Kind.SOURCE, "shop", HexFormat.of().formatHex(Sha256.of(source)), source.length);
+    origin.upload(blob, () -> new ByteArrayInputStream(source));
+    var artifact = origin.api.pushes().register(blob, Map.of());
+    origin.secret("given", Map.of("GIVEN", "two\nlines", "TOKEN", "never leaves"));
+    origin.secret(new GeneratedSecret("shop", "SEAL").key().name(), Map.of("SEAL", "sealed"));
+    origin.running(
+        "shop",
+        """
+        source: {artifact: '%s'}
+        runtime: node
+        releaseCommand: migrate
+        env: {HOME_URL: 'https://shop.origin.test/home'}
+        secretEnv: {GIVEN: {name: given, key: GIVEN}, TOKEN: {name: given, key: TOKEN}}
+        generatedSecrets: [SEAL]
+        egress: {secrets: [{name: TOKEN, hosts: [api.example.com]}]}
+        storage: {size: 1Gi}
+        databases: {redis: {}}
+        """
+            .formatted(artifact),
+        "{image: built, releaseCommand: migrate}",
+        artifact);
+    origin.merge("shop", "spec: {domains: [shop.example.com]}");
+    var tagged = ORIGIN.reference("mandala/worker:1");
+    image = pushImage(tagged, layerBytes);
+    origin.running(
+        "shop-worker",
+        """
+        source: {image: '%s'}
+        ports: []
+        suspend: true
+        dependsOn: [shop]
+        hostAliases: {cache: shop-redis}
+        env: {SEAL: '${{shop.SEAL}}', API: 'http://shop.%s.svc:8080'}
+        """
+            .formatted(tagged, origin.namespace),
+        "image: '%s'".formatted(tagged.with(image)),
+        "");
+    for (var name : List.of("shop", "shop-worker")) {
+      origin.merge(
+          name,
+          "metadata: {annotations: {%s: v1 shop shop-worker}}"
+              .formatted(ResourceAnnotations.APPLICATION_VERSION));
+    }
+    shell(
+        Files.createDirectories(origin.pods.volumes().resolve("shop")),
+        """
+        mkdir -m 700 private && printf kept >private/note && chmod 640 private/note
+        ln private/note twin && ln -s /nowhere link && mkfifo pipe
+        truncate -s 3M sparse && printf end >>sparse && touch "$(printf 'a \\377 %0120d' 1)"
+        [ "$(id -u)" != 0 ] || chown -R 911:912 private
+        """);
+  }
+
+  private static Digest pushImage(Reference target, int layerBytes) {
+    var layer = new byte[layerBytes];
+    new Random(1).nextBytes(layer);
+    var config = "{}".getBytes(UTF_8);
+    var manifest = Json.object().put("schemaVersion", 2).put("mediaType", Manifest.IMAGE);
+    manifest.set(
+        "config", Descriptor.of("application/vnd.oci.image.config.v1+json", config).toJson());
+    manifest
+        .putArray("layers")
+        .add(Descriptor.of("application/vnd.oci.image.layer.v1.tar", layer).toJson());
+    var index = Json.object().put("schemaVersion", 2).put("mediaType", Manifest.INDEX);
+    index.putArray("manifests").add(Descriptor.of(Manifest.IMAGE, Json.bytes(manifest)).toJson());
+    try (var registry = ORIGIN.client()) {
+      registry.pushBlob(target.repository(), layer);
+      registry.pushBlob(target.repository(), config);
+      registry.pushManifest(target.with(""), Manifest.IMAGE, Json.bytes(manifest));
+      return registry.pushManifest(target, Manifest.INDEX, Json.bytes(index));
+    }
+  }
+
+  private static String shell(Path in, String script) throws IOException {
+    var out = new ByteArrayOutputStream();
+    new LocalPods.Local(Map.of())
+        .pipe(
+            List.of("sh", "-ec", "cd \"$0\"\n" + script, in.toString()),
+            InputStream.nullInputStream(),
+            out);
+    return out.toString(UTF_8);
+  }
+
+  private static Map<String, Object> fields(String yaml) {
+    return Serialization.unmarshal("---\n" + yaml, new TypeReference<Map<String, Object>>() {});
+  }
+
+  /** A ready project with a registry, and the client's part of an import there. */
+  private static final class Place implements ApplicationImport.Steps {
+    private final ProjectApi api;
+    private final String namespace;
+    private final LocalPods pods;
+    private final List<String> loaded = new ArrayList<>();
+    private boolean breaksOff;
+
+    Place(LocalRegistry registry) {
+      var tenant = new TenantClient(client);
+      var id = tenant.createProject(UUID.randomUUID().toString(), Map.of()).getMetadata().getName();
+      api = new ProjectApi(tenant, id);
+      namespace = Namespaces.ofProject(id);
+      pods = new LocalPods(API.client(), namespace, folder.resolve(id));
+      bridge.give(id, namespace);
+      status(
+          API.client().resources(Project.class).withName(id),
+          fields(
+              "status: {conditions: [{type: Ready, status: 'True', reason: Ready, message: '', lastTransitionTime: '2026-01-01T00:00:00Z'}]}"));
+      MYSQL
+          .ledger()
+          .projects()
+          .register(
+              new LedgerProject(id, id, namespace, id, Network.MAIN, List.of(), Contacts.NONE));
+      MYSQL.ledger().journal().credit(id, Satoshis.of(100_000), id, "test", "test");
+      secret(
+          PushAccess.SECRET,
+          Map.of(
+              "host",
+              registry.host(),
+              "insecure",
+              "true",
+              "username",
+              "demo",
+              "password",
+              "correct horse"));
+      secret(
+          PushAccess.PULL_SECRET,
+          Map.of(
+              ".dockerconfigjson",
+              "{\"auths\": {\"a\": {\"auth\": \"%s\"}}}"
+                  .formatted(
+                      Base64.getEncoder().encodeToString("demo:correct horse".getBytes(UTF_8)))));
+      await().ignoreExceptions().until(() -> api.pushes().prepare("any") != null);
+    }
+
+    void load(ApplicationArchive from, String name) throws IOException {
+      new ApplicationImport(api, pods, this, _ -> {}).run(from, name);
+    }
+
+    void secret(String name, Map<String, String> values) {
+      create(
+          Json.text(
+              Map.of(
+                  "apiVersion",
+                  "v1",
+                  "kind",
+                  "Secret",
+                  "metadata",
+                  Map.of("name", name),
+                  "stringData",
+                  values)));
+    }
+
+    private static void status(Resource<?> resource, Map<String, Object> patch) {
+      resource.subresource("status").patch(PatchContext.of(PatchType.JSON_MERGE), Json.text(patch));
+    }
+
+    void create(String yaml) {
+      API.client().resource("---\n" + yaml).inNamespace(namespace).create();
+    }
+
+    void merge(String agent, String patch) {
+      FieldManager.BRIDGE.merge(
+          API.client().resources(Agent.class).inNamespace(namespace).withName(agent),
+          fields(patch));
+    }
+
+    /** An agent as the operator leaves it, with one active release of this content. */
+    void running(String name, String spec, String content, String artifact) {
+      FieldManager.BRIDGE.apply(API.client(), Agent.class, namespace, name, fields(spec));
+      create(
+          "{apiVersion: apps/v1, kind: ControllerRevision, revision: 1, data: %s, metadata: {name: %s-r1, labels: {%s: %2$s}, annotations: {%s: '%s'}}}"
+              .formatted(
+                  Json.text(fields(content)),
+                  name,
+                  LabelKeys.AGENT,
+                  ObjectAnnotations.SOURCE,
+                  artifact));
+      var release =
+          Map.of("id", "r1", "image", fields(content).get("image"), "state", ReleaseState.ACTIVE);
+      status(
+          API.client().resources(Agent.class).inNamespace(namespace).withName(name),
+          Map.of(
+              "status",
+              Map.of(
+                  "url", "https://%s.origin.test/".formatted(name), "releases", List.of(release))));
+    }
+
+    @Override
+    public String secret(String name, List<String> hosts) {
+      return name + " for " + hosts;
+    }
+
+    @Override
+    public void upload(Blob blob, Supplier<InputStream> content) {
+      api.api().upload(api.name(), blob, content);
+    }
+
+    @Override
+    public List<String> load(String agent, Engine engine, Supplier<InputStream> dump) {
+      if (breaksOff) {
+        throw new CancellationException();
+      }
+      try (var in = new GZIPInputStream(dump.get())) {
+        loaded.add(agent + " " + engine.word() + " " + new String(in.readAllBytes(), UTF_8));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+      return List.of();
+    }
+  }
+}

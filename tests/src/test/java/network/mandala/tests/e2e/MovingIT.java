@@ -1,0 +1,102 @@
+package network.mandala.tests.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** With only a key, an application is exported, deleted, and imported into another's project. */
+@Order(TestCluster.LONG_RUNNING)
+class MovingIT {
+  /** It tells its note as it decrypts it, and the hash, owner and mode of each file. */
+  private static final String PROGRAM =
+      """
+      const fs = require('node:fs'), crypto = require('node:crypto'), pg = require('pg');
+      const cipher = (make) => make('aes-256-ctr', Buffer.from(process.env.SEAL, 'hex'), Buffer.alloc(16));
+      async function query(sql) {
+        const client = new pg.Client(process.env.POSTGRES_URL);
+        await client.connect();
+        try { return (await client.query(sql)).rows; } finally { await client.end(); }
+      }
+      function describe(name) {
+        const path = '/data/' + name, file = fs.lstatSync(path);
+        const content = file.isFile() ? fs.readFileSync(path) : fs.readlinkSync(path);
+        return [name, file.uid, file.gid, file.mode.toString(8), crypto.hash('sha256', content)].join(':');
+      }
+      async function answer(url) {
+        if (url === '/write') {
+          await query("INSERT INTO events VALUES ('ordered')");
+          fs.writeFileSync('/data/note', cipher(crypto.createCipheriv).update('confidential'));
+          fs.chownSync('/data/note', 911, 912);
+          fs.chmodSync('/data/note', 0o640);
+          fs.writeFileSync('/data/large', crypto.randomBytes(20 << 20));
+          fs.symlinkSync('note', '/data/link');
+        }
+        const events = (await query('SELECT name FROM events ORDER BY name')).map((row) => row.name);
+        const note = cipher(crypto.createDecipheriv).update(fs.readFileSync('/data/note'));
+        return [events, note, process.env.GIVEN, ...['note', 'large', 'link'].map(describe)].join(' ');
+      }
+      if (process.argv[2] === 'migrate') {
+        query("CREATE TABLE IF NOT EXISTS events (name text); INSERT INTO events VALUES ('migrated')");
+      } else {
+        require('node:http').createServer((request, response) =>
+          answer(request.url).catch(String).then((text) => response.end(text))).listen(process.env.PORT);
+      }
+      """;
+
+  @TempDir private Path folder;
+
+  @Test
+  void rowsFilesOwnersAndAnEncryptedValueSurviveAndNoReleaseCommandRunsTwice() throws IOException {
+    var source =
+        Sources.shop(
+            folder.resolve("shop"),
+            "'agent': {}, 'storage': {'enabled': true, 'size': '1Gi'}, 'databases': {'postgres': true}");
+    Sources.write(source.resolve("index.js"), PROGRAM);
+    var file = folder.resolve("shop.tar.age").toString();
+
+    String before;
+    try (var tenant = Tenant.create(Tenant.Way.KEY)) {
+      var url =
+          tenant
+              .run("agent push --secret GIVEN=given --release", "node index.js migrate", source)
+              .ok()
+              .lines()
+              .findFirst()
+              .orElseThrow();
+      tenant.run("agent set shop userNamespace=true runAsUser=0 generatedSecrets=SEAL").ok();
+      before = Web.get(url + "write").body();
+      assertThat(before).contains("migrated,ordered confidential given note:911:912:100640");
+
+      withPassphrase(tenant, "export", "shop", file).ok();
+      tenant.run("agent suspend shop").ok();
+      withPassphrase(tenant, "export", "shop", file).ok();
+      tenant.run("agent delete shop --yes").ok();
+    }
+
+    try (var other = Tenant.create(Tenant.Way.KEY)) {
+      var imported = withPassphrase(other, "import", file, "--name=store", "--output=json").json();
+
+      assertThat(Web.awaitWords(imported.at("/agents/0/status/url").asText(), "ordered"))
+          .isEqualTo(before);
+    }
+  }
+
+  private static CommandLine.Result withPassphrase(Tenant tenant, String... words) {
+    return CommandLine.mandala(
+        Map.of("MANDALA_PASSPHRASE", "correct horse battery"),
+        Stream.of(
+                List.of("agent"),
+                List.of(words),
+                tenant.options(),
+                List.of("--project=" + tenant.project()))
+            .flatMap(List::stream)
+            .toArray(String[]::new));
+  }
+}
