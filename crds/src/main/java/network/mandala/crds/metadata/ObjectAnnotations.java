@@ -11,7 +11,11 @@ public final class ObjectAnnotations {
    * gets it back. A Secret with it gets no owner, so it outlives its Agent, but the Secret of a
    * file is still deleted once the file leaves the spec.
    */
-  @Key(on = "Claim Secret", writers = "operator", readers = "operator", format = "true")
+  @Key(
+      on = "Claim Secret",
+      writers = "operator client",
+      readers = "operator client",
+      format = "true")
   public static final String RETAIN = "mandala.network/retain";
 
   /**
@@ -19,7 +23,7 @@ public final class ObjectAnnotations {
    * kubelet would stop watching it, and give new pods the old value for as long as any pod on the
    * node uses that name.
    */
-  @Key(on = "Secret", writers = "operator", readers = "operator", format = "true")
+  @Key(on = "Secret", writers = "operator client", readers = "operator", format = "true")
   public static final String CREATE_ONCE = "mandala.network/create-once";
 
   /** The host names that lead to the agent. */
@@ -167,7 +171,11 @@ public final class ObjectAnnotations {
   public static final String DISK = "mandala.network/disk";
 
   /** The artifact that the image of an agent's release was built from. */
-  @Key(on = "ControllerRevision", writers = "operator admin", readers = "operator", format = "text")
+  @Key(
+      on = "ControllerRevision",
+      writers = "operator admin",
+      readers = "operator client",
+      format = "text")
   public static final String SOURCE = "mandala.network/source";
 
   /** The key of the build that made the image of an agent's release. */

@@ -97,6 +97,7 @@ public final class ApplicationArchive implements Closeable {
     }
   }
 
+  @SuppressWarnings("JdkObsolete") // SequenceInputStream takes nothing else.
   InputStream stream(String name) {
     var parts = parts(name).stream().map(files::get).iterator();
     // Each is opened in its turn, and takes its buffer along when it ends.
