@@ -98,6 +98,7 @@
     <google-java-format.version>1.30.0</google-java-format.version>
     <hikaricp.version>7.1.0</hikaricp.version>
     <greenmail.version>2.1.8</greenmail.version>
+    <guava.version>33.5.0-jre</guava.version>
     <helidon.version>4.5.0</helidon.version>
     <httpclient5.version>5.5.1</httpclient5.version>
     <jsonschema-generator.version>4.38.0</jsonschema-generator.version>
@@ -131,6 +132,7 @@
     <quicktheories.version>0.26</quicktheories.version>
     <secp256k1.version>0.22.0</secp256k1.version>
     <semver4j.version>6.0.0</semver4j.version>
+    <sigstore.version>2.0.0</sigstore.version>
     <slf4j.version>2.0.17</slf4j.version>
     <tink.version>1.24.0</tink.version>
     <snakeyaml-engine.version>3.0.1</snakeyaml-engine.version>

@@ -184,6 +184,8 @@ spores:
   profiles: {}
   # Starts a bundle only with an SBOM that its signer has signed.
   requireSbom: false
+  # The content of a Sigstore `trusted_root.json`. Empty: that of the public instance, as of this release.
+  sigstoreTrustedRoot: ""
   # The OpenTelemetry collector for spores with `spec.telemetry`. Tenants' programs can send it anything.
   collector:
     # OTLP/HTTP URL. Empty: none.

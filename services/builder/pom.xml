@@ -62,7 +62,7 @@
       <!-- Jib's own is of 2023 and calls what the JVM warns about, on the log of every build. -->
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
-      <version>33.5.0-jre</version>
+      <version>${guava.version}</version>
       <scope>runtime</scope>
       <exclusions>
         <exclusion>

@@ -318,7 +318,7 @@ spec:
                           rule: isQuantity(string(self)) && (quantity(string(self)).compareTo(quantity('0')) == 0 || !quantity(string(self)).isLessThan(quantity('1Mi')))
                   type: object
                 trustedSigners:
-                  description: Keys whose bundles may run as Spores.
+                  description: Keys and Sigstore identities whose bundles may run as Spores.
                   items:
                     properties:
                       apps:
@@ -345,7 +345,7 @@ spec:
                         type: string
                         format: date-time
                       publicKey:
-                        description: Raw Ed25519 key in padded base64.
+                        description: Raw Ed25519 key in padded base64. Unset with sigstore.
                         maxLength: 44
                         pattern: "^[A-Za-z0-9+/]{43}=$"
                         type: string
@@ -356,13 +356,31 @@ spec:
                         default: false
                         description: Rejects its bundles and stops running ones. Default false.
                         type: boolean
+                      sigstore:
+                        description: "Trusts the bundles that this identity has signed, whatever their key."
+                        properties:
+                          identity:
+                            description: "Email address or URI in the certificate. After a last slash, * matches any rest."
+                            maxLength: 500
+                            pattern: "^[!-)+-~]+(/[*])?$"
+                            type: string
+                          issuer:
+                            description: URL of the OpenID Connect issuer.
+                            maxLength: 255
+                            pattern: "^https?://[!-)+-~]+$"
+                            type: string
+                        required:
+                          - identity
+                          - issuer
+                        type: object
                     required:
                       - name
-                      - publicKey
                     type: object
                     x-kubernetes-validations:
                       - message: notBefore must be earlier than notAfter
                         rule: '!has(self.notBefore) || !has(self.notAfter) || self.notBefore < self.notAfter'
+                      - message: give either publicKey or sigstore
+                        rule: has(self.publicKey) != has(self.sigstore)
                   maxItems: 100
                   type: array
                   x-kubernetes-list-map-keys:

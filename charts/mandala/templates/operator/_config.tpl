@@ -168,6 +168,9 @@ spores:
   revoked: {{- toYaml .revoked | nindent 4 }}
   profiles: {{- toYaml .profiles | nindent 4 }}
   requireSbom: {{ .requireSbom | default false }}
+  {{- with .sigstoreTrustedRoot }}
+  sigstoreTrustedRoot: {{ toJson . }}
+  {{- end }}
   collector:
     endpoint: {{ dig "collector" "endpoint" "" . | quote }}
     namespace: {{ dig "collector" "namespace" "" . | quote }}

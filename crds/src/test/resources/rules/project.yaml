@@ -109,6 +109,19 @@
 - case: a signer with a hex key
   spec: {trustedSigners: [{name: ci, publicKey: "bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb"}]}
   refused: spec.trustedSigners[0].publicKey
+- case: a Sigstore identity for all tags
+  spec: {trustedSigners: [{name: ci, sigstore: {issuer: "https://ci.example", identity: "https://git.example/a/b.yml@refs/tags/*"}}]}
+- case: a Sigstore identity for any domain
+  spec: {trustedSigners: [{name: ci, sigstore: {issuer: "https://ci.example", identity: "ann@*"}}]}
+  refused: spec.trustedSigners[0].sigstore.identity
+- case: a signer whose identity an older client has dropped
+  spec: {trustedSigners: [{name: ci}]}
+  refused: give either publicKey or sigstore
+- case: a signer with a key and an identity
+  spec:
+    trustedSigners:
+      - {name: ci, publicKey: wieB6XfiABunQhwv6ZRmAs3d2UJg0u/qP8asD7S+IIY=, sigstore: {issuer: "https://ci.example", identity: ann@example.org}}
+  refused: give either publicKey or sigstore
 - case: an instant that is none
   spec:
     trustedSigners:

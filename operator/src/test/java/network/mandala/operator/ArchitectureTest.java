@@ -86,6 +86,18 @@ class ArchitectureTest {
           .resideOutsideOfPackages(
               "network.mandala.registry.sbom..", OPERATOR + ".agent..", OPERATOR + ".spore..");
 
+  /**
+   * Its signing and network classes lack their libraries, and its verifier needs a further check.
+   */
+  @ArchTest
+  static final ArchRule onePackageUsesSigstoresLibrary =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage(OPERATOR + ".sigstore")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("dev.sigstore..");
+
   /** What reconcilers stand on does not know them. */
   @ArchTest
   static final ArchRule theGroundDoesNotKnowTheKinds =

@@ -34,7 +34,8 @@ public record ProjectSpec(
         Quota quota,
     @Default("{}") @JsonPropertyDescription("Low-balance policy.") Funding funding,
     @Default("{}") @JsonPropertyDescription("Pod isolation.") Isolation isolation,
-    @Size(max = 100) @JsonPropertyDescription("Keys whose bundles may run as Spores.")
+    @Size(max = 100)
+        @JsonPropertyDescription("Keys and Sigstore identities whose bundles may run as Spores.")
         List<TrustedSigner> trustedSigners,
     @Default("{}") @JsonPropertyDescription("Signed API settings.") KeyHolders bridge,
     @JsonPropertyDescription(

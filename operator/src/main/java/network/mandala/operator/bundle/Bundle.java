@@ -1,9 +1,12 @@
 package network.mandala.operator.bundle;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import network.mandala.crds.project.SigstoreIdentity;
 import network.mandala.identity.spore.SporeManifest;
 
 /**
@@ -18,6 +21,8 @@ import network.mandala.identity.spore.SporeManifest;
  * @param memoryMb MiB per instance; 0 if unset
  * @param p99BudgetMs latency target; 0 if unset
  * @param lsmProfile security profile; empty for the default
+ * @param identities whose Sigstore signatures of it were verified; left out while empty, so that
+ *     earlier releases keep their ids
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record Bundle(
@@ -34,12 +39,14 @@ public record Bundle(
     long memoryMb,
     long p99BudgetMs,
     String lsmProfile,
-    boolean readOnlyFs) {
+    boolean readOnlyFs,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<SigstoreIdentity> identities) {
   ;
 
   public Bundle {
     args = args == null ? List.of() : List.copyOf(args);
     env = env == null ? Map.of() : new TreeMap<>(env);
+    identities = identities == null ? List.of() : List.copyOf(identities);
   }
 
   static Bundle of(String digest, String image, String signer, SporeManifest manifest) {
@@ -57,7 +64,28 @@ public record Bundle(
         manifest.memoryMb(),
         manifest.p99BudgetMs(),
         manifest.lsmProfile(),
-        manifest.readOnlyFs());
+        manifest.readOnlyFs(),
+        List.of());
+  }
+
+  /** The same bundle, which these identities have signed too. */
+  public Bundle signedBy(List<SigstoreIdentity> more) {
+    return new Bundle(
+        digest,
+        image,
+        signer,
+        name,
+        version,
+        createdAt,
+        command,
+        args,
+        env,
+        cpuMilli,
+        memoryMb,
+        p99BudgetMs,
+        lsmProfile,
+        readOnlyFs,
+        Stream.concat(identities.stream(), more.stream()).distinct().toList());
   }
 
   /** Name and version, for messages. */

@@ -10,7 +10,6 @@ import java.util.function.Supplier;
 import network.mandala.crds.spore.SporeReason;
 import network.mandala.identity.spore.BundleLimits;
 import network.mandala.identity.spore.BundleReader;
-import network.mandala.identity.spore.SbomAttestation;
 import network.mandala.identity.spore.Spore;
 import network.mandala.operator.image.BaseImage;
 import network.mandala.operator.image.BaseImageMissing;
@@ -32,7 +31,7 @@ import network.mandala.registry.artifact.SporeStore;
  */
 final class BundleImage {
 
-  private static final int MAX_ATTESTATIONS = 5;
+  private static final int MAX_ATTACHMENTS = 5;
 
   private final Supplier<Reference> baseImage;
   private final long maxBytes;
@@ -76,12 +75,11 @@ final class BundleImage {
     }
   }
 
-  /** The latest attestations that are attached to the bundle, unchecked. */
-  List<byte[]> loadAttestations(BundleKey key) {
+  /** The latest documents of a type that are attached to the bundle, unchecked. */
+  List<byte[]> loadAttachments(BundleKey key, String mediaType) {
     var artifact = key.source().contains("@") ? artifact(key) : sources(key).with(key.source());
     try (var client = registry(key)) {
-      return new Referrers(client)
-          .load(artifact, SbomAttestation.MEDIA_TYPE, MAX_ATTESTATIONS, maxBytes);
+      return new Referrers(client).load(artifact, mediaType, MAX_ATTACHMENTS, maxBytes);
     }
   }
 

@@ -41,7 +41,7 @@ public final class Sboms extends AsyncLookupCache<BundleKey, SbomAnswer> {
 
   private SbomAnswer load(BundleKey key, Bundle bundle) {
     try {
-      return judge(reader.loadAttestations(key), bundle);
+      return judge(reader.loadAttachments(key, SbomAttestation.MEDIA_TYPE), bundle);
     } catch (RegistryFault fault) {
       return switch (fault.kind()) {
         case NOT_FOUND, TOO_LARGE, CORRUPT -> missing(bundle, fault.getMessage());

@@ -14,7 +14,8 @@ public record SporeConfig(
     Map<String, String> revoked,
     Map<String, String> profiles,
     boolean requireSbom,
-    Collector collector) {
+    Collector collector,
+    String sigstoreTrustedRoot) {
 
   /**
    * The OpenTelemetry collector for spores.
@@ -58,7 +59,11 @@ public record SporeConfig(
                 "spores.requireSbom",
                 false,
                 "whether a bundle starts only with an SBOM that its signer has signed"),
-            collector(in));
+            collector(in),
+            in.text(
+                "spores.sigstoreTrustedRoot",
+                "",
+                "content of a Sigstore trusted_root.json, in place of the public instance's"));
     config
         .trustedKeys
         .values()

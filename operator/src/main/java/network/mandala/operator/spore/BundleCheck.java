@@ -7,6 +7,7 @@ import network.mandala.crds.spore.SporeReason;
 import network.mandala.crds.spore.SporeVersion;
 import network.mandala.operator.bundle.Bundle;
 import network.mandala.operator.bundle.BundleAnswer;
+import network.mandala.operator.bundle.IdentityAnswer;
 import network.mandala.operator.bundle.SbomAnswer;
 import network.mandala.operator.project.ProjectGate;
 import network.mandala.operator.reconcile.Problem;
@@ -25,6 +26,11 @@ record BundleCheck(Release release, Problem rejection) {
     var rejection =
         signers
             .rejection(bundle.get(), now)
+            .map(
+                problem ->
+                    signers.needsIdentity(bundle.get(), now)
+                        ? withoutIdentity(observed.identities(), problem)
+                        : problem)
             .or(() -> overBudget(observed, bundle.get()))
             .or(() -> profile.isPresent() ? Optional.empty() : unsupported(bundle.get()))
             .or(() -> older(observed, bundle.get()))
@@ -46,6 +52,17 @@ record BundleCheck(Release release, Problem rejection) {
       case BundleAnswer.Refused refused -> new Problem(refused.reason(), refused.message());
       case BundleAnswer.Failed failed -> new Problem(failed.reason(), failed.message());
     };
+  }
+
+  private static Problem withoutIdentity(IdentityAnswer answer, Problem untrusted) {
+    if (answer == null) {
+      return new Problem(SporeReason.PENDING, "The Sigstore signatures are being checked.");
+    }
+    return new Problem(
+        answer.reason(),
+        answer.reason() == untrusted.reason()
+            ? answer.message() + " " + untrusted.message()
+            : answer.message());
   }
 
   private static Optional<Problem> withoutSbom(SbomAnswer answer) {

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,6 +24,7 @@ import network.mandala.crds.spore.SporeStatus;
 import network.mandala.operator.bundle.Bundle;
 import network.mandala.operator.bundle.BundleAnswer;
 import network.mandala.operator.bundle.BundleKey;
+import network.mandala.operator.bundle.IdentityAnswer;
 import network.mandala.operator.bundle.SbomAnswer;
 import network.mandala.operator.project.ProjectGate;
 import network.mandala.operator.reconcile.Labels;
@@ -34,6 +36,7 @@ import network.mandala.operator.usage.Measurement;
  * @param service null if there is none
  * @param answer the result of reading the bundle; null if not cached
  * @param sbom the result of looking for its SBOM; null if not cached
+ * @param identities the result of looking for its Sigstore signatures; null if not cached
  * @param uploads the Secrets that clients made for its files, without their data
  * @param pathOwner the namespace of an older spore with the same name and path, or empty
  * @param prices null without a ledger, or until they are loaded
@@ -48,6 +51,7 @@ record Observed(
     List<Pod> pods,
     BundleAnswer answer,
     SbomAnswer sbom,
+    IdentityAnswer identities,
     List<Secret> uploads,
     String pathOwner,
     PriceList prices,
@@ -104,7 +108,18 @@ record Observed(
             () ->
                 answer instanceof BundleAnswer.Ready ready
                     ? Optional.of(ready.bundle())
-                    : Optional.empty());
+                    : Optional.empty())
+        .map(bundle -> identities == null ? bundle : bundle.signedBy(identities.identities()));
+  }
+
+  /** Whether the spec's bundle waits for a Sigstore signature. */
+  boolean needsIdentity(Instant now) {
+    return project instanceof ProjectGate.Open open
+        && bundle()
+            .filter(
+                bundle ->
+                    new SignerPolicy(open.signers(), settings.spores()).needsIdentity(bundle, now))
+            .isPresent();
   }
 
   /** Whether the spec's bundle must show an SBOM. One that has pods need not. */
@@ -128,7 +143,8 @@ record Observed(
         .filter(revision -> SporeRevision.sourceOf(revision).equals(source()))
         .map(SporeRevision::read)
         .map(Release::bundle)
-        .findFirst();
+        // Identities are only added, so this is the latest record.
+        .max(Comparator.comparingInt(bundle -> bundle.identities().size()));
   }
 
   /** Empty unless both the Deployment and its revision exist. */

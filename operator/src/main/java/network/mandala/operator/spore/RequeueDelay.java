@@ -26,7 +26,7 @@ final class RequeueDelay {
     return Stream.of(
             Optional.of(observed.settings().driftCheck()),
             fault == null ? Optional.<Duration>empty() : Optional.of(AFTER_REFUSAL),
-            isLookupRetried(observed)
+            isLookupRetried(observed, now)
                 ? Optional.of(Bundles.RETRY.plus(SOON))
                 : Optional.<Duration>empty(),
             isLaunching(plan) ? Optional.of(SOON) : Optional.<Duration>empty(),
@@ -36,9 +36,10 @@ final class RequeueDelay {
         .orElseThrow();
   }
 
-  private static boolean isLookupRetried(Observed observed) {
+  private static boolean isLookupRetried(Observed observed, Instant now) {
     return (observed.answer() instanceof BundleAnswer.Failed && observed.recorded().isEmpty())
-        || (observed.sbom() instanceof SbomAnswer.Missing && observed.needsSbom());
+        || (observed.sbom() instanceof SbomAnswer.Missing && observed.needsSbom())
+        || observed.needsIdentity(now);
   }
 
   /** No event marks the end of a warmup or a timeout, so poll during a launch. */

@@ -22,7 +22,10 @@ public final class SignerCheck {
     this.clock = clock;
   }
 
-  /** Empty if the signer is trusted, or the bundle cannot be read now. */
+  /**
+   * Empty if the signer is trusted, or the bundle cannot be read now. Sigstore signatures are left
+   * to the controller, which starts nothing before it has verified them.
+   */
   public Optional<String> findProblem(Project project, Spore spore) {
     var policy = new SignerPolicy(project.getSpec().trustedSigners(), config);
     var key =
@@ -32,6 +35,7 @@ public final class SignerCheck {
             Observed.sourceOf(spore.getSpec()));
     return bundles
         .load(key)
+        .filter(bundle -> !policy.needsIdentity(bundle, clock.instant()))
         .flatMap(bundle -> policy.rejection(bundle, clock.instant()))
         .map(Problem::message);
   }

@@ -3,6 +3,7 @@ package network.mandala.operator.spore;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import network.mandala.crds.project.TrustedSigner;
 import network.mandala.crds.spore.SporeReason;
 import network.mandala.identity.spore.InvalidSpore;
@@ -12,8 +13,8 @@ import network.mandala.operator.config.SporeConfig;
 import network.mandala.operator.reconcile.Problem;
 
 /**
- * Admits bundles signed by a key that the provider trusts, or that the project trusts for this app
- * and time. Revocation also stops running bundles.
+ * Admits bundles signed by a key that the provider trusts, or by a key or Sigstore identity that
+ * the project trusts for this app and time. Revocation also stops running bundles.
  */
 final class SignerPolicy {
 
@@ -25,10 +26,26 @@ final class SignerPolicy {
     this.ofProvider = ofProvider;
   }
 
+  private Stream<TrustedSigner> signersOf(Bundle bundle) {
+    return ofProject.stream()
+        .filter(
+            signer ->
+                signer.sigstore() == null
+                    ? bundle.signer().equals(signer.publicKey())
+                    : bundle.identities().stream().anyMatch(signer.sigstore()::matches));
+  }
+
+  /** Whether the bundle is not trusted, but a Sigstore signature could change that. */
+  boolean needsIdentity(Bundle bundle, Instant now) {
+    return ofProject.stream().anyMatch(signer -> signer.sigstore() != null)
+        && rejection(bundle, now)
+            .filter(problem -> problem.reason() == SporeReason.SIGNER_NOT_TRUSTED)
+            .isPresent();
+  }
+
   /** The name of the bundle's signer, if it is known. */
   Optional<String> nameOf(Bundle bundle) {
-    return ofProject.stream()
-        .filter(signer -> signer.publicKey().equals(bundle.signer()))
+    return signersOf(bundle)
         .map(TrustedSigner::name)
         .findFirst()
         .or(
@@ -41,9 +58,7 @@ final class SignerPolicy {
 
   boolean requiresSbom(Bundle bundle) {
     return ofProvider.requireSbom()
-        || ofProject.stream()
-            .filter(signer -> signer.publicKey().equals(bundle.signer()))
-            .anyMatch(signer -> Boolean.TRUE.equals(signer.requireSbom()));
+        || signersOf(bundle).anyMatch(signer -> Boolean.TRUE.equals(signer.requireSbom()));
   }
 
   /** Why a bundle must stop even if it is running. */
@@ -64,15 +79,15 @@ final class SignerPolicy {
               "Key %s, which signed the bundle, is revoked by the provider: %s. Sign it with another key."
                   .formatted(bundle.signer(), whyKey)));
     }
-    return ofProject.stream()
-        .filter(signer -> signer.publicKey().equals(bundle.signer()) && signer.revoked())
+    return signersOf(bundle)
+        .filter(TrustedSigner::revoked)
         .findFirst()
         .map(
             signer ->
                 new Problem(
                     SporeReason.SIGNER_REVOKED,
-                    "The key of signer %s is revoked in the Project (spec.trustedSigners). Sign the bundle with another key."
-                        .formatted(signer.name())));
+                    "The %1$s of signer %2$s is revoked in the Project (spec.trustedSigners). Build another bundle, and sign it with another %1$s."
+                        .formatted(kindOf(signer), signer.name())));
   }
 
   /** Why a bundle must not be started; empty: it may. */
@@ -81,8 +96,7 @@ final class SignerPolicy {
     if (revoked.isPresent() || ofProvider.trustedKeys().containsValue(bundle.signer())) {
       return revoked;
     }
-    var known =
-        ofProject.stream().filter(signer -> signer.publicKey().equals(bundle.signer())).toList();
+    var known = signersOf(bundle).toList();
     if (known.isEmpty()) {
       return untrusted(
           "The bundle is signed with key %s, which is not in the Project's spec.trustedSigners. If you trust its owner, run: mandala spore trust NAME --public-key %1$s"
@@ -100,15 +114,19 @@ final class SignerPolicy {
     }
     if (signer.notBefore() != null && now.isBefore(time(signer.notBefore(), Instant.MAX))) {
       return untrusted(
-          "The key of signer %s is not valid before %s (notBefore in the Project's spec.trustedSigners)."
-              .formatted(signer.name(), signer.notBefore()));
+          "The %s of signer %s is not valid before %s (notBefore in the Project's spec.trustedSigners)."
+              .formatted(kindOf(signer), signer.name(), signer.notBefore()));
     }
     if (signer.notAfter() != null && !now.isBefore(time(signer.notAfter(), Instant.MIN))) {
       return untrusted(
-          "The key of signer %s expired at %s. Sign the bundle with another key, or extend notAfter in the Project's spec.trustedSigners."
-              .formatted(signer.name(), signer.notAfter()));
+          "The %s of signer %s expired at %s. Sign the bundle with another %1$s, or extend notAfter in the Project's spec.trustedSigners."
+              .formatted(kindOf(signer), signer.name(), signer.notAfter()));
     }
     return Optional.empty();
+  }
+
+  private static String kindOf(TrustedSigner signer) {
+    return signer.sigstore() == null ? "key" : "identity";
   }
 
   private static Instant time(String text, Instant otherwise) {

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import network.mandala.operator.bundle.Bundles;
+import network.mandala.operator.bundle.Identities;
 import network.mandala.operator.bundle.Sboms;
 import network.mandala.operator.controller.ControllerContext;
 import network.mandala.operator.image.ProviderImages;
@@ -32,6 +33,9 @@ public final class SporeController {
     context.cleaner().onDelete(bundles::forgetImage);
     var sboms = new Sboms(context.registry(), platform.clock());
     lifecycle.closeOnShutdown(sboms).onAnswer(eventSources::wake);
+    var identities =
+        new Identities(context.registry(), config.spores().sigstoreTrustedRoot(), platform.clock());
+    lifecycle.closeOnShutdown(identities).onAnswer(eventSources::wake);
     var measurements = new Measurements(config.prometheus(), platform.clock());
     lifecycle.closeOnShutdown(measurements).onRound(() -> eventSources.wakeMeasured(measurements));
     lifecycle.onLeading(measurements::start);
@@ -41,6 +45,7 @@ public final class SporeController {
             SporeSettings.of(config),
             bundles,
             sboms,
+            identities,
             context.ledger(),
             measurements,
             eventSources));

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.crds.spore.Spore;
 import network.mandala.operator.bundle.Bundles;
+import network.mandala.operator.bundle.Identities;
 import network.mandala.operator.bundle.Sboms;
 import network.mandala.operator.funding.LedgerClient;
 import network.mandala.operator.project.ProjectGate;
@@ -28,6 +29,7 @@ final class SporeObserver {
   private final SporeSettings settings;
   private final Bundles bundles;
   private final Sboms sboms;
+  private final Identities identities;
   private final LedgerClient ledgerClient;
   private final Measurements measurements;
   private final SporeEventSources sources;
@@ -36,12 +38,14 @@ final class SporeObserver {
       SporeSettings settings,
       Bundles bundles,
       Sboms sboms,
+      Identities identities,
       LedgerClient ledgerClient,
       Measurements measurements,
       SporeEventSources sources) {
     this.settings = settings;
     this.bundles = bundles;
     this.sboms = sboms;
+    this.identities = identities;
     this.ledgerClient = ledgerClient;
     this.measurements = measurements;
     this.sources = sources;
@@ -71,6 +75,7 @@ final class SporeObserver {
         Informers.children(Pod.class, context),
         key.flatMap(bundles::find).orElse(null),
         key.flatMap(sboms::find).orElse(null),
+        key.flatMap(identities::find).orElse(null),
         Informers.children(Secret.class, context),
         pathOwner(spore),
         ledgerClient.prices().orElse(null),

@@ -9,11 +9,13 @@ import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import network.mandala.crds.spore.Spore;
 import network.mandala.crds.spore.SporeReason;
 import network.mandala.operator.bundle.Bundles;
+import network.mandala.operator.bundle.Identities;
 import network.mandala.operator.bundle.Sboms;
 import network.mandala.operator.funding.LedgerClient;
 import network.mandala.operator.reconcile.Fault;
@@ -33,6 +35,7 @@ final class SporeReconciler implements Reconciler<Spore>, Cleaner<Spore> {
   private final Platform platform;
   private final Bundles bundles;
   private final Sboms sboms;
+  private final Identities identities;
   private final SporeEventSources eventSources;
   private final SporeObserver observer;
   private final SporeActions actions;
@@ -42,15 +45,18 @@ final class SporeReconciler implements Reconciler<Spore>, Cleaner<Spore> {
       SporeSettings settings,
       Bundles bundles,
       Sboms sboms,
+      Identities identities,
       LedgerClient ledgerClient,
       Measurements measurements,
       SporeEventSources eventSources) {
     this.platform = platform;
     this.bundles = bundles;
     this.sboms = sboms;
+    this.identities = identities;
     this.eventSources = eventSources;
     this.observer =
-        new SporeObserver(settings, bundles, sboms, ledgerClient, measurements, eventSources);
+        new SporeObserver(
+            settings, bundles, sboms, identities, ledgerClient, measurements, eventSources);
     this.actions = new SporeActions(platform);
   }
 
@@ -65,7 +71,7 @@ final class SporeReconciler implements Reconciler<Spore>, Cleaner<Spore> {
     var observed = observer.observe(spore, context);
     var plan = unlessMisread(Plan.decide(observed, now), spore);
     var fault = actions.apply(plan, observed, context, now);
-    read(observed, plan);
+    read(observed, plan, now);
     if (observed.status().conditions().isEmpty()) {
       eventSources.wakeSameName(spore);
     }
@@ -77,10 +83,13 @@ final class SporeReconciler implements Reconciler<Spore>, Cleaner<Spore> {
   }
 
   /** Reads the bundle only if no revision records it and the spore should run. */
-  private void read(Observed observed, Plan plan) {
+  private void read(Observed observed, Plan plan, Instant now) {
     boolean shouldRun = !(plan instanceof Plan.Stop stop && stop.check() == null);
     if (shouldRun && observed.needsSbom()) {
       sboms.ask(observed.key().orElseThrow(), observed.bundle().orElseThrow());
+    }
+    if (shouldRun && observed.needsIdentity(now)) {
+      identities.ask(observed.key().orElseThrow(), observed.bundle().orElseThrow());
     }
     if (observed.recorded().isPresent()) {
       observed.key().ifPresent(bundles::forget);

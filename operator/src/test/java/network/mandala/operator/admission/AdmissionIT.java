@@ -168,6 +168,21 @@ class AdmissionIT {
   }
 
   @Test
+  void aProjectWithASigstoreIdentityLeavesAnUnknownKeyToTheController() throws IOException {
+    var spec = "bundle: {digest: '%s'}".formatted(publish(new Publisher(api.client(), "shop")));
+    var key = "{name: ours, publicKey: '%s'}".formatted(publisher.publicKey());
+    var identity =
+        "{name: ci, sigstore: {issuer: 'https://ci.example', identity: ann@example.org}}";
+    try {
+      apply(manifest("Project", "shop", "trustedSigners: [%s, %s]".formatted(key, identity)));
+
+      assertThat(apply(manifest("Spore", "keyless", spec))).contains("keyless created");
+    } finally {
+      apply(manifest("Project", "shop", "trustedSigners: [%s]".formatted(key)));
+    }
+  }
+
+  @Test
   void aVerifiedDomainIsRejectedForOtherProjects() throws IOException {
     var spec = AGENT + ", domains: [taken.test]";
     var message = rejection("Agent", "late", spec, "spec.domains", "already used by another agent");

@@ -13,6 +13,7 @@ import java.util.List;
 import network.mandala.crds.project.Namespaces;
 import network.mandala.identity.spore.BundleWriter;
 import network.mandala.identity.spore.SbomAttestation;
+import network.mandala.identity.spore.SigstoreFile;
 import network.mandala.identity.spore.SporeKey;
 import network.mandala.identity.spore.SporeManifest;
 import network.mandala.registry.Digest;
@@ -75,6 +76,10 @@ public final class Publisher {
     var signed =
         SbomAttestation.sign(sbom, Digest.of(bundle).value().substring("sha256:".length()), key);
     return publish(bundle, List.of(new Referrers.Document(SbomAttestation.MEDIA_TYPE, signed)));
+  }
+
+  String publishWithSigstore(byte[] bundle, byte[] signature) {
+    return publish(bundle, List.of(new Referrers.Document(SigstoreFile.MEDIA_TYPE, signature)));
   }
 
   private String publish(byte[] bundle, List<Referrers.Document> documents) {

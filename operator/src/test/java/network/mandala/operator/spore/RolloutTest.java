@@ -200,7 +200,8 @@ class RolloutTest {
             Map.of(World.bundle(1).digest(), "leaks"),
             Map.of(),
             false,
-            World.NO_COLLECTOR);
+            World.NO_COLLECTOR,
+            "");
 
     world.wants(World.bundle(2)).step();
 

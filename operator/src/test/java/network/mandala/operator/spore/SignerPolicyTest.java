@@ -117,6 +117,6 @@ class SignerPolicyTest {
   }
 
   private static SporeConfig node(Map<String, String> trusted, Map<String, String> revoked) {
-    return new SporeConfig(1, trusted, revoked, Map.of(), false, World.NO_COLLECTOR);
+    return new SporeConfig(1, trusted, revoked, Map.of(), false, World.NO_COLLECTOR, "");
   }
 }

@@ -42,7 +42,8 @@ class SporeChildrenTest {
             Map.of(),
             Map.of("demo", "apparmor/mandala-demo"),
             false,
-            World.NO_COLLECTOR);
+            World.NO_COLLECTOR,
+            "");
     world.wants(World.bundle(1)).step().ready(Colour.BLUE);
     var next =
         new Bundle(
@@ -59,7 +60,8 @@ class SporeChildrenTest {
             64,
             300,
             "demo",
-            false);
+            false,
+            List.of());
     world.answer = new BundleAnswer.Ready(next);
     world.spec(
         new SporeSpec(
@@ -85,7 +87,7 @@ class SporeChildrenTest {
     var world = new World().wants(World.bundle(1));
     var collector =
         new SporeConfig.Collector(URI.create("http://collector.otel:4318"), "", Map.of(), 4318);
-    world.node = new SporeConfig(1, Map.of(), Map.of(), Map.of(), false, collector);
+    world.node = new SporeConfig(1, Map.of(), Map.of(), Map.of(), false, collector, "");
     world.spec(
         withFiles(
             world.spec(),
@@ -120,7 +122,7 @@ class SporeChildrenTest {
   @Test
   void aRequiredSbomHoldsBackNewBundlesOnly() {
     var world = new World().wants(World.bundle(1)).step().ready(Colour.BLUE);
-    world.node = new SporeConfig(1, Map.of(), Map.of(), Map.of(), true, World.NO_COLLECTOR);
+    world.node = new SporeConfig(1, Map.of(), Map.of(), Map.of(), true, World.NO_COLLECTOR, "");
     assertThat(((Plan.Run) world.step().plan).check().rejection()).isNull();
 
     var waiting = (Plan.Run) world.wants(World.bundle(2)).step().plan;

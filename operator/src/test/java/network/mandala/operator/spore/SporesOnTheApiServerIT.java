@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
+import network.mandala.crds.project.SigstoreIdentity;
 import network.mandala.crds.project.TrustedSigner;
 import network.mandala.crds.spore.Colour;
 import network.mandala.crds.spore.SporeCondition;
@@ -20,6 +21,7 @@ import network.mandala.crds.testing.ApiServer;
 import network.mandala.fixtures.Ports;
 import network.mandala.operator.reconcile.Conditions;
 import network.mandala.operator.reconcile.Labels;
+import network.mandala.operator.sigstore.SigstoreSamples;
 import network.mandala.operator.testing.StandInPrometheus;
 import network.mandala.operator.testing.TestKeys;
 import network.mandala.operator.testing.TestOperator;
@@ -59,7 +61,12 @@ class SporesOnTheApiServerIT {
         TestOperator.start(
             api,
             folder,
-            registry.operatorSettings(Map.of("MANDALA_CONFIG_PROMETHEUS_URL", prometheus.url())),
+            registry.operatorSettings(
+                Map.of(
+                    "MANDALA_CONFIG_PROMETHEUS_URL",
+                    prometheus.url(),
+                    "MANDALA_CONFIG_SPORES_SIGSTORE_TRUSTED_ROOT",
+                    SigstoreSamples.privateRoot())),
             writes);
     publisher = new Publisher(api.client(), "spores");
     tenant = SporeTenant.withProject(api.client(), "spores", signer("acme", publisher.publicKey()));
@@ -358,6 +365,46 @@ class SporesOnTheApiServerIT {
     } finally {
       owner.leave();
     }
+  }
+
+  @Test
+  void aBundleRunsOnlyWhileATrustedIdentityHasSignedIt() {
+    var identity = SigstoreSamples.PUBLISHER;
+    var other = new SigstoreIdentity(identity.issuer(), "https://git.example/other/*");
+    var owner = SporeTenant.withProject(api.client(), "keyless", keyless(other, false));
+    try {
+      var uploader = new Publisher(api.client(), "keyless");
+      var spore = SigstoreSamples.spore();
+      owner.apply("keyless", "bundle: {digest: %s}".formatted(uploader.publish(spore)));
+      assertThat(owner.awaitReason("keyless", SporeReason.SIGNER_NOT_TRUSTED))
+          .contains("none is published");
+
+      uploader.publishWithSigstore(spore, SigstoreSamples.signature());
+      uploader.publishWithSigstore(spore, FIRST);
+      await()
+          .atMost(SporeTenant.SOON)
+          .until(
+              () ->
+                  owner
+                      .awaitReason("keyless", SporeReason.SIGNER_NOT_TRUSTED)
+                      .contains(identity.identity()));
+      assertThat(owner.deployment("keyless", Colour.BLUE)).isNull();
+
+      owner.trust(keyless(identity, false));
+      owner.serveUntilReady("keyless");
+
+      owner.trust(keyless(identity, true));
+      owner.awaitReason("keyless", SporeReason.SIGNER_REVOKED);
+      await()
+          .atMost(SporeTenant.SOON)
+          .until(() -> owner.deployment("keyless", Colour.BLUE) == null);
+    } finally {
+      owner.leave();
+    }
+  }
+
+  private static TrustedSigner keyless(SigstoreIdentity identity, boolean revoked) {
+    return new TrustedSigner("ci", null, null, null, null, revoked, null, identity);
   }
 
   @Test

@@ -26,6 +26,7 @@ import network.mandala.crds.spore.SporePlan;
 import network.mandala.crds.spore.SporeSpec;
 import network.mandala.operator.bundle.Bundle;
 import network.mandala.operator.bundle.BundleAnswer;
+import network.mandala.operator.bundle.IdentityAnswer;
 import network.mandala.operator.bundle.SbomAnswer;
 import network.mandala.operator.config.FundingSettings;
 import network.mandala.operator.config.OperatorConfig;
@@ -45,10 +46,12 @@ final class World {
 
   Instant now = START;
   List<TrustedSigner> signers = List.of(new TrustedSigner("acme", KEY, null, null, null, null));
-  SporeConfig node = new SporeConfig(1 << 28, Map.of(), Map.of(), Map.of(), false, NO_COLLECTOR);
+  SporeConfig node =
+      new SporeConfig(1 << 28, Map.of(), Map.of(), Map.of(), false, NO_COLLECTOR, "");
   ProjectFunds funds = ProjectFunds.UNMETERED;
   BundleAnswer answer;
   SbomAnswer sbom;
+  IdentityAnswer identities;
   String pathOwner = "";
 
   /** Why the kubelet cannot create the containers of pods that are not ready; null if it can. */
@@ -89,7 +92,8 @@ final class World {
         0,
         0,
         "",
-        true);
+        true,
+        List.of());
   }
 
   /** The spec names another bundle, which can be read. */
@@ -143,6 +147,7 @@ final class World {
         pods(),
         answer,
         sbom,
+        identities,
         List.of(),
         pathOwner,
         null,

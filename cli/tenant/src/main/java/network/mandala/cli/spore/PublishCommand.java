@@ -14,7 +14,8 @@ import picocli.CommandLine.Option;
     name = "publish",
     description =
         "Checks a spore and stores it under its digest, in a folder (--repo) or in the registry of"
-            + " a project (--project), with the SBOM and provenance that lie beside it.")
+            + " a project (--project), with the SBOM, provenance and Sigstore signature that lie"
+            + " beside it.")
 public final class PublishCommand implements Runnable {
   @Mixin private OutputOption output;
   @Mixin private TargetOption target;

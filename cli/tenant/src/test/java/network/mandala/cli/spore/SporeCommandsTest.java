@@ -283,6 +283,22 @@ class SporeCommandsTest {
   }
 
   @Test
+  void aSigstoreSignatureIsPublishedWithItsBundle() throws IOException {
+    keygen();
+    var name = build("out").path("digest").asText() + ".sigstore.json";
+    Files.writeString(folder.resolve("out/" + name), "{}");
+
+    run("publish", "-spore", at("out/billing-v0.1.0.spore"), "-repo", at("repo"));
+
+    assertThat(folder.resolve("repo/" + name)).hasContent("{}");
+  }
+
+  @Test
+  void anIdentityIsNotTrustedWithoutItsIssuer() {
+    assertThat(run("trust", "ci", "--identity", "ann@example.org").err()).contains("--issuer");
+  }
+
+  @Test
   void inspectShowsWhatIsSignedAndNoValues() {
     keygen();
     build("out");

@@ -109,7 +109,7 @@ public interface Projects {
       effect = Effect.WRITES,
       needsProviderRights = true,
       forAssistants = false,
-      summary = "Lets the project run spores that a key has signed.")
+      summary = "Lets the project run spores that a key or a Sigstore identity has signed.")
   void trust(TrustedSigner signer);
 
   @Operation(
