@@ -21,7 +21,7 @@ import network.mandala.terminal.Failure;
 /** One database, while its application is exported or imported. */
 public record ArchivedDatabase(
     ProjectApi project, String agent, Engine engine, Console console, TimeoutOption timeout) {
-  /** What mysql-tools.sh says. The new database is as empty as the exported one was. */
+  /** What mysql-tools.sh says. */
   private static final String EMPTY = "the dump has no tables";
 
   /** Waits until its server answers. */
@@ -61,10 +61,16 @@ public record ArchivedDatabase(
           .run()
           .notes();
     } catch (Failure e) {
-      if (engine == Engine.MYSQL && e.getMessage().contains(EMPTY)) {
-        return List.of();
-      }
-      throw e;
+      return List.of(noteOrThrow(e));
     }
+  }
+
+  /** The tools refuse a dump without tables, but an application may have such a database. */
+  String noteOrThrow(Failure failure) {
+    if (engine != Engine.MYSQL || !failure.getMessage().contains(EMPTY)) {
+      throw failure;
+    }
+    return "The MySQL database of %s had no tables, so it is empty here. If it had routines or events, create them again."
+        .formatted(agent);
   }
 }

@@ -122,23 +122,16 @@ class ImportTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"BY_DEFAULT, 0, false,", "NONE, 1000, , 65532"})
+  @CsvSource({
+    "BY_DEFAULT, null, 0, false,",
+    "BY_DEFAULT, false, 1000, , 65532",
+    "NONE, null, 1000, , 65532"
+  })
   void thePodIsRootOnlyInAUserNamespace(
-      UserNamespace.Support support, long user, Boolean hostUsers, Long group) {
-    var open = AnAgent.PROJECT;
-    var project =
-        new ProjectGate.Open(
-            open.name(),
-            open.uid(),
-            open.podSecurity(),
-            "",
-            List.of(),
-            open.quota(),
-            open.funds(),
-            open.address(),
-            support);
+      UserNamespace.Support support, String asked, long user, Boolean hostUsers, Long group) {
+    var agent = AnAgent.asking(STORED.formatted("runAsUser: 1000, userNamespace: " + asked));
 
-    var pod = volumePod(AnAgent.asking(STORED.formatted("runAsUser: 1000")).in(project));
+    var pod = volumePod(agent.in(projectWith(support)));
 
     assertThat(pod.getHostUsers()).isEqualTo(hostUsers);
     assertThat(pod.getSecurityContext().getRunAsUser()).isEqualTo(user);
@@ -146,6 +139,30 @@ class ImportTest {
     assertThat(pod.getVolumes())
         .extracting(it -> it.getPersistentVolumeClaim().getClaimName())
         .containsExactly("hello-data");
+  }
+
+  @Test
+  void thePodOfAnAgentWithoutAVolumeIsNeverRoot() {
+    var agent = AnAgent.asking("{source: {image: a}, runAsUser: 0, userNamespace: true}");
+
+    var pod = volumePod(agent.in(projectWith(UserNamespace.Support.BY_DEFAULT)));
+
+    assertThat(pod.getHostUsers()).isNull();
+    assertThat(pod.getSecurityContext().getRunAsUser()).isEqualTo(65532);
+  }
+
+  private static ProjectGate.Open projectWith(UserNamespace.Support support) {
+    var open = AnAgent.PROJECT;
+    return new ProjectGate.Open(
+        open.name(),
+        open.uid(),
+        open.podSecurity(),
+        "",
+        List.of(),
+        open.quota(),
+        open.funds(),
+        open.address(),
+        support);
   }
 
   private static AnAgent imported(String fields) {

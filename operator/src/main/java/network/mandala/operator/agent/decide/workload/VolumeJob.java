@@ -70,10 +70,13 @@ public record VolumeJob(
   }
 
   /**
-   * Root of a user namespace reads every file, and gives it any owner that such a namespace has.
+   * Root of a user namespace reads every file, and gives it any owner that such a namespace has. An
+   * agent that declines one may have a volume that cannot be mounted in one.
    */
   private boolean isRoot() {
-    return project.runtimeClassName().isEmpty()
+    return agent.getSpec().storage() != null
+        && !Objects.equals(agent.getSpec().userNamespace(), false)
+        && project.runtimeClassName().isEmpty()
         && switch (project.userNamespaces()) {
           case NONE -> false;
           case ON_REQUEST -> UserNamespace.of(agent).orElse(false);
@@ -88,7 +91,8 @@ public record VolumeJob(
     return isRoot()
         ? pod.withRunAsUser(0L).withRunAsGroup(0L).build()
         : pod.withRunAsNonRoot(true)
-            .withRunAsUser(Objects.requireNonNullElse(agent.getSpec().runAsUser(), USER))
+            .withRunAsUser(
+                Optional.ofNullable(agent.getSpec().runAsUser()).filter(id -> id != 0).orElse(USER))
             .withRunAsGroup(Objects.requireNonNullElse(agent.getSpec().runAsGroup(), USER))
             .withFsGroup(USER)
             .withFsGroupChangePolicy("OnRootMismatch")

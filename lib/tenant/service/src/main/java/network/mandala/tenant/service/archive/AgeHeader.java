@@ -39,7 +39,7 @@ record AgeHeader(byte[] bytes, AgePayload payload) {
   private static final int NONCE_BYTES = 16;
   private static final Pattern FORM =
       Pattern.compile(
-          "(age-encryption\\.org/v1\n-> scrypt ([A-Za-z0-9+/]{21}[AQgw]) ([1-9][0-9]?)\n([A-Za-z0-9+/]{43})\n---) ([A-Za-z0-9+/]{43})\n");
+          "(age-encryption\\.org/v1\n-> scrypt ([A-Za-z0-9+/]{21}[AQgw]) ([1-9][0-9]?)\n([A-Za-z0-9+/]{42}[AEIMQUYcgkosw048])\n---) ([A-Za-z0-9+/]{43})\n");
 
   static AgeHeader create(String passphrase, int workFactor, SecureRandom random)
       throws IOException {

@@ -1,6 +1,7 @@
 package network.mandala.tenant.service.archive;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -13,6 +14,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import network.mandala.agent.application.Applications;
+import network.mandala.http.Json;
 import network.mandala.kubernetes.tenant.VolumeTools;
 import network.mandala.tenant.api.ProjectApi;
 import network.mandala.tenant.api.archive.ArchivedAgent;
@@ -26,6 +29,7 @@ public record ApplicationExport(ProjectApi project, DataPods pods, Consumer<Stri
 
   /** Returns the description without its secrets. After a failure, the archive has no end. */
   public ArchivedApplication write(String agent, ArchiveWriter archive) throws IOException {
+    var specs = loadSpecs(agent);
     var described = project.archives().export(agent);
     var notes = new ArrayList<>(described.notes());
     var agents = new ArrayList<ArchivedAgent>();
@@ -42,6 +46,12 @@ public record ApplicationExport(ProjectApi project, DataPods pods, Consumer<Stri
       }
       agents.add(withData(one, archive, notes));
     }
+    if (!loadSpecs(agent).equals(specs)) {
+      // A release command may have changed the data, which then does not fit the archive's source.
+      throw new IOException(
+          "%s or one of its services was deployed or changed meanwhile: export again"
+              .formatted(agent));
+    }
     var whole =
         new ArchivedApplication(
             described.version(), described.id(), described.createdAt(), agents, notes);
@@ -50,6 +60,21 @@ public record ApplicationExport(ProjectApi project, DataPods pods, Consumer<Stri
         agents.stream()
             .map(one -> one.with(new ArchivedSecrets(null, null, null, one.secrets().missing())))
             .toList());
+  }
+
+  /** Those of the application by name, without the fields that only count its pods. */
+  private Map<String, JsonNode> loadSpecs(String main) {
+    var all = project.agents().list();
+    var services = Applications.allServicesOf(main, all);
+    var specs = new TreeMap<String, JsonNode>();
+    for (var agent : all) {
+      var name = agent.getMetadata().getName();
+      if ((name.equals(main) || services.contains(agent)) && !agent.isMarkedForDeletion()) {
+        ObjectNode spec = Json.PLAIN.valueToTree(agent.getSpec());
+        specs.put(name, spec.remove(List.of("scaling", "suspend")));
+      }
+    }
+    return specs;
   }
 
   private void copy(String agent, ArchivedBlob blob, OutputStream out) throws IOException {

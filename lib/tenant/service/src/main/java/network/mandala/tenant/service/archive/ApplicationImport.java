@@ -160,9 +160,9 @@ public record ApplicationImport(
         if (agent.hasVolume()) {
           requireLoading(name);
           progress.accept("loading the volume of " + name);
-          if (!data.writeVolume(archive.stream(Layout.volume(agent.name())))) {
+          if (!data.writeVolume(archive.stream(Layout.volume(agent.name())), agent.spec())) {
             notes.add(
-                "This project has no user namespaces, so all files of %s belong to its runAsUser, or else to user 65532."
+                "Agent %s has no user namespace here, so all its files belong to its runAsUser, or else to user 65532. If its program must own them, set runAsUser before the export."
                     .formatted(name));
           }
         }

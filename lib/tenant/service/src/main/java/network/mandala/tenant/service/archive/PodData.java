@@ -2,6 +2,7 @@ package network.mandala.tenant.service.archive;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import network.mandala.kubernetes.tenant.VolumeTools;
+import network.mandala.tenant.service.portable.PortableAgent;
 import org.apache.commons.io.output.CountingOutputStream;
 
 /**
@@ -36,10 +38,15 @@ public record PodData(DataPods.Shell shell, int blocks) {
     read(shell("eval \"$DATABASE_TOOLS\"", "export"), out);
   }
 
-  /** Replaces all files of the volume. Returns whether they have their owners. */
-  public boolean writeVolume(InputStream archive) throws IOException {
+  /**
+   * Replaces all files of the volume. Returns whether they have their owners.
+   *
+   * @param spec the agent's, which says whether the pod's user is that of the program
+   */
+  public boolean writeVolume(InputStream archive, JsonNode spec) throws IOException {
     var answer = new ByteArrayOutputStream();
-    shell.pipe(shell(script("unpack.sh")), archive, answer);
+    boolean isUserUnknown = !spec.hasNonNull("runAsUser") && PortableAgent.mayHaveOwnUser(spec);
+    shell.pipe(shell(script("unpack.sh"), isUserUnknown ? "group" : "user"), archive, answer);
     return answer.size() > 0;
   }
 

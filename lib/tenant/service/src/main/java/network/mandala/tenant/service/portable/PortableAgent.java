@@ -17,6 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import network.mandala.agent.application.ImportRecord;
 import network.mandala.agent.spec.FieldSet;
 import network.mandala.agent.spec.MarkReader;
 import network.mandala.agent.spec.MarkWriter;
@@ -52,7 +53,8 @@ public record PortableAgent(Agent agent, List<Agent> application) {
           .collect(Collectors.toUnmodifiableSet());
 
   /**
-   * The fields that an archive's spec never has. Most name a Secret, or an object of a registry.
+   * The fields that an archive's spec never has. Most name a Secret, or an object of a registry. A
+   * shared domain would let the archive's author get certificates.
    */
   static final List<String> LOCAL_FIELDS =
       Stream.concat(
@@ -64,6 +66,7 @@ public record PortableAgent(Agent agent, List<Agent> application) {
                   "/envFrom",
                   "/build/npmrc",
                   "/build/pipConf",
+                  "/sharedDomains",
                   "/release",
                   "/suspend",
                   "/restartedAt"),
@@ -83,20 +86,9 @@ public record PortableAgent(Agent agent, List<Agent> application) {
       List<ControllerRevision> revisions,
       Function<String, ArchivedBlob> sources,
       Function<String, Optional<ArchivedImage>> images) {
-    var release = serving(revisions);
     var spec = statedSpec();
-    if (agent.getSpec().source().image() != null) {
-      spec.withObjectProperty("source").put("image", release.image());
-    }
-    if (spec.at("/frontend/image").isTextual() && release.frontendImage() != null) {
-      spec.withObjectProperty("frontend").put("image", release.frontendImage());
-    }
-    boolean hasUserNamespace = Objects.equals(release.userNamespace(), true);
-    if (hasUserNamespace
-        || !spec.has("runtime")
-        || spec.path("runtime").asText().equals("docker")) {
-      // Another provider's default would change the users of its files.
-      spec.put("userNamespace", hasUserNamespace);
+    if (!isAsImported()) {
+      pin(spec, serving(revisions));
     }
     boolean hasNoPods = Objects.equals(agent.getSpec().scaling().replicas(), 0);
     if (hasNoPods) {
@@ -125,6 +117,32 @@ public record PortableAgent(Agent agent, List<Agent> application) {
         artifact == null ? null : sources.apply(artifact),
         held,
         new ArchivedSecrets(null, null, null, List.copyOf(agent.getSpec().secretEnv().keySet())));
+  }
+
+  /** Such an agent has had no release here, and its import has pinned its spec already. */
+  private boolean isAsImported() {
+    return (agent.getStatus() == null || agent.getStatus().releases().isEmpty())
+        && !ImportRecord.isLoading(agent)
+        && ImportRecord.of(agent).filter(it -> it.isAbout(agent.getSpec().source())).isPresent();
+  }
+
+  private void pin(ObjectNode spec, Release release) {
+    if (agent.getSpec().source().image() != null) {
+      spec.withObjectProperty("source").put("image", release.image());
+    }
+    if (spec.at("/frontend/image").isTextual() && release.frontendImage() != null) {
+      spec.withObjectProperty("frontend").put("image", release.frontendImage());
+    }
+    boolean hasUserNamespace = Objects.equals(release.userNamespace(), true);
+    if (hasUserNamespace || mayHaveOwnUser(spec)) {
+      // Another provider's default would change the users of its files.
+      spec.put("userNamespace", hasUserNamespace);
+    }
+  }
+
+  /** An image or a Dockerfile chooses its user, while the images that we build have ours. */
+  public static boolean mayHaveOwnUser(JsonNode spec) {
+    return spec.path("runtime").asText("docker").equals("docker");
   }
 
   /**
@@ -197,7 +215,7 @@ public record PortableAgent(Agent agent, List<Agent> application) {
     return owners
         .of(entry -> !owners.isOfPush(entry) && !"mandala-operator".equals(entry.getManager()))
         .at("spec")
-        .without(List.of("source", "secretEnv", "suspend"));
+        .without(List.of("source", "secretEnv", "sharedDomains", "suspend"));
   }
 
   private Map<String, String> annotations() {
@@ -241,9 +259,20 @@ public record PortableAgent(Agent agent, List<Agent> application) {
   }
 
   private static String replaceHost(String text, String host, String replacement) {
-    return text.replaceAll(
-        "(?<![\\w.-])" + Pattern.quote(host) + "(?![\\w.-])",
-        Matcher.quoteReplacement(replacement));
+    return wholeHost(host).matcher(text).replaceAll(Matcher.quoteReplacement(replacement));
+  }
+
+  private static Pattern wholeHost(String host) {
+    return Pattern.compile("(?<![\\w.-])" + Pattern.quote(host) + "(?![\\w.-])");
+  }
+
+  /** No reference leads to a frontend. */
+  private boolean namesFrontend(String value) {
+    return application.stream()
+        .flatMap(other -> Stream.ofNullable(other.getStatus()))
+        .flatMap(status -> Stream.of(status.frontendUrl(), status.alternateFrontendUrl()))
+        .filter(Objects::nonNull)
+        .anyMatch(url -> wholeHost(URI.create(url).getAuthority()).matcher(value).find());
   }
 
   /** What an import will lack, each as a sentence. */
@@ -255,6 +284,20 @@ public record PortableAgent(Agent agent, List<Agent> application) {
           "The archive has the present commit of %s. To follow the repository after an import, push from it again."
               .formatted(name()));
     }
+    for (var domain : spec.sharedDomains().keySet()) {
+      notes.add(
+          "The archive does not share the domain %s. After an import, share it again with 'mandala domains share'."
+              .formatted(domain));
+    }
+    spec.env()
+        .forEach(
+            (variable, value) -> {
+              if (namesFrontend(withoutAddresses(value))) {
+                notes.add(
+                    "The variable %s of %s has the address of a frontend. After an import, set it to the new one."
+                        .formatted(variable, name()));
+              }
+            });
     JsonNode fields = Json.PLAIN.valueToTree(spec);
     Stream.of(Engine.values())
         .filter(engine -> fields.at(bucketField(engine)).isTextual())

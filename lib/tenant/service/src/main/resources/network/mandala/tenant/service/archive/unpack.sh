@@ -1,5 +1,6 @@
 # shellcheck shell=sh
 # Replaces the files of the volume with the archive on standard input. Prints "owners" if they keep their owners.
+# Where they cannot, the argument "group" says that the program may run as another user than this script.
 set -eu
 cd "${VOLUME:?}"
 find . -mindepth 1 -path ./lost+found -prune -o -type d ! -perm -700 -exec chmod u+rwx {} \;
@@ -10,5 +11,10 @@ if [ "$(id -u)" = 0 ]; then
 else
   # The top folder belongs to root.
   tar --extract --gzip --preserve-permissions --strip-components=1
+  if [ "$1" = group ]; then
+    # The kubelet does this for fsGroup, but skips a volume whose top folder has that group already.
+    find . -mindepth 1 -path ./lost+found -prune -o -type d ! -perm -500 -exec chmod u+rx {} \;
+    find . -mindepth 1 -path ./lost+found -prune -o -type d -exec chmod g+rwxs {} + -o ! -type l -exec chmod g+rwX {} +
+  fi
 fi
 sync -f .

@@ -99,6 +99,15 @@ class ApplicationArchiveTest {
   }
 
   @Test
+  void aWrappedKeyInBase64ThatIsNotCanonicalIsNoAgeFile() throws IOException {
+    var file = encrypted(new byte[1]);
+    // The next letter differs only in a bit that the decoder drops.
+    file[new String(file, ISO_8859_1).indexOf("\n---") - 1]++;
+
+    assertThatThrownBy(() -> read(file)).hasMessageContaining("not a whole file");
+  }
+
+  @Test
   void aWorkFactorThatWouldTakeAllMemoryIsRefused() throws IOException {
     var costly = new String(encrypted(new byte[1]), ISO_8859_1).replaceFirst(" 2\n", " 30\n");
 
