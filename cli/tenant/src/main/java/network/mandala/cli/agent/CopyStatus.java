@@ -61,7 +61,7 @@ record CopyStatus(Console console, Duration patience) {
     console.answer(() -> PlainText.lines(String.join("\n\n", sections)), json);
     if (!silent.isEmpty()) {
       throw new Failure(
-          "%d of %d copies gave no status: %s. If a provider is gone for good: mandala providers forget NAME"
+          "%d of %d copies gave no status: %s. If a provider is gone for good, run 'mandala providers forget NAME', and remove it from agent-manifest.json if it is listed there"
               .formatted(silent.size(), copies.size(), String.join(", ", silent)));
     }
   }

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.UnaryOperator;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.cli.connection.DefaultProject;
@@ -63,9 +63,6 @@ final class PushCommand implements Runnable {
   private String location;
 
   private Path folder;
-
-  /** The copies of the folder's last push, if nothing else names a project. */
-  private List<FolderLinks.Copy> recalled = List.of();
 
   @Option(
       names = {"-p", "--project"},
@@ -146,50 +143,56 @@ final class PushCommand implements Runnable {
 
   private void pushFolder(SourceFolder source, Console console) {
     var manifest = source.manifest().orElse(null);
-    if (project == null && Copies.areIn(manifest)) {
-      if (!place.isChosen()) {
+    var before = link();
+    boolean isChosen = place.isChosen() || DefaultProject.isChosen(command);
+    if (Copies.areIn(manifest, before)) {
+      if (!isChosen) {
         project = PushPlan.projects(manifest).getFirst();
-        var request = request(source, flags(), console);
-        pushToAll(request, Copies.of(request), console);
-        return;
+      } else if (before.followed().isEmpty()) {
+        console.progress(
+            "an option or the environment chooses a project or a target, so this push does not follow all deployments of the manifest");
       }
-      console.progress(
-          "an option or KUBECONFIG chooses the target, so the manifest's URLs are not used");
     }
     var request = request(source, flags(), console);
-    if (!recalled.isEmpty() && !place.isChosen()) {
-      var agents = Copies.agents(request);
-      pushToAll(
-          request,
-          recalled.stream()
-              .map(it -> new FolderLinks.Copy(it.provider(), it.url(), it.project(), agents))
-              .toList(),
-          console);
-      return;
+    var all = isChosen ? Optional.<FolderLinks.Link>empty() : Copies.all(request, before);
+    var addressed = new ArrayList<FolderLinks.Copy>();
+    try {
+      if (all.isPresent()) {
+        // The folder also remembers a copy whose push fails, so that 'agent status' misses none.
+        remember(all.get());
+        addressed.addAll(all.get().copies());
+        pushToAll(request, addressed, console);
+      } else {
+        deploy(
+            request.plan().project(),
+            (at, provider, progress) -> {
+              var copy = Copies.one(request, before, provider, at.url());
+              addressed.add(copy);
+              return pushToOne(request, copy, at, progress);
+            },
+            console);
+      }
+    } finally {
+      Copies.leftOut(before, addressed, link()).ifPresent(console::progress);
     }
-    var chosen = request.plan().project();
-    deploy(
-        chosen,
-        (at, provider, progress) -> {
-          var urls = Copies.urls(manifest, chosen);
-          if (!place.isChosen() && !urls.isEmpty() && !urls.contains(at.url())) {
-            progress.progress(
-                "this push goes to %s. For the manifest's URL, add --remote %s"
-                    .formatted(at.url(), ShellWords.quote(urls.getFirst())));
-          }
-          var copy = new FolderLinks.Copy(provider, at.url(), chosen, Copies.agents(request));
-          Runnable accepted =
-              () ->
-                  remember(
-                      before -> Copies.after(before, agent(request), copy, !provider.isEmpty()));
-          return new AgentPush(at, progress).push(request, accepted);
-        },
-        console);
   }
 
-  /** The folder also remembers a copy whose push fails, so that 'agent status' misses none. */
+  private List<Agent> pushToOne(
+      PushRequest request, FolderLinks.Copy copy, Target at, Console console) {
+    var urls = Copies.urls(request.manifest(), copy.project());
+    if (!place.isChosen() && !urls.isEmpty() && !urls.contains(at.url())) {
+      console.progress(
+          "this push goes to %s. For the manifest's URL, add --remote %s"
+              .formatted(at.url(), ShellWords.quote(urls.getFirst())));
+    }
+    boolean isAnnounced = !place.providers().isEmpty();
+    return new AgentPush(at, console)
+        .push(
+            Copies.part(request, copy),
+            () -> remember(Copies.after(link(), Copies.agent(request), copy, isAnnounced)));
+  }
+
   private void pushToAll(PushRequest request, List<FolderLinks.Copy> copies, Console console) {
-    remember(_ -> new FolderLinks.Link(request.plan().project(), agent(request), copies));
     var destinations = new ArrayList<ProviderPush.Destination>();
     for (var copy : copies) {
       var part = Copies.part(request, copy);
@@ -228,7 +231,6 @@ final class PushCommand implements Runnable {
                 .isPresent();
     if (!isNamed) {
       project = link.get().project();
-      recalled = link.get().hasSeveralCopies() ? link.get().copies() : List.of();
     }
     if (name == null && (!isNamed || folder == null)) {
       name = link.get().agent();
@@ -236,16 +238,15 @@ final class PushCommand implements Runnable {
     folder = given;
   }
 
-  /** The change is given null at the folder's first push. */
-  private void remember(UnaryOperator<FolderLinks.Link> change) {
-    DefaultProject.of(command)
+  private FolderLinks.Link link() {
+    return DefaultProject.of(command)
         .links()
-        .ifPresent(links -> links.remember(folder, change.apply(links.find(folder).orElse(null))));
+        .flatMap(links -> links.find(folder))
+        .orElse(FolderLinks.Link.NONE);
   }
 
-  private static String agent(PushRequest request) {
-    var agents = Copies.agents(request);
-    return agents.size() == 1 ? agents.getFirst() : null;
+  private void remember(FolderLinks.Link link) {
+    DefaultProject.of(command).links().ifPresent(links -> links.remember(folder, link));
   }
 
   private PushRequest request(SourceFolder source, PushFlags flags, Console console) {

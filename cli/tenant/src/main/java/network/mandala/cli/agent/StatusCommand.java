@@ -47,14 +47,11 @@ final class StatusCommand implements Runnable {
 
   /** Those of this folder, unless the person chooses a project or a target. */
   private List<FolderLinks.Copy> copies() {
-    var defaults = DefaultProject.of(command);
-    if (place.isChosen()
-        || command.commandLine().getParseResult().hasMatchedOption("--project")
-        || defaults.ofEnvironment().isPresent()) {
+    if (place.isChosen() || DefaultProject.isChosen(command)) {
       return List.of();
     }
-    return defaults.here().filter(FolderLinks.Link::hasSeveralCopies).stream()
-        .flatMap(link -> link.copies().stream())
+    return DefaultProject.of(command).here().stream()
+        .flatMap(link -> link.followed().stream())
         .filter(copy -> copy.agents().contains(reference.name()))
         .toList();
   }

@@ -42,6 +42,12 @@ public final class DefaultProject implements IDefaultValueProvider {
     return of(command).name();
   }
 
+  /** Whether {@code --project} or the environment names a project. */
+  public static boolean isChosen(CommandSpec command) {
+    return command.commandLine().getParseResult().hasMatchedOption("--project")
+        || of(command).ofEnvironment().isPresent();
+  }
+
   public Optional<String> ofEnvironment() {
     return Optional.of(environment.getOrDefault("MANDALA_PROJECT", "").strip())
         .filter(name -> !name.isEmpty())

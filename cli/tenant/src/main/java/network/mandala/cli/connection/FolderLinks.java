@@ -18,19 +18,33 @@ import network.mandala.text.ShellWords;
  * changes.
  */
 public record FolderLinks(Path config) {
+  /** What gave a folder several copies. */
+  public enum Origin {
+    MANIFEST,
+    PROVIDERS
+  }
+
   /**
    * The agent is null for a manifest with several services. The copies are those at providers that
-   * {@code --provider} or a manifest named.
+   * {@code --provider} or a manifest named. The origin is null until there are two, and stays when
+   * one is lost.
    */
   public record Link(
-      String project, String agent, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Copy> copies) {
+      String project,
+      String agent,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Copy> copies,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Origin origin) {
+    /** That of a folder before its first push. */
+    public static final Link NONE = new Link(null, null, List.of(), null);
+
     public Link {
       copies = copies == null ? List.of() : List.copyOf(copies);
+      origin = origin == null && copies.size() > 1 ? Origin.PROVIDERS : origin;
     }
 
-    /** With a single copy, commands go where they go without any. */
-    public boolean hasSeveralCopies() {
-      return copies.size() > 1;
+    /** A folder that never had a second copy has none, so commands go to the usual target. */
+    public List<Copy> followed() {
+      return origin == null ? List.of() : copies;
     }
   }
 
@@ -79,20 +93,24 @@ public record FolderLinks(Path config) {
     }
   }
 
-  /** Forgets copies in all folders, and returns whether there were any. */
-  public boolean forget(Predicate<Copy> isGone) {
+  /** Forgets copies in all folders, and returns the folders that had any of them. */
+  public List<String> forget(Predicate<Copy> isGone) {
     synchronized (FolderLinks.class) {
       var before = read();
       var folders = new TreeMap<>(before);
       folders.replaceAll(
           (_, link) ->
               new Link(
-                  link.project, link.agent, link.copies.stream().filter(isGone.negate()).toList()));
-      if (folders.equals(before)) {
-        return false;
+                  link.project,
+                  link.agent,
+                  link.copies.stream().filter(isGone.negate()).toList(),
+                  link.origin));
+      var changed =
+          folders.keySet().stream().filter(it -> !folders.get(it).equals(before.get(it))).toList();
+      if (!changed.isEmpty()) {
+        file().replace(new Content(folders));
       }
-      file().replace(new Content(folders));
-      return true;
+      return changed;
     }
   }
 

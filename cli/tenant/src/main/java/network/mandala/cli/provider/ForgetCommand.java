@@ -29,10 +29,15 @@ final class ForgetCommand implements Runnable {
     var peerId = new KnownProviders(folder).forget(name);
     var lines = new ArrayList<String>();
     peerId.ifPresent(id -> lines.add("the name %s is no longer pinned to %s".formatted(name, id)));
-    if (new FolderLinks(folder).forget(it -> it.provider().equals(name) || it.url().equals(name))) {
+    var folders =
+        new FolderLinks(folder).forget(it -> it.provider().equals(name) || it.url().equals(name));
+    if (!folders.isEmpty()) {
       lines.add(
-          "your folders no longer remember their copies at %s, which were not deleted"
+          "these folders no longer update or show their copies at %s, which were not deleted:"
               .formatted(name));
+      folders.forEach(path -> lines.add("  " + path));
+      lines.add(
+          "to get a copy back, push its folder with --provider, or as usual if its manifest lists the copy");
     }
     if (lines.isEmpty()) {
       throw new Failure(

@@ -12,9 +12,13 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import network.mandala.cli.connection.FolderLinks;
 import network.mandala.cli.connection.FolderLinks.Copy;
 import network.mandala.cli.connection.FolderLinks.Link;
+import network.mandala.cli.connection.FolderLinks.Origin;
+import network.mandala.crds.project.Network;
 import network.mandala.tenant.api.request.PushFlags;
+import network.mandala.tenant.service.folder.PushPlan;
 import network.mandala.tenant.service.folder.PushRequest;
 import network.mandala.tenant.service.folder.SourceFolder;
 import network.mandala.terminal.Console;
@@ -27,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CopiesTest {
   private static final Copy EAST = new Copy("east", "https://east.test", "demo", List.of("shop"));
   private static final Copy WEST = new Copy("west", "https://west.test", "demo", List.of("shop"));
+  private static final Link BOTH = new Link("demo", "shop", List.of(EAST, WEST), Origin.PROVIDERS);
   private static final String AT_WEST =
       "'projectID': 'demo', 'MandalaCloudURL': 'https://west.test'";
 
@@ -39,21 +44,22 @@ class CopiesTest {
       textBlock =
           """
           true  | 'projectID': 'demo', 'MandalaCloudURL': 'https://west.test'
-          true  | 'projectID': 'other', 'MandalaCloudURL': 'https://east.test'
+          true  | 'projectID': 'other', 'MandalaCloudURL': 'https://west.test'
+          false | 'projectID': 'other', 'MandalaCloudURL': 'https://east.test'
           false | 'projectID': 'demo', 'MandalaCloudURL': 'https://east.test/'
           false | 'projectID': 'other'
           false | 'MandalaCloudURL': 'https://west.test'
           """)
-  void onlySeveralCompleteDeploymentsAreFollowed(boolean isFollowed, String second)
+  void onlyCompleteDeploymentsAtSeveralBridgesAreFollowed(boolean isFollowed, String second)
       throws IOException {
-    assertThat(Copies.areIn(request(second, "", null).manifest())).isEqualTo(isFollowed);
+    assertThat(Copies.areIn(request(second, "", null).manifest(), Link.NONE)).isEqualTo(isFollowed);
   }
 
   @Test
   void aServiceWithAProviderRunsOnlyThere() throws IOException {
     var request = request(AT_WEST, "", "model");
 
-    var copies = Copies.of(request);
+    var copies = Copies.all(request, Link.NONE).orElseThrow().copies();
 
     assertThat(copies).map(Copy::agents).containsExactly(List.of("web"), List.of("web", "model"));
     assertThat(copies)
@@ -65,12 +71,13 @@ class CopiesTest {
   void aLinkToAServiceThatRunsElsewhereIsRefused() throws IOException {
     var request = request(AT_WEST, "{'from': 'web', 'to': 'model', 'envVar': 'MODEL_URL'}", null);
 
-    assertThatThrownBy(() -> Copies.of(request)).hasMessageContaining("does not run at east");
+    assertThatThrownBy(() -> Copies.all(request, Link.NONE))
+        .hasMessageContaining("does not run at east");
   }
 
   @Test
   void providersOfOneProjectAddUpAndAPushToOneKeepsTheOther() {
-    var both = Copies.after(Copies.after(null, "shop", EAST, true), "shop", WEST, true);
+    var both = Copies.after(Copies.after(Link.NONE, "shop", EAST, true), "shop", WEST, true);
 
     assertThat(both.copies()).containsExactly(EAST, WEST);
     assertThat(Copies.after(both, "shop", EAST, false)).isEqualTo(both);
@@ -78,13 +85,92 @@ class CopiesTest {
 
   @Test
   void aPushOfAnotherProjectOrAgentOrToAnotherTargetStartsAnew() {
-    var both = new Link("demo", "shop", List.of(EAST, WEST));
     var production = new Copy("east", EAST.url(), "production", EAST.agents());
     var local = new Copy("", "https://local.test", "demo", EAST.agents());
 
-    assertThat(Copies.after(both, "shop", production, true).copies()).containsExactly(production);
-    assertThat(Copies.after(both, "other", EAST, true).copies()).containsExactly(EAST);
-    assertThat(Copies.after(both, "shop", local, false).copies()).isEmpty();
+    assertThat(Copies.after(BOTH, "shop", production, true).copies()).containsExactly(production);
+    assertThat(Copies.after(BOTH, "other", EAST, true).copies()).containsExactly(EAST);
+    assertThat(Copies.after(BOTH, "shop", production, true).followed()).isEmpty();
+    assertThat(Copies.after(BOTH, "shop", local, false).copies()).isEmpty();
+  }
+
+  @Test
+  void theSurvivorOfTwoCopiesIsStillFollowed(@TempDir Path config) throws IOException {
+    var links = new FolderLinks(config);
+    links.remember(folder, BOTH);
+
+    links.forget(WEST::equals);
+
+    var left = links.find(folder).orElseThrow();
+    assertThat(left.followed()).containsExactly(EAST);
+    assertThat(Copies.all(shop(""), left).orElseThrow().followed()).containsExactly(EAST);
+    assertThat(Copies.after(left, "shop", EAST, false).followed()).containsExactly(EAST);
+  }
+
+  @Test
+  void aFolderWithoutASecondCopyOrWithNoneLeftUsesTheUsualTarget() throws IOException {
+    assertThat(Copies.all(shop(""), Copies.after(Link.NONE, "shop", EAST, true))).isEmpty();
+    assertThat(Copies.all(shop(""), new Link("demo", "shop", List.of(), Origin.PROVIDERS)))
+        .isEmpty();
+  }
+
+  @Test
+  void aManifestThatNamesTheCopiesProjectReachesThemAll() throws IOException {
+    assertThat(Copies.all(shop("'projectID': 'demo'"), BOTH)).contains(BOTH);
+    assertThat(Copies.all(shop(AT_WEST), BOTH)).contains(BOTH);
+    assertThat(Copies.all(shop("'projectID': 'other'"), BOTH)).isEmpty();
+  }
+
+  @Test
+  void aManifestsLastDeploymentIsStillFollowed() throws IOException {
+    var listed = new Link("demo", "shop", List.of(EAST, WEST), Origin.MANIFEST);
+    var request = shop("'name': 'west', " + AT_WEST);
+
+    assertThat(Copies.all(request, listed).orElseThrow().followed()).containsExactly(WEST);
+    assertThat(Copies.all(request, Link.NONE)).isEmpty();
+  }
+
+  @Test
+  void aPushNamesTheCopiesThatItLeavesOutOrForgets() {
+    assertThat(Copies.leftOut(BOTH, List.of(EAST, WEST), BOTH)).isEmpty();
+    assertThat(Copies.leftOut(BOTH, List.of(EAST), BOTH))
+        .contains(
+            "this push did not update the copy at west (--project demo --remote https://west.test)");
+    assertThat(Copies.leftOut(BOTH, List.of(), Link.NONE).orElseThrow())
+        .containsSubsequence("east", "now forgets", "west", "now forgets");
+  }
+
+  @Test
+  void eachCopyIsCheckedAgainstItsOwnNetwork() throws IOException {
+    var west = Copies.part(request(AT_WEST + ", 'network': 'testnet'", "", null), WEST);
+    var anywhere = Copies.part(shop("'projectID': 'demo', 'network': 'testnet'"), WEST);
+
+    for (var part : List.of(west, anywhere)) {
+      assertThatThrownBy(() -> PushPlan.requireNetwork(part.manifest(), "demo", Network.MAIN))
+          .hasMessageContaining("wants project demo on testnet");
+    }
+  }
+
+  @Test
+  void aChosenCopyGetsOnlyItsOwnServices() throws IOException {
+    var request = request(AT_WEST, "", null);
+    var ofModel = request(AT_WEST, "", "model");
+
+    assertThat(Copies.one(request, Link.NONE, "", EAST.url()).agents()).containsExactly("web");
+    assertThat(Copies.one(request, Link.NONE, "", "https://local.test").agents())
+        .containsExactly("web", "model");
+    assertThatThrownBy(() -> Copies.one(ofModel, Link.NONE, "", EAST.url()))
+        .hasMessageContaining("no service of this push at https://east.test");
+  }
+
+  @Test
+  void forgettingAProviderTellsWhichFoldersHadACopyThere(@TempDir Path config) {
+    var links = new FolderLinks(config);
+    links.remember(folder, BOTH);
+    links.remember(config, Copies.after(Link.NONE, "shop", EAST, true));
+
+    assertThat(links.forget(WEST::equals)).containsExactly(folder.toString());
+    assertThat(links.forget(WEST::equals)).isEmpty();
   }
 
   @Test
@@ -104,11 +190,27 @@ class CopiesTest {
                           never.acquireUninterruptibly();
                           throw new IllegalStateException();
                         }))
-        .hasMessageContaining("gave no status: east");
+        .hasMessageContainingAll("gave no status: east", "remove it from agent-manifest.json");
     never.release();
 
     assertThat(out.toString())
         .contains("--project demo --remote https://east.test", "no answer within");
+  }
+
+  /** The push of one agent. Its manifest has one deployment with these fields, or none. */
+  private PushRequest shop(String fields) throws IOException {
+    Files.writeString(
+        folder.resolve("agent-manifest.json"),
+        "{'schema': 'mandala-agent', 'name': 'shop', 'agent': {'image': 'shop:1'}, 'deployments': [%s]}"
+            .formatted(fields.isEmpty() ? "" : "{'provider': 'mandala', " + fields + "}")
+            .replace('\'', '"'));
+    return PushRequest.of(
+        SourceFolder.of(folder),
+        fields.isEmpty() ? "demo" : null,
+        null,
+        PushFlags.NONE,
+        null,
+        false);
   }
 
   private PushRequest request(String second, String link, String name) throws IOException {

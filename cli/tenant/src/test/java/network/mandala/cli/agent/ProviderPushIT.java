@@ -158,6 +158,10 @@ class ProviderPushIT {
           .content()
           .contains("\"north\"")
           .doesNotContain("\"south\"");
+      assertThat(cli.run("agent push --no-wait").ok().lines())
+          .as("the folder follows the copy that is left")
+          .satisfiesExactly(line -> assertThat(line).endsWith(":" + north.port()));
+      assertThat(cli.run("agent status").ok()).contains("At north").doesNotContain("At south");
     }
   }
 
