@@ -328,6 +328,10 @@ public final class ObjectAnnotations {
   @Key(on = "Secret", writers = "operator", readers = "operator", format = "time")
   public static final String ACME_RETRY_AT = "mandala.network/acme-retry-at";
 
+  /** Whether sharing the domain can no longer shorten the order's backoff: true or false. */
+  @Key(on = "Secret", writers = "operator", readers = "operator", format = "word")
+  public static final String ACME_BACKOFF_FIXED = "mandala.network/acme-backoff-fixed";
+
   /** The chart generated this key, and the named chart value replaces it with your own. */
   @Key(on = "Secret", writers = "chart", readers = "admin chart", format = "text")
   public static final String OVERRIDE_VALUE = "mandala.network/override-value";

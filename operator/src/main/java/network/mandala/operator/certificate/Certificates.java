@@ -90,14 +90,19 @@ public final class Certificates implements AutoCloseable {
   /** Answers the challenges of these accounts, which are by host, and those of no others. */
   public void share(Map<String, String> accounts) {
     if (routes.hasSynced()) {
-      routes.update(accounts, this::shortenBackoff);
+      routes.update(accounts, this::shortenBackoff, listener);
     }
   }
 
+  /** Whether the last write of a shared domain's route has failed. */
+  public boolean isRouteRefused(String host) {
+    return routes.isRefused(host);
+  }
+
   /**
-   * A standby's orders fail until the domain is shared, and by then they may wait for hours. Some
-   * backoff remains, so that a tenant cannot use up the account's orders by sharing again and
-   * again.
+   * A standby's orders fail until the domain is shared, and by then they may wait for hours. It
+   * works once for each order, so that a tenant cannot use up the account's orders by sharing again
+   * and again.
    */
   private void shortenBackoff(String host) {
     if (!inFlight.add(host)) {
@@ -184,7 +189,7 @@ public final class Certificates implements AutoCloseable {
           host,
           new CertificateFailure(
               true,
-              "The Kubernetes API server is unavailable.",
+              "The Kubernetes API server is unavailable, or refuses the order's Ingress or Secret.",
               RetrySchedule.afterOutage(0, clock.instant())));
     } catch (RuntimeException e) {
       log.error("Getting the certificate of {} failed", host, e);

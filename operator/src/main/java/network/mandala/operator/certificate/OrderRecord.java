@@ -22,6 +22,7 @@ import network.mandala.operator.reconcile.Labels;
  * @param failures consecutive failures
  * @param outage whether the last failure was an outage of the authority
  * @param message of the last failure, or empty
+ * @param backoffFixed whether sharing has shortened its backoff, or the authority has limited it
  */
 record OrderRecord(
     String host,
@@ -30,7 +31,8 @@ record OrderRecord(
     int failures,
     boolean outage,
     String message,
-    Instant retryAt) {
+    Instant retryAt,
+    boolean backoffFixed) {
 
   static final String COMPONENT = "acme-order";
   static final Map<String, String> LABELS =
@@ -40,17 +42,20 @@ record OrderRecord(
   private static final String KEY = "key.pem";
 
   static OrderRecord begin(String host, String key) {
-    return new OrderRecord(host, key, "", 0, false, "", Instant.EPOCH);
+    return new OrderRecord(host, key, "", 0, false, "", Instant.EPOCH, false);
   }
 
   OrderRecord at(String newLocation) {
-    return new OrderRecord(host, key, newLocation, failures, outage, message, retryAt);
+    return new OrderRecord(
+        host, key, newLocation, failures, outage, message, retryAt, backoffFixed);
   }
 
   /**
    * @param keepOrder whether the retry resumes this order
    */
   OrderRecord failed(CertificateFailure failure, boolean keepOrder) {
+    // A rate limit is the only refusal that keeps the order.
+    boolean isRateLimit = keepOrder && !failure.authorityAway();
     return new OrderRecord(
         host,
         key,
@@ -58,14 +63,15 @@ record OrderRecord(
         failures + 1,
         failure.authorityAway(),
         failure.message(),
-        failure.retryAt());
+        failure.retryAt(),
+        backoffFixed || isRateLimit);
   }
 
-  /** With the backoff of an order that has failed for the first time. */
+  /** Shortens the backoff of a refusal to that of a first one, but only once. */
   OrderRecord withFirstBackoff(Instant now) {
     var soon = RetrySchedule.afterRefusal(0, now);
-    return retryAt.isAfter(soon)
-        ? new OrderRecord(host, key, location, 1, outage, message, soon)
+    return retryAt.isAfter(soon) && !outage && !backoffFixed
+        ? new OrderRecord(host, key, location, failures, outage, message, soon, true)
         : this;
   }
 
@@ -85,6 +91,7 @@ record OrderRecord(
     annotations.put(ObjectAnnotations.ACME_AWAY, String.valueOf(outage));
     annotations.put(ObjectAnnotations.ACME_MESSAGE, message);
     annotations.put(ObjectAnnotations.ACME_RETRY_AT, retryAt.toString());
+    annotations.put(ObjectAnnotations.ACME_BACKOFF_FIXED, String.valueOf(backoffFixed));
     return new SecretBuilder()
         .withNewMetadata()
         .withName(name(host))
@@ -106,6 +113,7 @@ record OrderRecord(
         Integer.parseInt(annotations.get(ObjectAnnotations.ACME_FAILURES)),
         Boolean.parseBoolean(annotations.get(ObjectAnnotations.ACME_AWAY)),
         annotations.get(ObjectAnnotations.ACME_MESSAGE),
-        Instant.parse(annotations.get(ObjectAnnotations.ACME_RETRY_AT)));
+        Instant.parse(annotations.get(ObjectAnnotations.ACME_RETRY_AT)),
+        Boolean.parseBoolean(annotations.get(ObjectAnnotations.ACME_BACKOFF_FIXED)));
   }
 }

@@ -7,6 +7,8 @@ import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import network.mandala.crds.metadata.LabelKeys;
 import network.mandala.crds.metadata.ObjectAnnotations;
@@ -26,6 +28,7 @@ final class SharedRoutes implements AutoCloseable {
   private final OperatorConfig.Acme settings;
   private final String ingressClass;
   private final SharedIndexInformer<Ingress> routes;
+  private final Set<String> refused = ConcurrentHashMap.newKeySet();
 
   SharedRoutes(KubernetesClient client, OperatorConfig.Acme settings, String ingressClass) {
     this.client = client;
@@ -66,40 +69,58 @@ final class SharedRoutes implements AutoCloseable {
   /**
    * Makes the routes match the accounts, which are by host.
    *
-   * @param beforeSharing is called with each host that gets a new account
+   * @param afterSharing is called with each host whose route has got a new account
+   * @param refusalChanged is called with each host for which {@link #isRefused} has changed
    */
-  void update(Map<String, String> accounts, Consumer<String> beforeSharing) {
+  void update(
+      Map<String, String> accounts,
+      Consumer<String> afterSharing,
+      Consumer<String> refusalChanged) {
     for (var route : routes.getStore().list()) {
       var host = ChallengeRoute.hostOf(route);
       if (Labels.label(route, LabelKeys.COMPONENT).equals(ChallengeRoute.SHARED)
           && !accounts.containsKey(host)) {
-        write(host, () -> client.resource(route).delete());
+        tryWrite(host, () -> client.resource(route).delete());
       }
     }
+    refused.retainAll(accounts.keySet());
     accounts.forEach(
         (host, account) -> {
-          if (findAccount(host).filter(account::equals).isEmpty()) {
-            write(
-                host,
-                () -> {
-                  beforeSharing.accept(host);
-                  client
-                      .resource(
-                          ChallengeRoute.ofSharedDomain(settings, ingressClass, host, account))
-                      .fieldManager(Labels.FIELD_MANAGER)
-                      .forceConflicts()
-                      .serverSideApply();
-                });
+          boolean exists =
+              findAccount(host).filter(account::equals).isPresent()
+                  || tryWrite(
+                      host,
+                      () -> {
+                        apply(host, account);
+                        afterSharing.accept(host);
+                      });
+          boolean hasChanged = exists ? refused.remove(host) : refused.add(host);
+          if (hasChanged) {
+            refusalChanged.accept(host);
           }
         });
   }
 
+  boolean isRefused(String host) {
+    return refused.contains(host);
+  }
+
+  private void apply(String host, String account) {
+    client
+        .resource(ChallengeRoute.ofSharedDomain(settings, ingressClass, host, account))
+        .fieldManager(Labels.FIELD_MANAGER)
+        .forceConflicts()
+        .serverSideApply();
+  }
+
   /** One host's failure must not hold up the others. */
-  private static void write(String host, Runnable change) {
+  private static boolean tryWrite(String host, Runnable change) {
     try {
       change.run();
+      return true;
     } catch (KubernetesClientException e) {
       log.warn("Cannot change the challenge route of {}, will retry: {}", host, e.getMessage());
+      return false;
     }
   }
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CertificateTest {
 
   private static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
-  private static final OperatorConfig.Acme SETTINGS =
+  static final OperatorConfig.Acme SETTINGS =
       new OperatorConfig.Acme(
           true,
           URI.create("https://ca.example.org/dir"),
@@ -77,9 +77,34 @@ class CertificateTest {
   @CsvSource({"PT6H, PT2M", "PT30S, PT30S"})
   void sharingADomainShortensALongBackoffButDoesNotEndIt(
       java.time.Duration left, java.time.Duration then) {
-    var record = new OrderRecord("shop.test", "key", "", 7, false, "No.", NOW.plus(left));
+    var record = new OrderRecord("shop.test", "key", "", 7, false, "No.", NOW.plus(left), false);
 
     assertThat(record.withFirstBackoff(NOW).retryAt()).isEqualTo(NOW.plus(then));
+  }
+
+  @Test
+  void sharingAgainDoesNotShortenTheBackoffAgain() {
+    var refusal = new CertificateFailure(false, "No.", NOW.plusSeconds(3600));
+    var shortened =
+        OrderRecord.begin("shop.test", "key")
+            .failed(refusal, false)
+            .failed(refusal, false)
+            .withFirstBackoff(NOW);
+
+    var read = OrderRecord.parse(stored(shortened.toSecret("mandala-system")));
+    var again = read.failed(refusal, false).withFirstBackoff(NOW);
+
+    assertThat(again.retryAt()).isEqualTo(refusal.retryAt());
+    assertThat(again.failures()).isEqualTo(3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void sharingDoesNotShortenTheWaitForARateLimitOrAnOutage(boolean isOutage) {
+    var failure = new CertificateFailure(isOutage, "Later.", NOW.plusSeconds(600));
+    var record = OrderRecord.begin("shop.test", "key").failed(failure, true);
+
+    assertThat(record.withFirstBackoff(NOW)).isEqualTo(record);
   }
 
   @Test

@@ -354,6 +354,9 @@ public record AgentObserver(
               settings,
               project != null && ProjectGate.isBlocked(project),
               certificates::findAccount);
+      if (certificates.isRouteRefused(claim.host())) {
+        shared = SharingRules.withoutRoute(shared);
+      }
       judged.put(claim.host(), withCertificate(agent, shared, context, now));
     }
     return List.copyOf(judged.values());

@@ -23,12 +23,24 @@ final class DomainChange {
     if (!then.equals(now)) {
       change.put("domains", then);
     }
+    var before = new LinkedHashSet<>(now);
+    var after = new LinkedHashSet<>(then);
     var frontend = agent.getSpec().frontend();
     if (frontend != null) {
       var thenOfFrontend = changed(frontend.domains(), wanted, dropped, DomainTarget.FRONTEND);
       if (!thenOfFrontend.equals(frontend.domains())) {
         change.put("frontend", Map.of("domains", thenOfFrontend));
       }
+      before.addAll(frontend.domains());
+      after.addAll(thenOfFrontend);
+    }
+    // Only an admin shares a domain, so one that goes or comes back is not shared.
+    var unshared = new TreeMap<String, String>();
+    agent.getSpec().sharedDomains().keySet().stream()
+        .filter(host -> before.contains(host) != after.contains(host))
+        .forEach(host -> unshared.put(host, null));
+    if (!unshared.isEmpty()) {
+      change.put("sharedDomains", unshared);
     }
     return change.isEmpty() ? Optional.empty() : Optional.of(change);
   }

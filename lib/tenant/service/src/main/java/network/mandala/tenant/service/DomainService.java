@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -155,17 +156,28 @@ record DomainService(Scope scope) implements Domains {
   private Agent patch(Agent agent, DomainTarget target, Consumer<Set<String>> edit) {
     var hosts = new LinkedHashSet<>(hosts(agent, target));
     edit.accept(hosts);
-    var field = Collections.singletonMap("domains", hosts.isEmpty() ? null : hosts);
     var version = Map.of("resourceVersion", agent.getMetadata().getResourceVersion());
     return scope
         .manager()
         .merge(
             scope.client().resource(agent),
-            Map.of(
-                "metadata",
-                version,
-                "spec",
-                target == DomainTarget.AGENT ? field : Map.of("frontend", field)));
+            Map.of("metadata", version, "spec", specPatch(agent, target, hosts)));
+  }
+
+  /** Only an admin shares a domain, so a new one loses the entry that was left behind for it. */
+  static Map<String, Object> specPatch(Agent agent, DomainTarget target, Set<String> hosts) {
+    var field = Collections.singletonMap("domains", hosts.isEmpty() ? null : hosts);
+    var spec =
+        new TreeMap<String, Object>(
+            target == DomainTarget.AGENT ? field : Map.of("frontend", field));
+    var unshared = new TreeMap<String, String>();
+    agent.getSpec().sharedDomains().keySet().stream()
+        .filter(host -> hosts.contains(host) && !hosts(agent, target).contains(host))
+        .forEach(host -> unshared.put(host, null));
+    if (!unshared.isEmpty()) {
+      spec.put("sharedDomains", unshared);
+    }
+    return spec;
   }
 
   private Agent choose(String name) {

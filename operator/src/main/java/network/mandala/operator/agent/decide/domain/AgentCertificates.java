@@ -124,7 +124,7 @@ public final class AgentCertificates {
                 known.secret(),
                 known.expiresAt(),
                 known.renewsAt(),
-                "A stopped agent gets a certificate only if its domain is shared and its project has funds."));
+                "A stopped agent gets a certificate only if one of its domains is shared and its project has funds."));
   }
 
   /** Whether a routed domain has no valid certificate. */

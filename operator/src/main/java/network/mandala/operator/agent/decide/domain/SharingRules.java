@@ -16,6 +16,9 @@ import network.mandala.operator.agent.decide.observed.DomainDecision;
 
 /** Decides for which domains the challenges of another provider are answered. Pure. */
 public final class SharingRules {
+  private static final String ROUTE_REFUSED =
+      "It is not shared, because the cluster refuses the route for the other provider's challenges. Ask this provider to read the operator's log.";
+
   private SharingRules() {}
 
   /** Without proofs, any tenant could claim a domain that another provider answers for. */
@@ -62,6 +65,14 @@ public final class SharingRules {
     return decision.with(new DomainSharing(own, obstacle == null ? other : null, obstacle));
   }
 
+  /** For a domain whose route cannot be written. It stays among the {@link #accounts}. */
+  public static DomainDecision withoutRoute(DomainDecision described) {
+    var status = described.status();
+    return status.sharesChallenges()
+        ? described.with(new DomainSharing(status.sharing().account(), null, ROUTE_REFUSED))
+        : described;
+  }
+
   /**
    * The other providers' accounts by host. A status can be old, so the spec must agree with it, and
    * a host that two agents share differently has none.
@@ -73,8 +84,7 @@ public final class SharingRules {
       var claimed = DomainClaim.of(agent.getSpec()).stream().map(DomainClaim::host).toList();
       for (var domain : domains(agent)) {
         var account = wanted(agent.getSpec(), domain);
-        if (domain.sharesChallenges()
-            && domain.sharing().sharedWith().equals(account)
+        if (needsRoute(domain.sharing(), account)
             && claimed.contains(domain.host())
             && !accounts.computeIfAbsent(domain.host(), _ -> account).equals(account)) {
           disputed.add(domain.host());
@@ -83,6 +93,12 @@ public final class SharingRules {
     }
     accounts.keySet().removeAll(disputed);
     return accounts;
+  }
+
+  private static boolean needsRoute(DomainSharing sharing, String account) {
+    return sharing != null
+        && account != null
+        && (account.equals(sharing.sharedWith()) || ROUTE_REFUSED.equals(sharing.message()));
   }
 
   /** The hosts whose status does not show this provider's account yet. */

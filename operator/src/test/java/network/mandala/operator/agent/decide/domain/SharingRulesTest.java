@@ -95,6 +95,22 @@ class SharingRulesTest {
   }
 
   @Test
+  void aDomainWhoseRouteIsRefusedIsNotReportedAsSharedButIsTriedAgain() {
+    var agent = agent(SHARED, "host: a.test, sharing: {account: own, sharedWith: other}");
+    var shared =
+        new DomainDecision(
+            agent.getStatus().domains().getFirst(), Routing.ROUTED, false, Duration.ofDays(1));
+
+    var sharing = SharingRules.withoutRoute(shared).status().sharing();
+
+    assertThat(sharing.sharedWith()).isNull();
+    assertThat(sharing.message()).contains("refuses the route");
+    var status = "host: a.test, sharing: " + Serialization.asJson(sharing);
+    assertThat(SharingRules.accounts(Stream.of(agent(SHARED, status))))
+        .isEqualTo(Map.of("a.test", "other"));
+  }
+
+  @Test
   void aHostThatTwoAgentsShareDifferentlyIsNotAnsweredFor() {
     var status = "host: a.test, sharing: {sharedWith: other}";
     var former = agent(SHARED.replace("other", "third"), status.replace("other", "third"));
