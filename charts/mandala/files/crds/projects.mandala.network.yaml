@@ -362,7 +362,7 @@ spec:
                           identity:
                             description: "Email address or URI in the certificate. After a last slash, * matches any rest."
                             maxLength: 500
-                            pattern: "^[!-)+-~]+(/[*])?$"
+                            pattern: "^([!-)+-~]+|[a-z]+://[!-)+-.0-~]+/[!-)+-~]+/[*])$"
                             type: string
                           issuer:
                             description: URL of the OpenID Connect issuer.

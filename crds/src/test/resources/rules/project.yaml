@@ -114,6 +114,9 @@
 - case: a Sigstore identity for any domain
   spec: {trustedSigners: [{name: ci, sigstore: {issuer: "https://ci.example", identity: "ann@*"}}]}
   refused: spec.trustedSigners[0].sigstore.identity
+- case: a Sigstore identity for all of a host
+  spec: {trustedSigners: [{name: ci, sigstore: {issuer: "https://ci.example", identity: "https://git.example/*"}}]}
+  refused: spec.trustedSigners[0].sigstore.identity
 - case: a signer whose identity an older client has dropped
   spec: {trustedSigners: [{name: ci}]}
   refused: give either publicKey or sigstore

@@ -17,7 +17,7 @@ public record SigstoreIdentity(
         @JsonPropertyDescription("URL of the OpenID Connect issuer.")
         String issuer,
     @Required
-        @Pattern("^[!-)+-~]+(/[*])?$")
+        @Pattern("^([!-)+-~]+|[a-z]+://[!-)+-.0-~]+/[!-)+-~]+/[*])$")
         @Size(max = 500)
         @JsonPropertyDescription(
             "Email address or URI in the certificate. After a last slash, * matches any rest.")

@@ -39,10 +39,13 @@ public enum SporeReason implements ConditionReason {
   SIGNER_NOT_TRUSTED(
       "SignerNotTrusted",
       Actor.TENANT,
-      "The key is not currently trusted for this app.",
+      "Its key or Sigstore identity is not currently trusted for this app.",
       "Update the Project's spec.trustedSigners."),
   SIGNER_REVOKED(
-      "SignerRevoked", Actor.TENANT, "The signing key is revoked.", "Sign with another."),
+      "SignerRevoked",
+      Actor.TENANT,
+      "Its key or Sigstore identity is revoked.",
+      "Sign with another."),
   BUNDLE_REVOKED(
       "BundleRevoked",
       Actor.TENANT,

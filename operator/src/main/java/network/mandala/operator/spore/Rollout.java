@@ -42,17 +42,21 @@ final class Rollout {
     this.instances = Instances.of(observed.spec());
     var signers = new SignerPolicy(project.signers(), observed.settings().spores());
     var found = observed.routed();
-    this.routed =
-        found
-            .filter(colorSet -> signers.revocation(colorSet.release().bundle()).isEmpty())
-            .orElse(null);
+    this.routed = found.filter(colorSet -> !isRevoked(colorSet, signers)).orElse(null);
     this.revoked = found.isPresent() && routed == null;
     this.other =
         SporeService.colorOf(observed.service())
             .map(ColorSet::opposite)
             .flatMap(observed::colorSet)
-            .filter(colorSet -> signers.revocation(colorSet.release().bundle()).isEmpty())
+            .filter(colorSet -> !isRevoked(colorSet, signers))
             .orElse(null);
+  }
+
+  /** A set's record lacks the identities that were found for its bundle after it started. */
+  private boolean isRevoked(ColorSet colorSet, SignerPolicy signers) {
+    var recorded = colorSet.release().bundle();
+    var latest = observed.bundle().filter(bundle -> bundle.digest().equals(recorded.digest()));
+    return signers.revocation(recorded).or(() -> latest.flatMap(signers::revocation)).isPresent();
   }
 
   Plan decide() {
@@ -80,7 +84,13 @@ final class Rollout {
         && observed.service() != null
         && !observed.deployments().isEmpty()
         && !(observed.answer() instanceof BundleAnswer.Refused)
-        && observed.bundle().isEmpty();
+        && (observed.bundle().isEmpty() || areSignaturesUnread());
+  }
+
+  private boolean areSignaturesUnread() {
+    var answer = observed.identities();
+    return observed.needsIdentity(now)
+        && (answer == null || answer.reason() == SporeReason.REGISTRY_UNAVAILABLE);
   }
 
   /** Nothing is serving, so the Service selects the new set at once. */

@@ -98,12 +98,26 @@ final class SignerPolicy {
     }
     var known = signersOf(bundle).toList();
     if (known.isEmpty()) {
-      return untrusted(
-          "The bundle is signed with key %s, which is not in the Project's spec.trustedSigners. If you trust its owner, run: mandala spore trust NAME --public-key %1$s"
-              .formatted(bundle.signer()));
+      return untrusted(unknownSigner(bundle));
     }
     var problems = known.stream().map(signer -> rejection(signer, bundle, now)).toList();
     return problems.stream().anyMatch(Optional::isEmpty) ? Optional.empty() : problems.getFirst();
+  }
+
+  /** A trusted key needs no signature, so none is offered where the project requires one. */
+  private String unknownSigner(Bundle bundle) {
+    var identityAdvice =
+        bundle.identities().isEmpty()
+            ? ""
+            : "To trust an identity that has signed it, run mandala spore trust with --identity and --issuer. ";
+    boolean requiresIdentity =
+        ofProject.stream().anyMatch(signer -> signer.sigstore() != null)
+            && ofProject.stream().allMatch(signer -> signer.sigstore() != null || signer.revoked());
+    return identityAdvice
+        + (requiresIdentity
+            ? "The Project's spec.trustedSigners admits only bundles that one of its Sigstore identities has signed."
+            : "The bundle is signed with key %s, which is not in the Project's spec.trustedSigners. If you trust its owner, run: mandala spore trust NAME --public-key %1$s"
+                .formatted(bundle.signer()));
   }
 
   private static Optional<Problem> rejection(TrustedSigner signer, Bundle bundle, Instant now) {

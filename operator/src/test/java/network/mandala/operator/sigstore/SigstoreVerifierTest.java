@@ -41,6 +41,15 @@ class SigstoreVerifierTest {
   }
 
   @Test
+  void aSignatureWithATimestampAndAnEntryOfRekorV2IsAccepted() {
+    var verifier =
+        new SigstoreVerifier(new String(read("rekor2-root.json"), StandardCharsets.UTF_8));
+
+    assertThat(verifier.verify(read("rekor2.json"), ARTIFACT).issuer())
+        .isEqualTo("https://token.actions.githubusercontent.com");
+  }
+
+  @Test
   void aSignatureOfAnotherFileIsRefused() {
     assertRefused(read("public.json"), sha256(SigstoreSamples.spore()), "digest does not match");
   }

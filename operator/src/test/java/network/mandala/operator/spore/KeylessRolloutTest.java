@@ -76,6 +76,48 @@ class KeylessRolloutTest {
         .doesNotContain("identities");
   }
 
+  @Test
+  void aProjectWithOnlyIdentitiesIsNotAdvisedToTrustTheKey() {
+    var other = new SigstoreIdentity(CI.issuer(), "ann@example.org");
+    world.signers = List.of(signer(other, List.of(), false));
+    world.identities = found();
+
+    world.wants(World.bundle(1)).step();
+
+    assertThat(((Plan.Stop) world.plan).why().message())
+        .contains("--identity")
+        .doesNotContain("--public-key");
+  }
+
+  @Test
+  void podsWhoseRecordsAreLostStayUntilTheSignaturesAreRead() {
+    world.signers = List.of(signer(CI, List.of(), false));
+    world.identities = found();
+    world.wants(World.bundle(1)).step().ready(BLUE);
+    world.loseRecords();
+
+    world.identities = null;
+    assertThat(world.step().isReady(BLUE)).isTrue();
+    world.identities =
+        new IdentityAnswer(List.of(), SporeReason.REGISTRY_UNAVAILABLE, "", world.now);
+    assertThat(world.step().isReady(BLUE)).isTrue();
+    world.identities = new IdentityAnswer(List.of(), SporeReason.SIGNER_NOT_TRUSTED, "", world.now);
+    assertThat(world.step().find(BLUE)).isNull();
+  }
+
+  @Test
+  void revokingAnIdentityAlsoStopsThePodsThatStartedUnderAKey() {
+    world.wants(World.bundle(1)).step().ready(BLUE);
+    world.signers = List.of(signer(CI, List.of(), false));
+    world.identities = found();
+    assertThat(world.step().isReady(BLUE)).isTrue();
+
+    world.signers = List.of(signer(CI, List.of(), true));
+    world.step();
+
+    assertThat(world.find(BLUE)).isNull();
+  }
+
   private Object rejection() {
     var check = world.plan instanceof Plan.Run run ? run.check() : ((Plan.Stop) world.plan).check();
     return check.rejection() == null ? null : check.rejection().reason();

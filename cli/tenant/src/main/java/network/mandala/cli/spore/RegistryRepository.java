@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import network.mandala.cli.agent.ArtifactUpload;
+import network.mandala.identity.spore.SigstoreFile;
 import network.mandala.tenant.api.ProjectApi;
 import network.mandala.tenant.api.request.Blob;
 import network.mandala.terminal.Console;
@@ -19,6 +20,12 @@ record RegistryRepository(ProjectApi project, Console console) {
       for (var attachment : Attachment.values()) {
         var document = attachment.in(bundle.path().toAbsolutePath().getParent(), bundle.digest());
         if (Files.isRegularFile(document)) {
+          // The operator could then read none of the bundle's signatures.
+          if (attachment == Attachment.SIGSTORE && Files.size(document) > SigstoreFile.MAX_BYTES) {
+            throw new Failure(
+                "%s is larger than %d KiB: replace it with the --bundle of 'cosign sign-blob', or remove it"
+                    .formatted(document, SigstoreFile.MAX_BYTES >> 10));
+          }
           documents.put(attachment.mediaType(), Files.readAllBytes(document));
         }
       }

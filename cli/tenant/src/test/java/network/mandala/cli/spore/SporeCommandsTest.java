@@ -1,6 +1,7 @@
 package network.mandala.cli.spore;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -291,6 +292,17 @@ class SporeCommandsTest {
     run("publish", "-spore", at("out/billing-v0.1.0.spore"), "-repo", at("repo"));
 
     assertThat(folder.resolve("repo/" + name)).hasContent("{}");
+  }
+
+  @Test
+  void aSignatureThatTheOperatorCannotReadIsNotUploaded() throws IOException {
+    keygen();
+    var name = build("out").path("digest").asText() + ".sigstore.json";
+    Files.write(folder.resolve("out/" + name), new byte[(64 << 10) + 1]);
+    var bundle = BundleFile.check(folder.resolve("out/billing-v0.1.0.spore"));
+
+    assertThatThrownBy(() -> new RegistryRepository(null, null).put(bundle))
+        .hasMessageContaining(name + " is larger than 64 KiB");
   }
 
   @Test
