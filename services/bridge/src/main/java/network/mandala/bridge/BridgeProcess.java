@@ -255,6 +255,7 @@ public final class BridgeProcess implements Running {
         .every(SOON, "payment-checks", deposits.check(verifiers, config.wallet())::answerRequest)
         .every(SOON, "invoices", tasks.draining(services.lightning::creditDue))
         .every(SOON, "commands", services.commands::endOverdue, services.commands::endUnauthorized)
+        .every(SOON, "exports", services.exports::stopDue)
         .every(SOON, "members", services.credentials::sweepChanged)
         .every(Duration.ZERO, HOUSEKEEPING, "credentials", services.credentials::sweepAll)
         .every(Duration.ZERO, ProviderTemplates.REFRESH, "templates", services.templates::refresh)
@@ -307,6 +308,7 @@ public final class BridgeProcess implements Running {
     synchronized (this) {
       if (serving != null) {
         serving.services().commands.close();
+        serving.services().exports.close();
         // Together, because each drains for a while.
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
           if (serving.accessServer() != null) {

@@ -1,6 +1,7 @@
 package network.mandala.cli.agent;
 
 import java.util.function.UnaryOperator;
+import network.mandala.tenant.service.archive.ApplicationExport;
 import network.mandala.terminal.Failure;
 
 /**
@@ -11,7 +12,7 @@ import network.mandala.terminal.Failure;
  */
 record Passphrase(UnaryOperator<String> environment, UnaryOperator<String> person) {
   private static final String VARIABLE = "MANDALA_PASSPHRASE";
-  private static final int MIN_CHARACTERS = 12;
+  private static final int MIN_CHARACTERS = ApplicationExport.MIN_PASSPHRASE_CHARACTERS;
 
   static Passphrase ofProcess() {
     return new Passphrase(System::getenv, SecretValues::ask);

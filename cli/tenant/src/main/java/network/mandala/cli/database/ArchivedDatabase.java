@@ -2,19 +2,12 @@ package network.mandala.cli.database;
 
 import java.io.InputStream;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Supplier;
 import network.mandala.cli.console.TimeoutOption;
 import network.mandala.cli.follow.Polling;
-import network.mandala.crds.agent.Agent;
-import network.mandala.crds.agent.AgentCondition;
-import network.mandala.crds.agent.AgentReason;
-import network.mandala.crds.agent.AgentStatus;
-import network.mandala.crds.agent.DatabaseState;
-import network.mandala.crds.condition.StatusConditions;
 import network.mandala.tenant.api.ProjectApi;
 import network.mandala.tenant.api.request.Engine;
-import network.mandala.tenant.service.progress.Progress;
+import network.mandala.tenant.service.archive.LeasedDataPods;
 import network.mandala.terminal.Console;
 import network.mandala.terminal.Failure;
 
@@ -27,22 +20,10 @@ public record ArchivedDatabase(
   /** Waits until its server answers. */
   public void awaitReady() {
     new Polling(console)
-        .follow(() -> project.agents().get(agent), this::readiness, timeout.duration());
-  }
-
-  private Progress readiness(Agent found) {
-    var status = Objects.requireNonNullElseGet(found.getStatus(), AgentStatus::empty);
-    if (status.databases().stream()
-        .anyMatch(it -> it.name().equals(engine.word()) && it.state() == DatabaseState.READY)) {
-      return new Progress.Arrived();
-    }
-    return StatusConditions.find(status.conditions(), AgentCondition.DATABASES_READY.word())
-        .filter(
-            it ->
-                AgentReason.needsTenant(it.getReason())
-                    && !AgentReason.SUSPENDED.word().equals(it.getReason()))
-        .<Progress>map(it -> new Progress.Stuck(StatusConditions.describe(it)))
-        .orElse(new Progress.Underway("waiting for %s of %s".formatted(engine.word(), agent)));
+        .follow(
+            () -> project.agents().get(agent),
+            found -> LeasedDataPods.readiness(found, engine),
+            timeout.duration());
   }
 
   /** Replaces its data. Returns notes. */

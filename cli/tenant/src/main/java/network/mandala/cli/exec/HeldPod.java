@@ -1,27 +1,21 @@
 package network.mandala.cli.exec;
 
-import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.function.Consumer;
 import network.mandala.cli.follow.Polling;
-import network.mandala.runtime.PeriodicTasks;
 import network.mandala.tenant.api.ProjectApi;
 import network.mandala.tenant.api.error.ErrorCode;
 import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.request.Engine;
-import network.mandala.tenant.service.progress.Progress;
+import network.mandala.tenant.service.exec.PodLease;
 import network.mandala.terminal.AtExit;
 import network.mandala.terminal.Console;
 
 /** A one-off pod, kept for as long as this is open. */
 public final class HeldPod implements AutoCloseable {
-  private static final Duration RENEWAL = Duration.ofSeconds(45);
-  private final String id = HexFormat.of().toHexDigits(new SecureRandom().nextInt());
-  private final PeriodicTasks renewals = new PeriodicTasks();
   private final ProjectApi project;
   private final String agent;
-  private final AtExit release;
+  private final PodLease lease;
 
   /** With an engine it has that database's tools; with null, the agent's release. */
   public HeldPod(ProjectApi project, String agent, Engine engine) {
@@ -36,45 +30,27 @@ public final class HeldPod implements AutoCloseable {
   private HeldPod(Consumer<String> request, ProjectApi project, String agent) {
     this.project = project;
     this.agent = agent;
-    Runnable hold = () -> request.accept(id);
-    hold.run();
-    renewals.every(RENEWAL, "one-off", hold);
-    release = new AtExit(this::release);
+    lease = new PodLease(project, agent, request, HeldPod::alsoAtExit);
+  }
+
+  /** The guard of a lease, so that Ctrl-C ends the pod too. */
+  public static Runnable alsoAtExit(Runnable release) {
+    return new AtExit(release)::close;
   }
 
   /** Waits until it runs. */
   public PodShell await(Console console, Duration timeout) {
-    return new PodShell(
-        project,
-        agent,
-        new Polling(console)
-            .follow(
-                () -> project.oneOffs().get(agent, id),
-                found ->
-                    found.pod() == null
-                        ? new Progress.Underway(found.message())
-                        : new Progress.Arrived(),
-                timeout)
-            .pod());
-  }
-
-  private void release() {
-    renewals.close();
-    try {
-      project.oneOffs().release(agent, id);
-    } catch (TenantError _) {
-      // It ends by itself when its time is up.
-    }
+    return new PodShell(project, agent, lease.await(new Polling(console).upTo(timeout)));
   }
 
   @Override
   public void close() {
-    release.close();
+    lease.close();
   }
 
   public boolean isRunning() {
     try {
-      return project.oneOffs().get(agent, id).pod() != null;
+      return lease.load().pod() != null;
     } catch (TenantError e) {
       if (e.code() != ErrorCode.CONFLICT) {
         throw e;

@@ -1,22 +1,11 @@
 package network.mandala.cli.exec;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.io.OutputStream;
-import java.nio.channels.ClosedChannelException;
-import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
 import network.mandala.tenant.api.ProjectApi;
-import network.mandala.tenant.api.exec.ExecEvent;
-import network.mandala.tenant.api.exec.ExecSession;
+import network.mandala.tenant.service.exec.CommandPipe;
 import network.mandala.terminal.Console;
-import network.mandala.terminal.Failure;
-import network.mandala.text.PlainText;
 
 /**
  * Runs commands in one pod.
@@ -24,16 +13,9 @@ import network.mandala.text.PlainText;
  * @param pod null for the agent's newest ready one
  */
 public record PodShell(ProjectApi project, String agent, String pod) {
-  /** Each full buffer may become a request. */
-  private static final int BUFFER_BYTES = 256 << 10;
-
-  private static final int MAX_ERROR_CHARACTERS = 8000;
-
   /** Writes a command's standard input. */
-  public interface Input {
+  public interface Input extends CommandPipe.Input {
     Input NONE = _ -> {};
-
-    void writeTo(OutputStream out) throws IOException;
   }
 
   /** With the streams of this process. Returns the exit code. */
@@ -47,82 +29,8 @@ public record PodShell(ProjectApi project, String agent, String pod) {
     }
   }
 
-  /**
-   * Streams in constant memory. Returns the end of the command's standard error, or fails with it
-   * unless the command exits with 0.
-   */
+  /** As {@link CommandPipe#run}. */
   public String pipe(List<String> command, Input input, OutputStream output) throws IOException {
-    try (var session = project.api().exec(project.name(), agent, pod, command, false)) {
-      var inputFailure = new AtomicReference<IOException>();
-      Thread.ofVirtual()
-          .start(
-              () -> {
-                try {
-                  var out = new BufferedOutputStream(new SessionInput(session), BUFFER_BYTES);
-                  input.writeTo(out);
-                  out.flush();
-                  session.endInput();
-                } catch (ClosedChannelException _) {
-                  // The command's end says why.
-                } catch (IOException e) {
-                  inputFailure.set(e);
-                } catch (RuntimeException e) {
-                  inputFailure.set(new IOException(Failure.words(e), e));
-                }
-              });
-      return receive(session, output, inputFailure);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted");
-    }
-  }
-
-  private static String receive(
-      ExecSession session, OutputStream output, AtomicReference<IOException> inputFailure)
-      throws IOException, InterruptedException {
-    var errors = new StringBuilder();
-    while (inputFailure.get() == null) {
-      switch (session.next(Duration.ofSeconds(1)).orElse(null)) {
-        case null -> {}
-        case ExecEvent.Output bytes -> output.write(bytes.bytes());
-        case ExecEvent.Errors bytes ->
-            errors
-                .append(new String(bytes.bytes(), UTF_8))
-                .delete(0, Math.max(0, errors.length() - MAX_ERROR_CHARACTERS));
-        case ExecEvent.Ended ended when ended.exitCode() == 0 -> {
-          return PlainText.lines(errors.toString().strip());
-        }
-        case ExecEvent.Ended ended ->
-            throw new IOException(
-                errors.isEmpty()
-                    ? "it was cut off with exit code " + ended.exitCode()
-                    : PlainText.lines(errors.toString().strip()));
-        case ExecEvent.NotStarted _ -> throw new IOException("the image has no /bin/sh");
-        case ExecEvent.Stopped stopped -> throw new IOException("it was cut off: " + stopped.why());
-        case ExecEvent.Lost lost ->
-            throw new IOException("the connection was cut off: " + lost.why());
-      }
-    }
-    throw inputFailure.get();
-  }
-
-  private static final class SessionInput extends OutputStream {
-    private final ExecSession session;
-
-    SessionInput(ExecSession session) {
-      this.session = session;
-    }
-
-    @Override
-    public void write(int value) throws IOException {
-      write(new byte[] {(byte) value});
-    }
-
-    @Override
-    public void write(byte[] bytes, int offset, int length) throws IOException {
-      if (!session.write(Arrays.copyOfRange(bytes, offset, offset + length), length)) {
-        throw new ClosedChannelException();
-      }
-    }
+    return new CommandPipe(project, agent, pod).run(command, input, output);
   }
 }

@@ -33,6 +33,9 @@ import network.mandala.tenant.api.error.TenantError;
 record ArchiveRegistry(Scope scope) {
   private static final int PART_BYTES = 4 << 20;
 
+  /** Of one image. An index may name any number of manifests, and all are kept in memory. */
+  private static final int MAX_MANIFEST_CHARACTERS = 256 << 10;
+
   ArchivedBlob source(String artifact) {
     return new ArtifactRegistry(scope)
         .read(
@@ -53,7 +56,14 @@ record ArchiveRegistry(Scope scope) {
   private static ArchivedImage describe(RegistryClient registry, Reference image) {
     var texts = new ArrayList<String>();
     Function<Reference, Manifest> read =
-        it -> registry.manifest(it, bytes -> texts.add(new String(bytes, UTF_8)));
+        it -> {
+          var manifest = registry.manifest(it, bytes -> texts.add(new String(bytes, UTF_8)));
+          TenantError.require(
+              texts.stream().mapToLong(String::length).sum() <= MAX_MANIFEST_CHARACTERS,
+              "the manifests of image %s have more than %d KiB: use an image for fewer platforms"
+                  .formatted(image, MAX_MANIFEST_CHARACTERS >> 10));
+          return manifest;
+        };
     var top = read.apply(image);
     var platforms =
         top.isIndex()

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import network.mandala.agent.application.Applications;
 import network.mandala.http.Json;
+import network.mandala.identity.Sha256;
 import network.mandala.kubernetes.tenant.VolumeTools;
 import network.mandala.tenant.api.ProjectApi;
 import network.mandala.tenant.api.archive.ArchivedAgent;
@@ -26,6 +28,10 @@ import network.mandala.tenant.api.view.Variable;
 
 /** Writes an application to an archive. It changes nothing, and the application runs on. */
 public record ApplicationExport(ProjectApi project, DataPods pods, Consumer<String> progress) {
+  public static final int MIN_PASSPHRASE_CHARACTERS = 12;
+
+  /** They stay in memory until the end, which may be the bridge's. */
+  private static final int MAX_SECRET_BYTES = 4 << 20;
 
   /** Returns the description without its secrets. After a failure, the archive has no end. */
   public ArchivedApplication write(String agent, ArchiveWriter archive) throws IOException {
@@ -34,6 +40,7 @@ public record ApplicationExport(ProjectApi project, DataPods pods, Consumer<Stri
     var notes = new ArrayList<>(described.notes());
     var agents = new ArrayList<ArchivedAgent>();
     var stored = new HashSet<ArchivedBlob>();
+    long secretBytes = 0;
     for (var one : described.agents()) {
       for (var blob : Layout.blobsOf(one)) {
         if (stored.add(blob)) {
@@ -45,6 +52,12 @@ public record ApplicationExport(ProjectApi project, DataPods pods, Consumer<Stri
         }
       }
       agents.add(withData(one, archive, notes));
+      secretBytes += Json.bytes(agents.getLast().secrets()).length;
+      if (secretBytes > MAX_SECRET_BYTES) {
+        throw new IOException(
+            "the secrets of %s and its services have more than %d MiB: keep large ones on a volume"
+                .formatted(agent, MAX_SECRET_BYTES >> 20));
+      }
     }
     if (!loadSpecs(agent).equals(specs)) {
       // A release command may have changed the data, which then does not fit the archive's source.
@@ -78,13 +91,19 @@ public record ApplicationExport(ProjectApi project, DataPods pods, Consumer<Stri
   }
 
   private void copy(String agent, ArchivedBlob blob, OutputStream out) throws IOException {
+    var hash = Sha256.running();
     for (long offset = 0; offset < blob.sizeBytes(); ) {
       var part = project.archives().read(agent, blob.sha256(), offset);
       if (part.length == 0) {
         throw new IOException("the registry has only a part of " + blob.sha256());
       }
       out.write(part);
+      hash.update(part);
       offset += part.length;
+    }
+    if (!HexFormat.of().formatHex(hash.digest()).equals(blob.sha256())) {
+      throw new IOException(
+          "the registry has a damaged copy of %s: push %s again".formatted(blob.sha256(), agent));
     }
   }
 

@@ -24,7 +24,12 @@ public final class ArchiveWriter {
 
   /** The caller closes the stream. */
   public ArchiveWriter(OutputStream out, String passphrase) throws IOException {
-    this(out, AgeHeader.create(passphrase, AgeHeader.WORK_FACTOR, new SecureRandom()));
+    this(out, passphrase, AgeHeader.WORK_FACTOR);
+  }
+
+  /** With another cost of the key, which takes 2 to the power of {@code workFactor} KiB. */
+  public ArchiveWriter(OutputStream out, String passphrase, int workFactor) throws IOException {
+    this(out, AgeHeader.create(passphrase, workFactor, new SecureRandom()));
   }
 
   ArchiveWriter(OutputStream out, AgeHeader header) throws IOException {

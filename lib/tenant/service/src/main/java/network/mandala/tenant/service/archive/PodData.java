@@ -82,7 +82,7 @@ public record PodData(DataPods.Shell shell, int blocks) {
 
   private String text(List<String> command) throws IOException {
     var answer = new ByteArrayOutputStream();
-    shell.pipe(command, InputStream.nullInputStream(), answer);
+    shell.pipe(command, InputStream.nullInputStream(), new LimitedOutput(answer, 2 << 20));
     return answer.toString(UTF_8);
   }
 
