@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.Map;
 import java.util.Set;
 import network.mandala.crds.project.Network;
+import network.mandala.crds.project.Project;
+import network.mandala.crds.project.ProjectSpec;
 import network.mandala.manifest.Manifest;
 import network.mandala.tenant.api.error.TenantError;
 import network.mandala.tenant.api.request.ProgramChoice;
@@ -14,6 +16,8 @@ import network.mandala.tenant.api.request.PushFlags;
 import network.mandala.tenant.api.request.RunChoice;
 import network.mandala.tenant.service.folder.PushPlan;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PushPlanTest {
   private static final Manifest ONE =
@@ -104,5 +108,17 @@ class PushPlanTest {
     assertThatCode(() -> PushPlan.requireNetwork(ONE, "demo", Network.MAIN))
         .as("the entry is about another project")
         .doesNotThrowAnyException();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"shop", "0123456789abcdef0123456789abcdef"})
+  void theNetworkIsCheckedAlsoIfTheManifestHasTheNameOfAProjectWithAnId(String word) {
+    var project = new Project();
+    project.getMetadata().setName("0123456789abcdef0123456789abcdef");
+    project.setSpec(new ProjectSpec("shop", Network.MAIN, null, null, null, null, null, null));
+    var plan = PushPlan.of(ONE, word, null, PushFlags.NONE);
+
+    assertThatThrownBy(() -> plan.requireNetwork(ONE, project))
+        .hasMessageContaining("wants project shop on testnet");
   }
 }

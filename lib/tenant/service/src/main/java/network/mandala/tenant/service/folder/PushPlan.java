@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mandala.crds.project.Network;
+import network.mandala.crds.project.Project;
 import network.mandala.manifest.Deployment;
 import network.mandala.manifest.Link;
 import network.mandala.manifest.Manifest;
@@ -60,11 +61,16 @@ public record PushPlan(String project, List<Item> agents, List<String> notes) {
     return new PushPlan(chosen, agents, notes(manifest, chosen));
   }
 
+  /** At a bridge, a project has an ID and a name. The manifest and the push may use either. */
+  public void requireNetwork(Manifest manifest, Project found) {
+    Stream.of(project, found.getMetadata().getName(), found.getSpec().displayName())
+        .filter(word -> manifest != null && manifest.deploymentTo(word).isPresent())
+        .findFirst()
+        .ifPresent(word -> requireNetwork(manifest, word, found.getSpec().network()));
+  }
+
   /** What a project of the wrong network would cost is not what was agreed to. */
   public static void requireNetwork(Manifest manifest, String project, Network network) {
-    if (manifest == null) {
-      return;
-    }
     var actual =
         switch (network) {
           case MAIN -> "mainnet";

@@ -35,8 +35,7 @@ public record SourcePush(ProjectApi project, PushSteps steps) {
   public List<Agent> push(PushRequest request) {
     request.plan().notes().forEach(note -> steps.note("", Manifest.FILE + ": " + note));
     var found = project.projects().get();
-    PushPlan.requireNetwork(
-        request.manifest(), found.getMetadata().getName(), found.getSpec().network());
+    request.plan().requireNetwork(request.manifest(), found);
     if (request.manifest() == null) {
       return new ApplicationPush(project, request, steps).run();
     }
