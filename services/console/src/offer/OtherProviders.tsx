@@ -17,7 +17,7 @@ export function OtherProviders() {
         rows={providers}
         id={({ peerId }) => peerId}
         columns={[
-          { title: 'Name', cell: ({ name }) => <strong class="hosts">{name}</strong> },
+          { title: 'Name', cell: ({ name }) => <strong class="hosts">{printable(name)}</strong> },
           { title: 'Region', cell: ({ region }) => <span class="hosts">{printable(region ?? '')}</span> },
           {
             title: 'Address',
