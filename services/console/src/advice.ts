@@ -20,6 +20,7 @@ export const PLACES: Record<string, Record<string, string>> = {
   },
   SettingChange: { "first run 'mandala agent rollback %1$s --to newest'": 'first return to the newest release' },
   VariableService: { "first run 'mandala agent rollback %1$s --to newest'": 'first return to the newest release' },
+  ApplicationExport: { "Run 'mandala agent suspend %1$s'": 'Suspend $1 under its Settings' },
   DomainService: { "first run 'mandala domains remove %2$s --project %3$s'": "first remove it under that agent's Settings" },
 };
 

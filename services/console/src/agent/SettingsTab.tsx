@@ -10,6 +10,7 @@ import { Panel, PanelGroup } from '../ui/Panel';
 import { AccessPanel } from './AccessPanel';
 import { Domains } from './Domains';
 import { EgressPanel } from './EgressPanel';
+import { ExportPanel } from './ExportPanel';
 import { Findings } from './Findings';
 import { ModelsPanel } from './ModelsPanel';
 import { downtime } from './ReleasesTab';
@@ -223,6 +224,7 @@ export function SettingsTab({ agent }: { agent: Agent }) {
                   ]
             }
           />
+          <ExportPanel agent={agent} />
           <Panel
             title="Delete"
             about="Its volumes are kept for a while, under the project's settings."

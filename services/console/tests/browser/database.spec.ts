@@ -1,7 +1,7 @@
 // A database's own client, and its dumps.
 import { randomBytes } from 'node:crypto';
 import { expect, test } from './fixtures';
-import type { SavedFile, Visitor } from './visitor';
+import { BUILD_MS, type SavedFile, type Visitor } from './visitor';
 
 async function ask(tenant: Visitor, line: string, answer: string) {
   const screen = tenant.page.frameLocator('iframe').locator('.xterm-rows');
@@ -24,6 +24,20 @@ async function undoImport(tenant: Visitor) {
   await tenant.type('Type neighbor to confirm', 'neighbor');
   await tenant.click('Undo the import');
 }
+
+test('the whole application is downloaded as one encrypted file', async ({ tenant, neighbor }) => {
+  const again = tenant.page.getByRole('heading', { name: 'Confirm that it is you' });
+  await tenant.page.addLocatorHandler(again, () => tenant.click('Use a passkey'));
+  await tenant.page.goto(`${neighbor.path}/settings`);
+  await tenant.click('Export application');
+  await tenant.type('Passphrase', 'correct horse battery');
+  await tenant.type('Repeat the passphrase', 'correct horse battery');
+  await tenant.inspect('application-export');
+  const [file] = await Promise.all([tenant.download('Download'), tenant.sees('was sent to your browser', BUILD_MS)]);
+  expect(file.name).toBe('neighbor.tar.age');
+  expect(file.buffer.toString('latin1')).toMatch(/^age-encryption.org\/v1\n-> scrypt /);
+  await tenant.page.removeLocatorHandler(again);
+});
 
 test('an export comes back by an import that can be undone, and a foreign file changes nothing', async ({ tenant, neighbor }) => {
   const again = tenant.page.getByRole('heading', { name: 'Confirm that it is you' });

@@ -13,6 +13,7 @@ import network.mandala.bridge.v2.DeploymentEvents;
 import network.mandala.bridge.v2.DeploymentResource;
 import network.mandala.bridge.v2.DomainResource;
 import network.mandala.bridge.v2.ExecResource;
+import network.mandala.bridge.v2.ExportResource;
 import network.mandala.bridge.v2.GitWebhookResource;
 import network.mandala.bridge.v2.JoinResource;
 import network.mandala.bridge.v2.LogResource;
@@ -68,6 +69,8 @@ final class ApiV2Routes {
         new DomainResource(services.claims),
         new BillingResource(services.ledger, tokens),
         new TransferResource(tenants, store, services.uploads, tokens, clock),
+        new ExportResource(
+            tenants, services.actors, services.exportDownloads, services.replicas, tokens),
         new ProviderResource(
             new ProviderReports(client, services.ledger, revenue, services.version, clock),
             store,

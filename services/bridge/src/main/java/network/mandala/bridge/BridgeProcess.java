@@ -255,7 +255,7 @@ public final class BridgeProcess implements Running {
         .every(SOON, "payment-checks", deposits.check(verifiers, config.wallet())::answerRequest)
         .every(SOON, "invoices", tasks.draining(services.lightning::creditDue))
         .every(SOON, "commands", services.commands::endOverdue, services.commands::endUnauthorized)
-        .every(SOON, "exports", services.exports::stopDue)
+        .every(SOON, "exports", services.exportDownloads::expire, services.exports::stopDue)
         .every(SOON, "members", services.credentials::sweepChanged)
         .every(Duration.ZERO, HOUSEKEEPING, "credentials", services.credentials::sweepAll)
         .every(Duration.ZERO, ProviderTemplates.REFRESH, "templates", services.templates::refresh)

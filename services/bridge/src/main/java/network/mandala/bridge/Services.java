@@ -26,6 +26,7 @@ import network.mandala.bridge.environment.Environments;
 import network.mandala.bridge.environment.ProjectKeys;
 import network.mandala.bridge.exec.Commands;
 import network.mandala.bridge.exec.ReplicaForwarder;
+import network.mandala.bridge.export.ExportDownloads;
 import network.mandala.bridge.export.Exports;
 import network.mandala.bridge.info.MarketClient;
 import network.mandala.bridge.info.Offers;
@@ -125,6 +126,7 @@ final class Services implements AutoCloseable {
   final ProviderTemplates templates;
   final Commands commands;
   final Exports exports;
+  final ExportDownloads exportDownloads;
   final LightningTopUps lightning;
   final Tenants tenants;
   final TokenVerifier tokenVerifier;
@@ -231,6 +233,7 @@ final class Services implements AutoCloseable {
     market = new MarketClient(config.offer().marketUrl(), clock);
     commands = new Commands(config.exec(), command -> PodSession.start(client, command), logs);
     exports = new Exports(clock);
+    exportDownloads = new ExportDownloads(exports, clock);
     replicas = new ReplicaForwarder(tokens, clock, config.http().port());
     lightning = new LightningTopUps(config.lightning(), database);
     var nodeKeys =

@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
@@ -16,8 +17,11 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import network.mandala.bridge.session.SignedTokens;
 import network.mandala.http.HttpClients;
@@ -27,14 +31,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Forwards input and output requests to the replica that runs a command. Verified input is signed
- * for that replica.
+ * Forwards requests to the replica that runs a command or an export. Verified input is signed for
+ * that replica.
  */
 public final class ReplicaForwarder implements AutoCloseable {
   public static final String MAC = "x-mandala-seal";
   private static final Duration CONNECT = Duration.ofSeconds(5);
   private static final Duration ANSWER = Duration.ofSeconds(30);
   private static final Duration LIFE = Duration.ofMinutes(1);
+
+  private static final List<String> CONTENT_HEADERS =
+      List.of("content-type", "content-disposition", "cache-control", "x-content-type-options");
 
   private static final int OK = 200;
   private static final int NOT_FOUND = 404;
@@ -67,6 +74,37 @@ public final class ReplicaForwarder implements AutoCloseable {
   public InputStream events(String replica, String target) throws IOException {
     var reply = send(HttpRequest.newBuilder(at(replica, target)), BodyHandlers.ofInputStream());
     return reply.statusCode() == OK ? reply.body() : InputStream.nullInputStream();
+  }
+
+  /** The other replica's reply, which is cut off if that one's is. Empty if it is gone. */
+  public Optional<Reply> get(String replica, String target) {
+    try {
+      var reply = send(HttpRequest.newBuilder(at(replica, target)), BodyHandlers.ofInputStream());
+      var headers = new HashMap<String, String>();
+      for (var name : CONTENT_HEADERS) {
+        reply.headers().firstValue(name).ifPresent(value -> headers.put(name, value));
+      }
+      if (reply.statusCode() == OK) {
+        return Optional.of(new Reply(OK, headers, new byte[0], out -> copy(reply.body(), out)));
+      }
+      try (var in = reply.body()) {
+        return Optional.of(new Reply(reply.statusCode(), headers, in.readAllBytes()));
+      }
+    } catch (IOException e) {
+      log.warn("another replica does not answer: {}", e.toString());
+      return Optional.empty();
+    }
+  }
+
+  /** Sends each piece as it comes, and closes the source. */
+  public static void copy(InputStream source, OutputStream out) throws IOException {
+    try (source) {
+      var buffer = new byte[16 << 10];
+      for (int read = source.read(buffer); read >= 0; read = source.read(buffer)) {
+        out.write(buffer, 0, read);
+        out.flush();
+      }
+    }
   }
 
   /** Passes on an input that is known to be from the command's owner. */

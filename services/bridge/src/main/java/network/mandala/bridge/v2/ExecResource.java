@@ -2,7 +2,6 @@ package network.mandala.bridge.v2;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.security.SecureRandom;
 import java.util.Map;
 import java.util.Optional;
@@ -161,7 +160,8 @@ public final class ExecResource {
       IncomingRequest request, Map<String, String> variables, Parameters.None query) {
     var id = id(variables).orElseThrow(ExecResource::gone);
     if (!id.replica().equals(replicas.own())) {
-      return Reply.events(out -> copy(id.replica(), request.path(), out));
+      return Reply.events(
+          out -> ReplicaForwarder.copy(replicas.events(id.replica(), request.path()), out));
     }
     var command = commands.find(id.text()).orElseThrow(ExecResource::gone);
     if (!command.isFirstListener()) {
@@ -172,16 +172,6 @@ public final class ExecResource {
 
   private void publish(CommandId id, RunningCommand command, ExecEvents events) throws IOException {
     events.end(commands.publish(id.text(), command, events));
-  }
-
-  private void copy(String replica, String target, OutputStream out) throws IOException {
-    try (var in = replicas.events(replica, target)) {
-      var buffer = new byte[16 << 10];
-      for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-        out.write(buffer, 0, read);
-        out.flush();
-      }
-    }
   }
 
   private Optional<CommandId> id(Map<String, String> variables) {

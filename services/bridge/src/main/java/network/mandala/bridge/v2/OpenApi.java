@@ -41,7 +41,7 @@ public final class OpenApi {
               GitWebhookResource.class),
           new Tag("Deployments", DeploymentResource.class, DeploymentEvents.class),
           new Tag("Domains", DomainResource.class),
-          new Tag("Transfers", TransferResource.class),
+          new Tag("Transfers", TransferResource.class, ExportResource.class),
           new Tag("Money", BillingResource.class, DepositResource.class),
           new Tag("Provider", ProviderResource.class, CodeResource.class, StatementResource.class));
 

@@ -12,8 +12,8 @@ import network.mandala.tenant.api.Operation;
 
 /**
  * Asks for a recent sign-in before what would let a stolen session last or do lasting harm: new
- * credentials and members, commands in an agent, deletion, and the provider's gifts, blocks, quotas
- * and backups.
+ * credentials and members, commands in an agent, exports, deletion, and the provider's gifts,
+ * blocks, quotas and backups.
  */
 public final class RecentSignIn implements SessionGuard {
   private static final Duration MAX_AGE = Duration.ofMinutes(5);
@@ -47,6 +47,7 @@ public final class RecentSignIn implements SessionGuard {
                   "DELETE " + PROJECT + "/admins/:key",
                   "DELETE " + PROJECT + "/agents/:agent",
                   "POST " + PROJECT + "/agents/:agent/exec",
+                  "POST " + PROJECT + "/agents/:agent/exports",
                   "DELETE " + PROJECT + "/domains/:host",
                   "POST " + PROJECT + "/removed-data/restore",
                   "POST " + PROJECT + "/removed-data/purge"),

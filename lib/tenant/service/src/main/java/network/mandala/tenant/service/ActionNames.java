@@ -10,6 +10,7 @@ final class ActionNames {
           "POST join", "member.join",
           "POST uploads", "source.upload",
           "POST agents/:agent/exec", "agent.exec",
+          "POST agents/:agent/exports", "agent.export",
           "POST /v2/provider/projects/:id/credit", "provider.credit",
           "POST /v2/provider/projects/:id/quota", "provider.quota",
           "PUT /v2/provider/projects/:id/block", "provider.block",

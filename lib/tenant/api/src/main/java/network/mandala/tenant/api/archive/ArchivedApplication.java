@@ -19,6 +19,11 @@ public record ArchivedApplication(
     notes = notes == null ? List.of() : List.copyOf(notes);
   }
 
+  /** The names of the secrets that an import asks for. */
+  public List<String> missingSecrets() {
+    return agents.stream().flatMap(agent -> agent.secrets().missing().stream()).distinct().toList();
+  }
+
   public ArchivedApplication with(List<ArchivedAgent> others) {
     return new ArchivedApplication(version, id, createdAt, others, notes);
   }

@@ -1,0 +1,106 @@
+package network.mandala.bridge.v2;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Size;
+import java.util.Map;
+import java.util.function.Function;
+import network.mandala.bridge.exec.ReplicaForwarder;
+import network.mandala.bridge.export.ExportDownload;
+import network.mandala.bridge.export.ExportDownloads;
+import network.mandala.bridge.export.ExportRequest;
+import network.mandala.bridge.export.ExportStatus;
+import network.mandala.bridge.route.Call;
+import network.mandala.bridge.session.SignedTokens;
+import network.mandala.bridge.tenant.ActorCheck;
+import network.mandala.bridge.tenant.Tenants;
+import network.mandala.crds.project.Project;
+import network.mandala.runtime.http.Refusal;
+import network.mandala.runtime.http.Reply;
+import network.mandala.tenant.api.Catalog;
+import network.mandala.tenant.api.error.TenantError;
+import network.mandala.tenant.service.archive.ApplicationExport;
+
+/**
+ * Exports an application as a download. A browser saves a stream only from a plain URL, so the
+ * passphrase comes first and waits in one replica, which the URL names.
+ */
+public record ExportResource(
+    Tenants tenants,
+    ActorCheck actors,
+    ExportDownloads downloads,
+    ReplicaForwarder replicas,
+    SignedTokens tokens) {
+  private static final String OPERATION = "agent.export";
+  private static final String PURPOSE = "export";
+  private static final String MEDIA_TYPE = "application/octet-stream";
+
+  record NewExport(
+      @Size(max = 1024) @JsonPropertyDescription("At least 12 characters.") String passphrase) {}
+
+  record ExportUrls(
+      @JsonPropertyDescription("Relative. It works once, and must be opened within two minutes.")
+          String fileUrl,
+      @JsonPropertyDescription("Relative.") String statusUrl) {}
+
+  @Route(value = "POST /v2/projects/:id/agents/:agent/exports", like = OPERATION)
+  @Route.Doc(
+      "Get the URL of an application's archive. Owners only. The bridge encrypts it with the passphrase, and stores neither.")
+  @Route.Success(status = 201)
+  @Route.Refuses(status = 429, when = "Too many running exports.")
+  ExportUrls createExport(Call call, Project project, NewExport body) {
+    int least = ApplicationExport.MIN_PASSPHRASE_CHARACTERS;
+    TenantError.require(
+        body.passphrase().length() >= least,
+        "the passphrase protects all secrets and data: give it at least %d characters"
+            .formatted(least));
+    var id =
+        downloads.add(
+            new ExportRequest(
+                tenants.of(call, project),
+                call.variable("agent"),
+                body.passphrase(),
+                actors.stillAllows(call, project, Catalog.get(OPERATION).operation().role())));
+    var url = "/v2/exports/" + tokens.seal(PURPOSE, id + " " + replicas.own());
+    return new ExportUrls(url + "/file", url);
+  }
+
+  @Route(value = "GET /v2/exports/:ticket", open = true)
+  @Route.Doc("Show how far an export has come.")
+  @Route.Success(body = ExportStatus.class)
+  Reply getExport(Map<String, String> variables) {
+    return answer(variables.get("ticket"), "", download -> Reply.ok(download.status()));
+  }
+
+  @Route(value = "GET /v2/exports/:ticket/file", open = true)
+  @Route.Doc("Download an export. If it fails, the connection is cut, and its status says why.")
+  @Route.Success(text = "The archive.", media = MEDIA_TYPE, body = Object.class)
+  Reply downloadExport(Map<String, String> variables) {
+    return answer(variables.get("ticket"), "/file", ExportResource::file);
+  }
+
+  private static Reply file(ExportDownload download) {
+    var content =
+        download
+            .take()
+            .orElseThrow(() -> Problem.conflict("The URL was used or has expired: export again"));
+    return Reply.streamed(MEDIA_TYPE, content)
+        .with("content-disposition", "attachment; filename=\"%s\"".formatted(download.fileName()))
+        .with("cache-control", "no-store")
+        .with("x-content-type-options", "nosniff");
+  }
+
+  private Reply answer(String ticket, String rest, Function<ExportDownload, Reply> here) {
+    var idAndReplica =
+        tokens.open(PURPOSE, ticket).orElseThrow(ExportResource::unknown).split(" ", 2);
+    var reply =
+        idAndReplica[1].equals(replicas.own())
+            ? downloads.find(idAndReplica[0]).map(here)
+            : replicas.get(idAndReplica[1], "/v2/exports/" + ticket + rest);
+    return reply.orElseThrow(ExportResource::unknown);
+  }
+
+  private static Refusal unknown() {
+    return Problem.notFound(
+        "The bridge no longer knows this export: if its download is not complete, export again");
+  }
+}
